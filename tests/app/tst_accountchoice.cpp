@@ -1,10 +1,9 @@
 #include "app/accountchoice.h"
 
 #include "app/datafolder.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_accountchoice {
 
 class TestAccountChoice : public QObject
 {
@@ -77,5 +76,8 @@ private:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAccountChoice)
+DAYBOOK_TEST(TestAccountChoice)
+
+} // namespace daybook::tst_accountchoice
+
 #include "tst_accountchoice.moc"

@@ -5,6 +5,7 @@
 #include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 #include "ui/entrytable.h"
 #include "ui/filedialogs.h"
 #include "ui/filterbar.h"
@@ -24,11 +25,10 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_application {
 
 /// The window with all that is behind it, against a real server, in the test's own process.
 class TestApplication : public QObject
@@ -134,7 +134,7 @@ void TestApplication::leavingTakesASecondAndLeavesNothingOnTheScreen()
     m_server->suspend();
     add(QStringLiteral("private-second"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
-    QTRY_VERIFY(everythingOnTheScreen().contains(QStringLiteral("private-second")));
+    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("private-second")));
 
     QElapsedTimer timer;
     timer.start();
@@ -229,7 +229,7 @@ void TestApplication::whoeverCameNextTakesAllEarlierEntries()
     work.adoptLocalEntries(ana.id);
     work.adoptLocalEntries(current().id);
     QTRY_COMPARE_WITH_TIMEOUT(leftHere(data()).value().localEntries, 0, patience);
-    QTRY_VERIFY(adopted.size() >= 2);
+    WAIT_VERIFY(adopted.size() >= 2);
 }
 
 void TestApplication::whatComesAfterEarlierEntriesMovedIsAskedAbout()
@@ -256,7 +256,7 @@ void TestApplication::whatComesAfterEarlierEntriesMovedIsAskedAbout()
         return action->text() == QStringLiteral("&Move earlier entries here…");
     });
     QVERIFY(moveEarlier != actions.end());
-    QTRY_VERIFY(!(*moveEarlier)->isVisible()); // once the window has heard of it
+    WAIT_VERIFY(!(*moveEarlier)->isVisible()); // once the window has heard of it
     Q_EMIT window().signOutRequested();
     add(QStringLiteral("third"));
     signIn(QStringLiteral("ana"));
@@ -306,10 +306,10 @@ void TestApplication::nothingIsSignedOutWhereTheExportFails()
     m_server->kill();
     add(QStringLiteral("precious"));
     Q_EMIT window().removeUnsyncedRequested(m_folder->filePath(QStringLiteral("no/such/folder.csv")));
-    QTRY_VERIFY(everythingOnTheScreen().contains(QStringLiteral("folder.csv")));
+    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("folder.csv")));
     QCOMPARE(notes(), QStringList{QStringLiteral("precious")});
     Q_EMIT window().removeUnsyncedRequested(m_folder->filePath(QStringLiteral("left.csv")));
-    QTRY_VERIFY(m_application->sessions().session()->account().isLocalOnly());
+    WAIT_VERIFY(m_application->sessions().session()->account().isLocalOnly());
     QFile file(m_folder->filePath(QStringLiteral("left.csv")));
     QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("precious"));
 }
@@ -343,7 +343,7 @@ void TestApplication::whoeverSignsInWithAnotherProgramIsAskedAsWell()
     const QPointer<QMessageBox> question = window().findChild<QMessageBox *>();
     QVERIFY(question && question->text().contains(QStringLiteral("1 entry")));
     question->reject();
-    QTRY_VERIFY(!question);
+    WAIT_VERIFY(!question);
     Q_EMIT m_application->instanceLink().nudged(); // by all that it does from now on
     QVERIFY(!window().findChild<QMessageBox *>());
 }
@@ -376,11 +376,11 @@ void TestApplication::aFileComesInWhileTheWindowIsUsed()
     window().files().importFrom(file.fileName());
     auto *dialog = window().findChild<ImportDialog *>();
     const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("import")); };
-    QTRY_VERIFY(button()->isEnabled());
+    WAIT_VERIFY(button()->isEnabled());
     button()->click();
     add(QStringLiteral("meanwhile"));
-    QTRY_COMPARE(notes().size(), count + 1);
-    QTRY_VERIFY(everythingOnTheScreen().contains(QStringLiteral("400 entries were added.")));
+    WAIT_COMPARE(notes().size(), count + 1);
+    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("400 entries were added.")));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience); // the server has them, too
     const auto imported = store().entriesAfter({}, {}, count);
     for (const Entry &entry : *imported) {
@@ -392,7 +392,7 @@ void TestApplication::aFileComesInWhileTheWindowIsUsed()
 
     window().files().importFrom(QString()); // one after the other
     signIn(QStringLiteral("bob"));
-    QTRY_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
+    WAIT_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
 }
 
 void TestApplication::copiedRowsComeBackWhole()
@@ -402,7 +402,7 @@ void TestApplication::copiedRowsComeBackWhole()
     for (const QString &text : texts)
         add(text);
     auto *list = window().findChild<EntryTable *>();
-    QTRY_COMPARE(list->model()->rowCount(), 3);
+    WAIT_COMPARE(list->model()->rowCount(), 3);
     const auto before = store().entriesAfter({}, {}, 10);
     window().activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&window()));
@@ -417,10 +417,10 @@ void TestApplication::copiedRowsComeBackWhole()
 
     QTest::keyClick(list, Qt::Key_V, Qt::ControlModifier);
     auto *import = window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
-    QTRY_VERIFY(import->isEnabled());
+    WAIT_VERIFY(import->isEnabled());
     QVERIFY(notes().isEmpty());
     import->click();
-    QTRY_COMPARE(notes().size(), 3);
+    WAIT_COMPARE(notes().size(), 3);
     const auto after = store().entriesAfter({}, {}, 10);
     for (const Entry &entry : *before)
         QVERIFY2(std::any_of(after->begin(), after->end(),
@@ -465,8 +465,11 @@ void TestApplication::theChartFollowsWhatIsSavedAndIsThereAgain()
     const auto *panel = window().findChild<TrendPanel *>();
     QVERIFY(panel->isVisible());
     QCOMPARE(panel->span(), TrendSpan::Week);
-    QTRY_COMPARE(summary(), QStringLiteral("2 values, from 0 to 0"));
+    WAIT_COMPARE(summary(), QStringLiteral("2 values, from 0 to 0"));
 }
 
-QTEST_MAIN(TestApplication)
+DAYBOOK_TEST(TestApplication)
+
+} // namespace daybook::tst_application
+
 #include "tst_application.moc"

@@ -7,6 +7,7 @@
 #include "tests/server/echoserver.h"
 #include "tests/support/program.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 #include "ui/signindialog.h"
 
 #include <QAction>
@@ -17,9 +18,8 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_certificates {
 
 /// a server whose certificate nobody vouches for gets nothing before the person trusts it.
 class TestCertificates : public QObject
@@ -144,11 +144,11 @@ void TestCertificates::theWindowAsksOnceAndGoesOn()
                        : field->accessibleName() == QLatin1String("Password")     ? password
                                                                                   : QString());
     window.findChild<SignInDialog *>()->submit();
-    QTRY_VERIFY(question());
+    WAIT_VERIFY(question());
     trust();
-    QTRY_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
+    WAIT_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
     record();
-    QTRY_COMPARE(unsynced(), 0);
+    WAIT_COMPARE(unsynced(), 0);
 
     // Whoever answers there now has another one.
     server.kill();
@@ -159,13 +159,13 @@ void TestCertificates::theWindowAsksOnceAndGoesOn()
     QVERIFY(server.start());
     record();
     Q_EMIT window.syncNowRequested();
-    QTRY_VERIFY(says("Certificate not trusted"));
+    WAIT_VERIFY(says("Certificate not trusted"));
     QSignalSpy ended(application.sessions().session()->service(), &SyncService::idle);
     for (int i = 0; i < 10; ++i) {
         record();
         ended.clear();
         Q_EMIT window.syncNowRequested();
-        QTRY_VERIFY(!ended.isEmpty());
+        WAIT_VERIFY(!ended.isEmpty());
     }
     QVERIFY(!question());
     QCOMPARE(unsynced(), 11);
@@ -174,7 +174,7 @@ void TestCertificates::theWindowAsksOnceAndGoesOn()
     QVERIFY(question()->text().contains(QStringLiteral("another certificate")));
     trust();
     QTRY_COMPARE_WITH_TIMEOUT(unsynced(), 0, 30'000);
-    QTRY_VERIFY(!says("Certificate not trusted"));
+    WAIT_VERIFY(!says("Certificate not trusted"));
     const auto store = Connection::open(folder.databasePath());
     QVERIFY(store && audit(**store).value().clean());
 }
@@ -202,5 +202,8 @@ void TestCertificates::theCommandLineWantsTheFingerprint()
     QVERIFY2(synced.exitCode == 0, synced.description());
 }
 
-QTEST_MAIN(TestCertificates)
+DAYBOOK_TEST(TestCertificates)
+
+} // namespace daybook::tst_certificates
+
 #include "tst_certificates.moc"

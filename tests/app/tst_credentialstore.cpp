@@ -1,14 +1,14 @@
 #include "app/credentialstore.h"
+#include "tests/support/testing.h"
 
 #include <QDirIterator>
 #include <QFileInfo>
 #include <QTemporaryDir>
-#include <QTest>
 #include <QThread>
 
 #include <atomic>
 
-using namespace daybook;
+namespace daybook::tst_credentialstore {
 
 /// Without a keychain, as on a server or in CI: the file and the memory.
 class TestCredentialStore : public QObject
@@ -59,7 +59,7 @@ std::optional<TokenPair> TestCredentialStore::load(CredentialStore &store)
 {
     std::optional<Result<std::optional<TokenPair>>> answer;
     store.load([&answer](const Result<std::optional<TokenPair>> &loaded) { answer = loaded; });
-    [&answer] { QTRY_VERIFY(answer.has_value()); }();
+    [&answer] { WAIT_VERIFY(answer.has_value()); }();
     return answer && *answer ? **answer : std::nullopt;
 }
 
@@ -67,7 +67,7 @@ Result<void> TestCredentialStore::keep(CredentialStore &store, const TokenPair &
 {
     std::optional<Result<void>> answer;
     store.store(tokens, [&answer](const Result<void> &stored) { answer = stored; });
-    [&answer] { QTRY_VERIFY(answer.has_value()); }();
+    [&answer] { WAIT_VERIFY(answer.has_value()); }();
     return answer.value_or(Result<void>(Error{}));
 }
 
@@ -153,7 +153,7 @@ void TestCredentialStore::forgets()
     QVERIFY(keep(store, first));
     bool cleared = false;
     store.clear([&cleared](const Result<void> &done) { cleared = done.ok(); });
-    QTRY_VERIFY(cleared);
+    WAIT_VERIFY(cleared);
     QCOMPARE(load(store), std::nullopt);
     QVERIFY(files().isEmpty());
 }
@@ -196,11 +196,14 @@ void TestCredentialStore::answersSeveralThreadsAtOnce()
         store.load([&inThisThread](const Result<std::optional<TokenPair>> &loaded) {
             inThisThread += loaded && *loaded == first ? 1 : 0;
         });
-    QTRY_COMPARE(inThisThread, rounds);
-    QTRY_COMPARE(inTheOther.load(), rounds);
+    WAIT_COMPARE(inThisThread, rounds);
+    WAIT_COMPARE(inTheOther.load(), rounds);
     thread.quit();
     QVERIFY(thread.wait());
 }
 
-QTEST_GUILESS_MAIN(TestCredentialStore)
+DAYBOOK_TEST(TestCredentialStore)
+
+} // namespace daybook::tst_credentialstore
+
 #include "tst_credentialstore.moc"

@@ -13,12 +13,12 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/generatedentries.h"
 #include "tests/support/program.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 #include <QTemporaryDir>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_importfile {
 
 namespace {
 
@@ -162,7 +162,7 @@ void TestImportFile::killedAnywhereTheSameFileAddsTheRest()
     QCOMPARE(here.dataFolder(), data().path());
     QVERIFY(all(data()).isEmpty()); // the store is there
     const auto import = here.startCli({QStringLiteral("import"), file});
-    QTRY_VERIFY(!all(data()).isEmpty());
+    WAIT_VERIFY(!all(data()).isEmpty());
     import->kill();
     QVERIFY(import->waitForFinished());
     const qsizetype before = all(data()).size();
@@ -367,5 +367,8 @@ void TestImportFile::theCommandLineDoesTheSame()
     QCOMPARE(run("import x --separator dot").exitCode, 2);
 }
 
-QTEST_GUILESS_MAIN(TestImportFile)
+DAYBOOK_TEST(TestImportFile)
+
+} // namespace daybook::tst_importfile
+
 #include "tst_importfile.moc"

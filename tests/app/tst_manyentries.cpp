@@ -3,6 +3,7 @@
 #include "models/store/audit.h"
 #include "models/store/connection.h"
 #include "tests/app/entriesinwindow.h"
+#include "tests/support/testing.h"
 #include "ui/entrytable.h"
 #include "ui/filedialogs.h"
 #include "ui/importdialog.h"
@@ -12,11 +13,10 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_manyentries {
 
 /// What is done with so many entries at once that the window must not wait for it, in the window with all
 /// that is behind it. Nobody is signed in.
@@ -92,8 +92,8 @@ void TestManyEntries::finishImport(int count)
     import(count);
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
     dialog()->reject();
-    QTRY_VERIFY(!dialog());
-    QTRY_COMPARE(table().model()->rowCount(), count);
+    WAIT_VERIFY(!dialog());
+    WAIT_COMPARE(table().model()->rowCount(), count);
 }
 
 void TestManyEntries::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
@@ -135,7 +135,7 @@ void TestManyEntries::anImportIsTakenBackInOneStep()
     press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_COMPARE_WITH_TIMEOUT(menuText("Undo"), QStringLiteral("Undo importing"), patience);
     QCOMPARE(entries(), count);
-    QTRY_COMPARE(table().model()->rowCount(), count);
+    WAIT_COMPARE(table().model()->rowCount(), count);
 }
 
 void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
@@ -154,7 +154,7 @@ void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
     look.stop();
     QVERIFY2(seen.size() >= 5, qPrintable(QString::number(seen.size())));
     QCOMPARE(entries(), 0);
-    QTRY_COMPARE(table().model()->rowCount(), 0);
+    WAIT_COMPARE(table().model()->rowCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
     QTRY_COMPARE_WITH_TIMEOUT(menuText("Redo"), QStringLiteral("Redo deleting"), patience);
     QCOMPARE(entries(), count);
@@ -169,9 +169,9 @@ void TestManyEntries::whatIsDoneMeanwhileIsTakenBackFirst()
     add(QStringLiteral("meanwhile"));
     QCOMPARE(menuText("Undo"), QStringLiteral("Undo adding"));
     QTRY_COMPARE_WITH_TIMEOUT(entries(), 1, patience);
-    QTRY_COMPARE(menuText("Redo"), QString()); // a new intent ends what could be done again
+    WAIT_COMPARE(menuText("Redo"), QString()); // a new intent ends what could be done again
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE(entries(), 0);
+    WAIT_COMPARE(entries(), 0);
 }
 
 void TestManyEntries::whatFollowedIsTakenBackFirst()
@@ -199,10 +199,10 @@ void TestManyEntries::whatIsTypedDuringAnImportIsTakenBackFirst()
     QVERIFY(dialog()->isImporting());
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
     dialog()->reject();
-    QTRY_VERIFY(!dialog());
+    WAIT_VERIFY(!dialog());
     QCOMPARE(menuText("Undo"), QStringLiteral("Undo adding"));
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE(entries(), count);
+    WAIT_COMPARE(entries(), count);
     QCOMPARE(menuText("Undo"), QStringLiteral("Undo importing"));
 }
 
@@ -227,7 +227,7 @@ void TestManyEntries::quittingDuringAnImportAsks()
     QVERIFY(!window().close());
     QVERIFY(question() && question()->text().contains(QStringLiteral("still being imported")));
     question()->reject();
-    QTRY_VERIFY(!question());
+    WAIT_VERIFY(!question());
     QVERIFY(dialog()->isImporting() && closed.isEmpty());
     window().close();
     agree();
@@ -240,9 +240,12 @@ void TestManyEntries::theQuestionGoesWithItsReason()
     window().close();
     QVERIFY(question());
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
-    QTRY_VERIFY(!question());
+    WAIT_VERIFY(!question());
     QVERIFY(window().isVisible());
 }
 
-QTEST_MAIN(TestManyEntries)
+DAYBOOK_TEST(TestManyEntries)
+
+} // namespace daybook::tst_manyentries
+
 #include "tst_manyentries.moc"

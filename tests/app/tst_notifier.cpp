@@ -1,12 +1,12 @@
 #include "app/notifier.h"
+#include "tests/support/testing.h"
 
 #include <QDBusConnection>
 #include <QDBusMessage>
 #include <QProcess>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_notifier {
 
 /// What shows the notices of all programs on a desktop.
 class Desktop final : public QObject
@@ -66,17 +66,17 @@ private Q_SLOTS:
         QSignalSpy chosen(&notifier, &Notifier::chosen);
         notifier.setText(Notice::Conflict, QStringLiteral("a conflict"));
         notifier.setText(Notice::SignInAgain, QStringLiteral("sign in"));
-        QTRY_COMPARE(m_desktop.shown.values(),
+        WAIT_COMPARE(m_desktop.shown.values(),
                      (QStringList{QStringLiteral("a conflict"), QStringLiteral("sign in")}));
         Q_EMIT m_desktop.ActionInvoked(77, QStringLiteral("default")); // another program's
         Q_EMIT m_desktop.ActionInvoked(2, QStringLiteral("default"));
-        QTRY_COMPARE(chosen.size(), 1);
+        WAIT_COMPARE(chosen.size(), 1);
         notifier.setText(Notice::Conflict, {});
-        QTRY_COMPARE(m_desktop.shown.values(), QStringList{QStringLiteral("sign in")});
+        WAIT_COMPARE(m_desktop.shown.values(), QStringList{QStringLiteral("sign in")});
         notifier.setText(Notice::NeedsAttention, QStringLiteral("for a moment"));
         notifier.setText(Notice::NeedsAttention, {}); // before the desktop has answered
         notifier.setText(Notice::SignInAgain, {});
-        QTRY_VERIFY(m_desktop.shown.isEmpty());
+        WAIT_VERIFY(m_desktop.shown.isEmpty());
     }
 
 private:
@@ -84,5 +84,8 @@ private:
     Desktop m_desktop;
 };
 
-QTEST_MAIN(TestNotifier)
+DAYBOOK_TEST(TestNotifier)
+
+} // namespace daybook::tst_notifier
+
 #include "tst_notifier.moc"

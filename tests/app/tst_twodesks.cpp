@@ -3,6 +3,7 @@
 #include "models/store/audit.h"
 #include "models/store/connection.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 #include "ui/conflictdialog.h"
 #include "ui/entrytable.h"
 #include "ui/filterbar.h"
@@ -14,11 +15,10 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <functional>
 
-using namespace daybook;
+namespace daybook::tst_twodesks {
 
 namespace {
 
@@ -238,7 +238,7 @@ void TestTwoDesks::aConflictIsDecidedOnceForBoth()
     QVERIFY(dialog);
     press(dialog, qPrintable(choice));
     press(dialog, "Save");
-    QTRY_VERIFY(!dialog);
+    WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, entry));
     QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, patience);
     QCOMPARE(m_work->store().entriesAfter({}, {}, 10)->size(), entries);
@@ -269,7 +269,7 @@ void TestTwoDesks::aDeletionIsDecidedOnceForBoth()
     QVERIFY(dialog);
     press(dialog, qPrintable(choice));
     press(dialog, "Save");
-    QTRY_VERIFY(!dialog);
+    WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, entry));
 }
 
@@ -283,7 +283,7 @@ void TestTwoDesks::aChangeWhileDecidingIsSeen()
     const auto *message = dialog->findChild<MessageLine *>();
     QTRY_VERIFY_WITH_TIMEOUT(message->text().contains(QStringLiteral("changed again")), patience);
     press(dialog, "Save");
-    QTRY_VERIFY(!dialog);
+    WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, QStringLiteral("73 ")));
 }
 
@@ -316,7 +316,7 @@ void TestTwoDesks::undoLeavesWhatTheOtherDid()
     QVERIFY(dialog);
     press(dialog, "Keep theirs");
     press(dialog, "Save");
-    QTRY_VERIFY(!dialog);
+    WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, QStringLiteral("74 work")));
 }
 
@@ -335,5 +335,8 @@ void TestTwoDesks::aRemovedAccountStopsNobody()
     QCOMPARE(m_home->store().entriesAfter({}, {}, 10)->size(), 2);
 }
 
-QTEST_MAIN(TestTwoDesks)
+DAYBOOK_TEST(TestTwoDesks)
+
+} // namespace daybook::tst_twodesks
+
 #include "tst_twodesks.moc"

@@ -1,9 +1,9 @@
 #include "tests/bench/statistics.h"
+#include "tests/support/testing.h"
 
 #include <QList>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_statistics {
 
 class TestStatistics : public QObject
 {
@@ -50,5 +50,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestStatistics)
+DAYBOOK_TEST(TestStatistics)
+
+} // namespace daybook::tst_statistics
+
 #include "tst_statistics.moc"

@@ -1,11 +1,11 @@
 #include "tests/blackbox/somebody.h"
 #include "tests/blackbox/subject.h"
+#include "tests/support/testing.h"
 
 #include <QJsonArray>
 #include <QSet>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_operations {
 
 namespace {
 
@@ -253,7 +253,7 @@ private Q_SLOTS:
             401);
         const Request metrics{.method = "GET", .target = "/metrics"};
         QByteArray figures; // where several processes answer, each tells of its own work
-        QTRY_VERIFY((figures += ann.ask(metrics).body)
+        WAIT_VERIFY((figures += ann.ask(metrics).body)
                         .contains("idempotency_replays_total{operation=\"CREATE_ENTRY\"} 1"));
         const QByteArray said = talkative.end() + figures;
         QVERIFY2(said.contains("VERSION_CONFLICT"), said); // the logs were on
@@ -276,5 +276,8 @@ private:
     QByteArray m_key;
 };
 
-QTEST_GUILESS_MAIN(OperationsTest)
+DAYBOOK_TEST(OperationsTest)
+
+} // namespace daybook::tst_operations
+
 #include "tst_operations.moc"

@@ -1,10 +1,10 @@
 #include "tests/blackbox/somebody.h"
 #include "tests/blackbox/subject.h"
+#include "tests/support/testing.h"
 
 #include <QJsonArray>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_requests {
 
 namespace {
 
@@ -172,5 +172,8 @@ private:
     std::unique_ptr<Somebody> m_ann;
 };
 
-QTEST_GUILESS_MAIN(RequestsTest)
+DAYBOOK_TEST(RequestsTest)
+
+} // namespace daybook::tst_requests
+
 #include "tst_requests.moc"

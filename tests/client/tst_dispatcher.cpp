@@ -2,10 +2,9 @@
 
 #include "models/domain/random.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_dispatcher {
 
 class tst_Dispatcher : public QObject
 {
@@ -99,5 +98,8 @@ private:
     SeededRandom m_random{1};
 };
 
-QTEST_GUILESS_MAIN(tst_Dispatcher)
+DAYBOOK_TEST(tst_Dispatcher)
+
+} // namespace daybook::tst_dispatcher
+
 #include "tst_dispatcher.moc"

@@ -1,10 +1,9 @@
 #include "sync/client/fault.h"
 
 #include "models/domain/random.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_fault {
 
 /// How faults are spoken of.
 class TestFault : public QObject
@@ -125,5 +124,8 @@ void TestFault::badGrammar()
     QVERIFY2(read.error().detail.contains(named), qPrintable(read.error().detail));
 }
 
-QTEST_APPLESS_MAIN(TestFault)
+DAYBOOK_TEST(TestFault)
+
+} // namespace daybook::tst_fault
+
 #include "tst_fault.moc"

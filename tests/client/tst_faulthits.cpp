@@ -1,9 +1,9 @@
 #include "tests/client/faultlab.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_faulthits {
 
 /// Which requests faults hit, and who is told.
 class TestFaultHits : public QObject
@@ -49,7 +49,7 @@ void TestFaultHits::timesAreCounted()
     for (int i = 0; i < 5; ++i)
         lab.send();
     QCOMPARE(lab.network.count(), 2U);
-    QTRY_COMPARE(lab.replies.size(), 3);
+    WAIT_COMPARE(lab.replies.size(), 3);
     QCOMPARE(lab.replies[0].status, 0);
     QCOMPARE(lab.replies[1].status, 0);
     QCOMPARE(lab.replies[2].status, 200);
@@ -158,5 +158,8 @@ void TestFaultHits::spoilsEachEntrysIfMatchOnce()
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
 }
 
-QTEST_GUILESS_MAIN(TestFaultHits)
+DAYBOOK_TEST(TestFaultHits)
+
+} // namespace daybook::tst_faulthits
+
 #include "tst_faulthits.moc"

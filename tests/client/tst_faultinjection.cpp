@@ -1,15 +1,14 @@
 #include "sync/client/networktransport.h"
 #include "tests/client/faultlab.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_faultinjection {
+
 using End = TransportReply::End;
 using Kind = Verdict::Kind;
-
-Q_DECLARE_METATYPE(daybook::TransportReply)
 
 /// What faults do to a request, and what the client makes of it.
 class TestFaultInjection : public QObject
@@ -38,7 +37,7 @@ void TestFaultInjection::losesRequests()
     FaultLab lab({fault("lose-request")});
     lab.send();
     QVERIFY(lab.replies.isEmpty());
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.network.count(), 0U);
     QCOMPARE(lab.verdict(), Kind::Unknown);
 }
@@ -49,14 +48,14 @@ void TestFaultInjection::losesReplies()
     lab.send();
     QCOMPARE(lab.network.count(), 1U);
     lab.network.answerLast(problemReply(403, "FORBIDDEN"));
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.verdict(), Kind::Unknown);
 
     lab.send();
     TransportReply notConnected;
     notConnected.end = End::NotConnected; // nothing to lose
     lab.network.answerLast(notConnected);
-    QTRY_COMPARE(lab.replies.size(), 2);
+    WAIT_COMPARE(lab.replies.size(), 2);
     QCOMPARE(lab.verdict(), Kind::NotReachable);
 }
 
@@ -66,7 +65,7 @@ void TestFaultInjection::cutsReplies()
     lab.send();
     QCOMPARE(lab.network.count(), 1U); // the server acts
     lab.network.answerLast(ownReply(201, "{}", {{"ETag", "\"1\""}}));
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.verdict(), Kind::Unexpected);
 }
 
@@ -92,12 +91,12 @@ void TestFaultInjection::cutsAsTheRealNetworkReportsIt()
     TransportRequest request = requestTo({});
     request.url = server.url();
     const auto call = network.send(request, [&real](const TransportReply &reply) { real.append(reply); });
-    QTRY_COMPARE(real.size(), 1);
+    WAIT_COMPARE(real.size(), 1);
 
     FaultLab lab({fault("cut-reply")});
     lab.send();
     lab.network.answerLast(whole);
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.replies[0].end, real[0].end);
     QCOMPARE(lab.replies[0].status, real[0].status);
     QCOMPARE(lab.replies[0].headers, real[0].headers);
@@ -112,7 +111,7 @@ void TestFaultInjection::repliesWithoutEnd()
     lab.send(QStringLiteral("/v1/entries"), Milliseconds(100));
     QCOMPARE(lab.network.count(), 1U); // the server acts
     lab.network.answerLast(ownReply(201, "{}"));
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QVERIFY(elapsed.elapsed() >= 95);
     QCOMPARE(lab.verdict(), Kind::Unknown);
 
@@ -120,7 +119,7 @@ void TestFaultInjection::repliesWithoutEnd()
     TransportReply notConnected;
     notConnected.end = End::NotConnected; // there is no reply that could go on for ever
     lab.network.answerLast(notConnected);
-    QTRY_COMPARE(lab.replies.size(), 2);
+    WAIT_COMPARE(lab.replies.size(), 2);
     QCOMPARE(lab.verdict(), Kind::NotReachable);
 }
 
@@ -134,13 +133,13 @@ void TestFaultInjection::lateAsTheRealNetworkReportsIt()
     request.url = server.url();
     request.deadline = Milliseconds(1000);
     const auto call = network.send(request, [&real](const TransportReply &reply) { real.append(reply); });
-    QTRY_COMPARE(real.size(), 1);
+    WAIT_COMPARE(real.size(), 1);
 
     for (const char *text : {"endless-reply", "latency=60000"}) {
         FaultLab lab({fault(text)});
         lab.send(QStringLiteral("/v1/entries"), Milliseconds(50));
         lab.network.answerLast(ownReply(201, "{}"));
-        QTRY_COMPARE(lab.replies.size(), 1);
+        WAIT_COMPARE(lab.replies.size(), 1);
         QCOMPARE(lab.replies[0].end, real[0].end);
         QCOMPARE(lab.replies[0].status, real[0].status);
         QCOMPARE(lab.replies[0].headers, real[0].headers);
@@ -160,7 +159,7 @@ void TestFaultInjection::spoilsIfMatch()
     const QList<std::pair<QByteArray, QByteArray>> sent = {{"If-Match", "\"0\""}, {"Idempotency-Key", "k"}};
     QCOMPARE(lab.network.last().headers, sent);
     lab.network.answerLast(problemReply(412, "VERSION_CONFLICT")); // the server's own word
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.replies[0].status, 412);
 }
 
@@ -190,7 +189,7 @@ void TestFaultInjection::refuses()
     QFETCH(const Kind, kind);
     FaultLab lab({fault(QTest::currentDataTag())});
     lab.send();
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.network.count(), 0U);
     QCOMPARE(lab.verdict(), kind);
 }
@@ -199,7 +198,7 @@ void TestFaultInjection::showsAPage()
 {
     FaultLab lab({fault("html")});
     lab.send();
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.network.count(), 0U);
     QCOMPARE(lab.replies.last().status, 200);
     QCOMPARE(lab.verdict(), Kind::Unexpected);
@@ -211,14 +210,14 @@ void TestFaultInjection::delays()
     QElapsedTimer elapsed;
     elapsed.start();
     lab.send();
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QVERIFY(elapsed.elapsed() >= 95);
     QCOMPARE(lab.verdict(), Kind::Refused);
 
     lab.send();
     lab.network.answerLast(problemReply(401, "TOKEN_EXPIRED"));
     QCOMPARE(lab.replies.size(), 1);
-    QTRY_COMPARE(lab.replies.size(), 2);
+    WAIT_COMPARE(lab.replies.size(), 2);
     QCOMPARE(lab.verdict(), Kind::SessionExpired);
 }
 
@@ -227,7 +226,7 @@ void TestFaultInjection::latencyKeepsTheDeadline()
     FaultLab lab({fault("latency=600000")});
     lab.send(QStringLiteral("/v1/entries"), Milliseconds(50));
     lab.network.answerLast(problemReply(403, "FORBIDDEN"));
-    QTRY_COMPARE(lab.replies.size(), 1);
+    WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.verdict(), Kind::Unknown);
 }
 
@@ -242,9 +241,12 @@ void TestFaultInjection::destroyingTheCallTakesTheReplyBack()
     FaultLab after({fault("latency=20")});
     after.send();
     after.network.answerLast(problemReply(403, "FORBIDDEN"));
-    QTRY_COMPARE(after.replies.size(), 1); // later than anything of the first would have come
+    WAIT_COMPARE(after.replies.size(), 1); // later than anything of the first would have come
     QVERIFY(lab.replies.isEmpty());
 }
 
-QTEST_GUILESS_MAIN(TestFaultInjection)
+DAYBOOK_TEST(TestFaultInjection)
+
+} // namespace daybook::tst_faultinjection
+
 #include "tst_faultinjection.moc"

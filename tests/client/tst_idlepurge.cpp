@@ -2,10 +2,10 @@
 
 #include "models/store/retention.h"
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_idlepurge {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 
 /// When the worker lets the store forget. What is forgotten is in tst_retention.
@@ -139,5 +139,8 @@ private:
     std::unique_ptr<Connection> m_connection;
 };
 
-QTEST_GUILESS_MAIN(tst_IdlePurge)
+DAYBOOK_TEST(tst_IdlePurge)
+
+} // namespace daybook::tst_idlepurge
+
 #include "tst_idlepurge.moc"

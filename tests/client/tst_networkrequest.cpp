@@ -1,13 +1,14 @@
 #include "sync/client/networkrequest.h"
 #include "sync/client/networktransport.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QSet>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_networkrequest {
+
 using End = TransportReply::End;
 using Step = ScriptedServer::Step;
 
@@ -42,8 +43,6 @@ struct Exchange
 };
 
 } // namespace
-
-Q_DECLARE_METATYPE(daybook::TransportReply::End)
 
 class TestNetworkRequest : public QObject
 {
@@ -163,7 +162,7 @@ void TestNetworkRequest::sendsExactlyWhatItIsGiven()
     TransportRequest request = requestTo(server.url(QStringLiteral("/v1/entries/x")), method);
     request.headers.emplaceBack("If-Match", "\"3\"");
     Exchange exchange(transport, request);
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(server.requests().size(), 1);
     const QByteArray sent = server.requests().first();
     QVERIFY(sent.startsWith(method + " /v1/entries/x HTTP/1.1\r\n"));
@@ -179,7 +178,7 @@ void TestNetworkRequest::keepsHeadAndBody()
         {Step{.bytes = ScriptedServer::reply(200, "{\"a\":1}", "ETag: \"7\"\r\nDaybook-Protocol: 1\r\n")}});
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url()));
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.body, QByteArray("{\"a\":1}"));
     QCOMPARE(exchange.reply.header("etag"), QByteArray("\"7\""));
     QCOMPARE(exchange.reply.header("daybook-protocol"), QByteArray("1"));
@@ -192,7 +191,7 @@ void TestNetworkRequest::refusedPortIsNotConnected()
     server.stopListening();
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url()));
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NotConnected);
     QVERIFY(!exchange.reply.errorText.isEmpty());
 }
@@ -203,7 +202,7 @@ void TestNetworkRequest::unreachableNetworkIsNotConnected()
     NetworkTransport transport;
     // Nobody can connect to the broadcast address: the system itself says so.
     Exchange exchange(transport, requestTo(QUrl(QStringLiteral("http://255.255.255.255:9/v1/entries"))));
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NotConnected);
     QVERIFY(!exchange.reply.errorText.isEmpty());
 }
@@ -244,10 +243,10 @@ void TestNetworkRequest::deadlineEndsSilence()
     QElapsedTimer elapsed;
     elapsed.start();
     Exchange exchange(transport, request);
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QVERIFY(elapsed.elapsed() >= 990);
     QCOMPARE(exchange.reply.end, End::NoReply);
-    QTRY_COMPARE(server.openConnections(), 0);
+    WAIT_COMPARE(server.openConnections(), 0);
 }
 
 /// The connection stands, but the handshake before the first byte of the request never ends.
@@ -260,7 +259,7 @@ void TestNetworkRequest::deadlineBeforeAnythingLeftIsNotConnected()
     TransportRequest request = requestTo(url);
     request.deadline = Milliseconds(2000);
     Exchange exchange(transport, request);
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(server.requests().size(), 1); // the greeting of the handshake
     QCOMPARE(exchange.reply.end, End::NotConnected);
 }
@@ -272,10 +271,10 @@ void TestNetworkRequest::deadlineEndsADrip()
     TransportRequest request = requestTo(server.url());
     request.deadline = Milliseconds(1000);
     Exchange exchange(transport, request);
-    QTRY_COMPARE(exchange.ends, 1);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NoReply);
     QCOMPARE(exchange.reply.status, 0);
-    QTRY_COMPARE(server.openConnections(), 0);
+    WAIT_COMPARE(server.openConnections(), 0);
     QCOMPARE(exchange.ends, 1);
 }
 
@@ -284,9 +283,9 @@ void TestNetworkRequest::destroyingTheCallAborts()
     ScriptedServer server({Step{}});
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url()));
-    QTRY_COMPARE(server.requests().size(), 1);
+    WAIT_COMPARE(server.requests().size(), 1);
     exchange.call.reset();
-    QTRY_COMPARE(server.openConnections(), 0);
+    WAIT_COMPARE(server.openConnections(), 0);
     QCOMPARE(exchange.ends, 0);
 }
 
@@ -300,7 +299,7 @@ void TestNetworkRequest::callMayEndInItsHandler()
         call.reset();
         ++ends;
     });
-    QTRY_COMPARE(ends, 1);
+    WAIT_COMPARE(ends, 1);
 }
 
 void TestNetworkRequest::transportMayEndFirst()
@@ -308,10 +307,10 @@ void TestNetworkRequest::transportMayEndFirst()
     ScriptedServer server({Step{}});
     auto transport = std::make_unique<NetworkTransport>();
     Exchange exchange(*transport, requestTo(server.url()));
-    QTRY_COMPARE(server.requests().size(), 1);
+    WAIT_COMPARE(server.requests().size(), 1);
     transport.reset();
     exchange.call.reset();
-    QTRY_COMPARE(server.openConnections(), 0);
+    WAIT_COMPARE(server.openConnections(), 0);
     QCOMPARE(exchange.ends, 0);
 }
 
@@ -321,7 +320,7 @@ void TestNetworkRequest::cookiesAreNotKept()
     NetworkTransport transport;
     for (int i = 1; i <= 2; ++i) {
         Exchange exchange(transport, requestTo(server.url()));
-        QTRY_COMPARE(exchange.ends, 1);
+        WAIT_COMPARE(exchange.ends, 1);
         QVERIFY(!server.requests().constLast().toLower().contains("\r\ncookie:"));
     }
 }
@@ -357,5 +356,8 @@ void TestNetworkRequest::managerRepeatsByItself()
     QCOMPARE(QSet<QByteArray>(server.requests().begin(), server.requests().end()).size(), 1);
 }
 
-QTEST_GUILESS_MAIN(TestNetworkRequest)
+DAYBOOK_TEST(TestNetworkRequest)
+
+} // namespace daybook::tst_networkrequest
+
 #include "tst_networkrequest.moc"

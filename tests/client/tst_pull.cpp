@@ -1,8 +1,10 @@
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_pull {
+
 using namespace std::chrono_literals;
 using End = TransportReply::End;
 using Reach = SyncFacts::Connection;
@@ -40,7 +42,7 @@ private Q_SLOTS:
         QCOMPARE(w().facts.connection, Reach::Online);
         QCOMPARE(w().facts.received, 0);
         QVERIFY(!w().facts.busy);
-        QTRY_COMPARE(w().idleCount, 1);
+        WAIT_COMPARE(w().idleCount, 1);
         QVERIFY(SyncWorld::isHeld(w().pullTransport->last()));
         QVERIFY(w().pullTransport->last().deadline > exchangeDeadline + 20s);
 
@@ -352,5 +354,8 @@ private:
     QString m_epoch; ///< of the server's database
 };
 
-QTEST_GUILESS_MAIN(TestPull)
+DAYBOOK_TEST(TestPull)
+
+} // namespace daybook::tst_pull
+
 #include "tst_pull.moc"

@@ -1,10 +1,9 @@
 #include "sync/client/requestbuilder.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_requestbuilder {
 
 namespace {
 
@@ -153,5 +152,8 @@ void TestRequestBuilder::noTokenStandsInAUrl()
     }
 }
 
-QTEST_APPLESS_MAIN(TestRequestBuilder)
+DAYBOOK_TEST(TestRequestBuilder)
+
+} // namespace daybook::tst_requestbuilder
+
 #include "tst_requestbuilder.moc"

@@ -3,10 +3,10 @@
 #include "models/store/payload.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_resultclassifier {
 
-using namespace daybook;
 using Kind = Verdict::Kind;
 using Headers = QList<std::pair<QByteArray, QByteArray>>;
 
@@ -124,9 +124,6 @@ Expected sessionExpired(ProblemCode problem)
 }
 
 } // namespace
-
-Q_DECLARE_METATYPE(TransportReply)
-Q_DECLARE_METATYPE(Expected)
 
 class TestResultClassifier : public QObject
 {
@@ -454,5 +451,8 @@ void TestResultClassifier::detailNamesMembersAndStaysShort()
     QCOMPARE(detailOf().size(), 500);
 }
 
-QTEST_APPLESS_MAIN(TestResultClassifier)
+DAYBOOK_TEST(TestResultClassifier)
+
+} // namespace daybook::tst_resultclassifier
+
 #include "tst_resultclassifier.moc"

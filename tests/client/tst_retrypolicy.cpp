@@ -1,12 +1,11 @@
 #include "sync/client/httpdate.h"
 #include "sync/client/retryafter.h"
 #include "sync/client/retrypolicy.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_retrypolicy {
 
 namespace {
 
@@ -154,5 +153,8 @@ void TestRetryPolicy::clockDifferences()
     QCOMPARE(difference("Tue, 13 Jan 2026 08:00:00 GMT", -5000), std::nullopt); // set back meanwhile
 }
 
-QTEST_APPLESS_MAIN(TestRetryPolicy)
+DAYBOOK_TEST(TestRetryPolicy)
+
+} // namespace daybook::tst_retrypolicy
+
 #include "tst_retrypolicy.moc"

@@ -4,12 +4,13 @@
 #include "tests/support/faketransport.h"
 #include "tests/support/fakewakeup.h"
 #include "tests/support/memorytokenstore.h"
+#include "tests/support/testing.h"
 
 #include <QLockFile>
 #include <QTemporaryDir>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_session {
+
 using Kind = SessionAnswer::Kind;
 
 namespace {
@@ -77,8 +78,6 @@ struct World
 };
 
 } // namespace
-
-Q_DECLARE_METATYPE(TransportReply)
 
 class TestSession : public QObject
 {
@@ -411,5 +410,8 @@ void TestSession::destroyingAborts()
     QCOMPARE(world.answers.size(), 1);
 }
 
-QTEST_APPLESS_MAIN(TestSession)
+DAYBOOK_TEST(TestSession)
+
+} // namespace daybook::tst_session
+
 #include "tst_session.moc"

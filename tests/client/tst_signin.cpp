@@ -1,11 +1,11 @@
 #include "sync/client/signin.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_signin {
 
 namespace {
 
@@ -41,8 +41,6 @@ struct Desk
 };
 
 } // namespace
-
-Q_DECLARE_METATYPE(TransportReply)
 
 class TestSignIn : public QObject
 {
@@ -131,7 +129,7 @@ void TestSignIn::origins()
         QCOMPARE(desk.outcomes.at(0).account.serverOrigin, origin);
         return;
     }
-    QTRY_COMPARE(desk.errors.size(), 1);
+    WAIT_COMPARE(desk.errors.size(), 1);
     QCOMPARE(desk.errors[0].kind, ErrorKind::InvalidArgument);
     QCOMPARE(desk.network.count(), 0U);
 }
@@ -214,5 +212,8 @@ void TestSignIn::destroyingAborts()
     QVERIFY(!network.isOpen(0));
 }
 
-QTEST_GUILESS_MAIN(TestSignIn)
+DAYBOOK_TEST(TestSignIn)
+
+} // namespace daybook::tst_signin
+
 #include "tst_signin.moc"

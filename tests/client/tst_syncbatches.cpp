@@ -1,8 +1,9 @@
 #include "sync/client/faultinjection.h"
 #include "tests/support/batchreply.h"
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_syncbatches {
 
 /// Many operations in one request: each is judged as if it had gone alone.
 class TestSyncBatches : public QObject
@@ -270,5 +271,8 @@ private:
     std::unique_ptr<SyncWorld> m_world;
 };
 
-QTEST_GUILESS_MAIN(TestSyncBatches)
+DAYBOOK_TEST(TestSyncBatches)
+
+} // namespace daybook::tst_syncbatches
+
 #include "tst_syncbatches.moc"

@@ -1,8 +1,8 @@
 #include "sync/client/syncpass.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_syncpass {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 
 class tst_SyncPass : public QObject
@@ -156,5 +156,8 @@ private:
     Instant m_now = fromEpochMilliseconds(1'768'291'200'000);
 };
 
-QTEST_GUILESS_MAIN(tst_SyncPass)
+DAYBOOK_TEST(tst_SyncPass)
+
+} // namespace daybook::tst_syncpass
+
 #include "tst_syncpass.moc"

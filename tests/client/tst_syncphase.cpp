@@ -1,10 +1,9 @@
 #include "sync/client/syncphase.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <map>
 
-using namespace daybook;
+namespace daybook::tst_syncphase {
 
 namespace {
 
@@ -133,5 +132,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_SyncPhase)
+DAYBOOK_TEST(tst_SyncPhase)
+
+} // namespace daybook::tst_syncphase
+
 #include "tst_syncphase.moc"

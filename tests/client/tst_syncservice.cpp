@@ -6,15 +6,16 @@
 #include "models/store/transaction.h"
 #include "tests/support/memorytokenstore.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <filesystem>
 
-using namespace daybook;
+namespace daybook::tst_syncservice {
+
 using Reach = SyncFacts::Connection;
 
 namespace {
@@ -54,7 +55,7 @@ private Q_SLOTS:
             QCOMPARE(facts, service.facts());
         });
         service.start();
-        QTRY_COMPARE(idle.count(), 1);
+        WAIT_COMPARE(idle.count(), 1);
         QCOMPARE(changed, QList({id, id})); // sending, then waiting for confirmation
         QCOMPARE(service.facts().connection, Reach::NotResponding);
         QCOMPARE(m_store->entry(id).value().sync.state, SyncState::AwaitingReply);
@@ -69,7 +70,7 @@ private Q_SLOTS:
         QSignalSpy idle(&service, &SyncService::idle);
         service.start();
         service.syncNow();
-        QTRY_VERIFY(!idle.isEmpty());
+        WAIT_VERIFY(!idle.isEmpty());
         QCOMPARE(service.facts().connection, Reach::NotReachable);
         QVERIFY(service.facts().nextAttemptAt.has_value());
         QCOMPARE(m_store->entry(id).value().sync.state, SyncState::Waiting);
@@ -82,15 +83,15 @@ private Q_SLOTS:
         SyncService service(configuration());
         QSignalSpy stopped(&service, &SyncService::stopped);
         service.start();
-        QTRY_COMPARE(server.requests().size(), 1);
+        WAIT_COMPARE(server.requests().size(), 1);
         QElapsedTimer time;
         time.start();
         service.stop();
         service.syncNow(); // too late, and harmless
-        QTRY_COMPARE(stopped.count(), 1);
+        WAIT_COMPARE(stopped.count(), 1);
         QVERIFY(time.elapsed() < 3000);
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
-        QTRY_COMPARE(server.openConnections(), 0);
+        WAIT_COMPARE(server.openConnections(), 0);
     }
 
     void destroyingItStopsIt()
@@ -100,7 +101,7 @@ private Q_SLOTS:
         {
             SyncService service(configuration());
             service.start();
-            QTRY_COMPARE(server.requests().size(), 1);
+            WAIT_COMPARE(server.requests().size(), 1);
         }
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
     }
@@ -112,7 +113,7 @@ private Q_SLOTS:
         SyncService neverStarted(configuration());
         QSignalSpy stopped(&neverStarted, &SyncService::stopped);
         neverStarted.stop();
-        QTRY_COMPARE(stopped.count(), 1);
+        WAIT_COMPARE(stopped.count(), 1);
         for (int i = 0; i < 20; ++i) {
             SyncService startedAndGone(configuration());
             startedAndGone.start();
@@ -146,11 +147,11 @@ private Q_SLOTS:
         QSignalSpy idle(&service, &SyncService::idle);
         service.setWorkingOffline(true);
         service.start();
-        QTRY_VERIFY(idle.count() > 0);
+        WAIT_VERIFY(idle.count() > 0);
         QCOMPARE(service.facts().connection, Reach::WorkingOffline);
         QVERIFY(server.requests().isEmpty());
         service.setWorkingOffline(false);
-        QTRY_COMPARE(server.requests().size(), 1);
+        WAIT_COMPARE(server.requests().size(), 1);
     }
 
     void faultsComeAndGoWhileItRuns()
@@ -162,7 +163,7 @@ private Q_SLOTS:
         SyncService service(faulty);
         QSignalSpy idle(&service, &SyncService::idle);
         service.start();
-        QTRY_COMPARE(m_store->queueSummary().value().permanentFailed, 1);
+        WAIT_COMPARE(m_store->queueSummary().value().permanentFailed, 1);
         const auto isSent = [&server] {
             const QList<QByteArray> requests = server.requests();
             return std::any_of(requests.begin(), requests.end(), [](const QByteArray &request) {
@@ -173,7 +174,7 @@ private Q_SLOTS:
         service.setFaults({});
         QVERIFY(m_store->retryChange(onlyOperation().entryId));
         service.wake(AttemptTrigger::Manual);
-        QTRY_VERIFY(isSent());
+        WAIT_VERIFY(isSent());
     }
 
     void hitsAreToldInTheOwnersThread()
@@ -192,7 +193,7 @@ private Q_SLOTS:
             stillOn = left;
         });
         service.start();
-        QTRY_COMPARE(hits.size(), 1);
+        WAIT_COMPARE(hits.size(), 1);
         QCOMPARE(hits[0].fault, QStringLiteral("status=422"));
         QCOMPARE(hits[0].request, QStringLiteral("POST /v1/entries"));
         QCOMPARE(hits[0].operationId, onlyOperation().id.toString());
@@ -215,7 +216,7 @@ private Q_SLOTS:
             QThread::msleep(1);
         QCOMPARE(hits.count(), 0);
         service.setFaults({});
-        QTRY_COMPARE(hits.count(), 1);
+        WAIT_COMPARE(hits.count(), 1);
         QVERIFY(hits[0][1].value<QList<Fault>>().isEmpty());
     }
 
@@ -229,11 +230,11 @@ private Q_SLOTS:
         QSignalSpy failed(&service, &SyncService::storeFailed);
         QSignalSpy idle(&service, &SyncService::idle);
         service.start();
-        QTRY_COMPARE(idle.count(), 1);
+        WAIT_COMPARE(idle.count(), 1);
         QCOMPARE(failed.count(), 1);
         QCOMPARE(service.facts().connection, Reach::Paused);
         service.syncNow();
-        QTRY_COMPARE(failed.count(), 2);
+        WAIT_COMPARE(failed.count(), 2);
     }
 
     void aStoreThatCannotBeOpenedIsTriedAgain()
@@ -251,9 +252,9 @@ private Q_SLOTS:
         SyncService service(broken);
         QSignalSpy failed(&service, &SyncService::storeFailed);
         service.start();
-        QTRY_VERIFY(failed.count() >= 2);
+        WAIT_VERIFY(failed.count() >= 2);
         std::filesystem::rename(path().toStdString(), broken.databasePath.toStdString());
-        QTRY_COMPARE(server.requests().size(), 1);
+        WAIT_COMPARE(server.requests().size(), 1);
     }
 
 private:
@@ -296,5 +297,8 @@ private:
     std::unique_ptr<AccountStore> m_store;
 };
 
-QTEST_GUILESS_MAIN(tst_SyncService)
+DAYBOOK_TEST(tst_SyncService)
+
+} // namespace daybook::tst_syncservice
+
 #include "tst_syncservice.moc"

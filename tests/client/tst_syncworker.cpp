@@ -1,13 +1,14 @@
 #include "sync/client/syncworker.h"
 
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
 #include <QSignalSpy>
 #include <QSqlQuery>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_syncworker {
+
 using namespace std::chrono_literals;
 using End = TransportReply::End;
 using Reach = SyncFacts::Connection;
@@ -45,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(m_world->facts.lastSyncedAt, std::optional(m_world->clock.now()));
         QCOMPARE(m_world->facts.nextAttemptAt, std::nullopt);
         QCOMPARE(m_world->facts.lastErrorCode, QString());
-        QTRY_COMPARE(m_world->idleCount, 1);
+        WAIT_COMPARE(m_world->idleCount, 1);
         QVERIFY(!m_world->wakeup->pending());
     }
 
@@ -54,7 +55,7 @@ private Q_SLOTS:
         m_world->start();
         m_world->serve();
         QCOMPARE(m_world->transport->count(), size_t(0));
-        QTRY_COMPARE(m_world->idleCount, 1);
+        WAIT_COMPARE(m_world->idleCount, 1);
         QVERIFY(!m_world->wakeup->pending());
         QVERIFY(SyncWorld::isHeld(m_world->pullTransport->last()));
     }
@@ -222,7 +223,7 @@ private Q_SLOTS:
         m_world->add(2);
         m_world->start();
         QCOMPARE(m_world->facts.connection, Reach::SignInNeeded);
-        QTRY_COMPARE(m_world->idleCount, 1);
+        WAIT_COMPARE(m_world->idleCount, 1);
         QCOMPARE(m_world->transport->count(), size_t(0));
         QCOMPARE(m_world->operation(m_world->store->entriesAfter({}, {}, 1).value().first().id).attemptCount,
                  0);
@@ -369,5 +370,8 @@ private:
     std::unique_ptr<SyncWorld> m_world;
 };
 
-QTEST_GUILESS_MAIN(tst_SyncWorker)
+DAYBOOK_TEST(tst_SyncWorker)
+
+} // namespace daybook::tst_syncworker
+
 #include "tst_syncworker.moc"

@@ -1,10 +1,10 @@
 #include "sync/client/syncworker.h"
 
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_syncworkerclock {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 using End = TransportReply::End;
 
@@ -77,9 +77,6 @@ constexpr char rateLimited[] = "RATE_LIMITED";
 
 } // namespace
 
-Q_DECLARE_METATYPE(Scene)
-Q_DECLARE_METATYPE(Change)
-
 /// A clock that is wrong by a year, set in the middle of anything, and a night's sleep: none of it makes the
 /// queue wait longer than the minute after which the worker looks at the clock, or keeps it busy.
 class tst_SyncWorkerClock : public QObject
@@ -143,5 +140,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_SyncWorkerClock)
+DAYBOOK_TEST(tst_SyncWorkerClock)
+
+} // namespace daybook::tst_syncworkerclock
+
 #include "tst_syncworkerclock.moc"

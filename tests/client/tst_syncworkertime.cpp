@@ -1,15 +1,13 @@
 #include "sync/client/syncworker.h"
 
 #include "tests/support/syncworld.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_syncworkertime {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 using End = TransportReply::End;
 using Reach = SyncFacts::Connection;
-
-Q_DECLARE_METATYPE(daybook::TransportReply)
 
 /// When the worker tries, waits and wakes.
 class tst_SyncWorkerTime : public QObject
@@ -380,5 +378,8 @@ private:
     std::unique_ptr<SyncWorld> m_world;
 };
 
-QTEST_GUILESS_MAIN(tst_SyncWorkerTime)
+DAYBOOK_TEST(tst_SyncWorkerTime)
+
+} // namespace daybook::tst_syncworkertime
+
 #include "tst_syncworkertime.moc"

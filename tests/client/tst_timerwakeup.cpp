@@ -1,9 +1,9 @@
 #include "sync/client/timerwakeup.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_timerwakeup {
 
 class TestTimerWakeup : public QObject
 {
@@ -24,7 +24,7 @@ void TestTimerWakeup::wakesOnce()
     QElapsedTimer elapsed;
     elapsed.start();
     wakeup.schedule(Milliseconds(30));
-    QTRY_COMPARE(woken, 1);
+    WAIT_COMPARE(woken, 1);
     QVERIFY(elapsed.elapsed() >= 25);
 }
 
@@ -35,7 +35,7 @@ void TestTimerWakeup::replacesWhatWasPending()
     wakeup.onWake([&] { ++woken; });
     wakeup.schedule(std::chrono::hours(1));
     wakeup.schedule(Milliseconds(0));
-    QTRY_COMPARE(woken, 1);
+    WAIT_COMPARE(woken, 1);
 }
 
 void TestTimerWakeup::cancels()
@@ -49,7 +49,7 @@ void TestTimerWakeup::cancels()
     wakeup.schedule(Milliseconds(1));
     wakeup.cancel();
     other.schedule(Milliseconds(20));
-    QTRY_COMPARE(later, 1);
+    WAIT_COMPARE(later, 1);
     QCOMPARE(woken, 0);
 }
 
@@ -62,8 +62,11 @@ void TestTimerWakeup::mayScheduleWhileWaking()
             wakeup.schedule(Milliseconds(0));
     });
     wakeup.schedule(Milliseconds(0));
-    QTRY_COMPARE(woken, 3);
+    WAIT_COMPARE(woken, 3);
 }
 
-QTEST_GUILESS_MAIN(TestTimerWakeup)
+DAYBOOK_TEST(TestTimerWakeup)
+
+} // namespace daybook::tst_timerwakeup
+
 #include "tst_timerwakeup.moc"

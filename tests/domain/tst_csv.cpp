@@ -1,11 +1,11 @@
 #include "models/domain/csvguess.h"
 #include "models/domain/csvreader.h"
+#include "tests/support/testing.h"
 
 #include <QScopeGuard>
-#include <QTest>
 #include <QTimeZone>
 
-using namespace daybook;
+namespace daybook::tst_csv {
 
 /// Table files of other programs: their text, their rows, and the one rule by which a whole file is read.
 class TestCsv : public QObject
@@ -404,5 +404,8 @@ void TestCsv::formulasAreTextAndComeBack()
     }
 }
 
-QTEST_GUILESS_MAIN(TestCsv)
+DAYBOOK_TEST(TestCsv)
+
+} // namespace daybook::tst_csv
+
 #include "tst_csv.moc"

@@ -1,10 +1,9 @@
 #include "models/domain/decimalvalue.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <limits>
 
-using namespace daybook;
+namespace daybook::tst_decimalvalue {
 
 class TestDecimalValue : public QObject
 {
@@ -230,5 +229,8 @@ void TestDecimalValue::refusesThousandthsOutOfRange()
     QVERIFY(!DecimalValue::fromThousandths(std::numeric_limits<qint64>::min()).ok());
 }
 
-QTEST_GUILESS_MAIN(TestDecimalValue)
+DAYBOOK_TEST(TestDecimalValue)
+
+} // namespace daybook::tst_decimalvalue
+
 #include "tst_decimalvalue.moc"

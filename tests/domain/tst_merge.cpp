@@ -1,8 +1,7 @@
 #include "models/domain/merge.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_merge {
 
 namespace {
 
@@ -76,5 +75,8 @@ void TestMerge::anotherOffsetIsNoChange()
     QCOMPARE(outcome.fields, mine);
 }
 
-QTEST_GUILESS_MAIN(TestMerge)
+DAYBOOK_TEST(TestMerge)
+
+} // namespace daybook::tst_merge
+
 #include "tst_merge.moc"

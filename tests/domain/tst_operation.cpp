@@ -1,11 +1,11 @@
 #include "models/domain/operation.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <map>
 #include <set>
 
-using namespace daybook;
+namespace daybook::tst_operation {
+
 using enum OperationState;
 
 class TestOperation : public QObject
@@ -70,5 +70,8 @@ void TestOperation::namesAreUnique()
     QVERIFY(!names.contains(QString()));
 }
 
-QTEST_GUILESS_MAIN(TestOperation)
+DAYBOOK_TEST(TestOperation)
+
+} // namespace daybook::tst_operation
+
 #include "tst_operation.moc"

@@ -1,9 +1,9 @@
 #include "models/domain/recordedat.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
 #include <QTimeZone>
 
-using namespace daybook;
+namespace daybook::tst_recordedat {
 
 namespace {
 
@@ -176,5 +176,8 @@ void TestRecordedAt::findsTheMomentsOfAWallClock()
     QCOMPARE(found.join(u' '), moments);
 }
 
-QTEST_GUILESS_MAIN(TestRecordedAt)
+DAYBOOK_TEST(TestRecordedAt)
+
+} // namespace daybook::tst_recordedat
+
 #include "tst_recordedat.moc"

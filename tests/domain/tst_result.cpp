@@ -1,10 +1,9 @@
 #include "models/domain/result.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <memory>
 
-using namespace daybook;
+namespace daybook::tst_result {
 
 class TestResult : public QObject
 {
@@ -26,5 +25,8 @@ void TestResult::whatATemporaryHeldOutlivesIt()
     QCOMPARE(*dereferenced + *value, 14);
 }
 
-QTEST_GUILESS_MAIN(TestResult)
+DAYBOOK_TEST(TestResult)
+
+} // namespace daybook::tst_result
+
 #include "tst_result.moc"

@@ -1,11 +1,10 @@
 #include "models/domain/attempt.h"
 #include "models/domain/operation.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <vector>
 
-using namespace daybook;
+namespace daybook::tst_syncstate {
 
 class TestSyncState : public QObject
 {
@@ -79,5 +78,8 @@ void TestSyncState::nothingUnfinishedIsSynced()
 
 void TestSyncState::aLocalEntryIsLocal() { QCOMPARE(deriveSyncStatus({}, true).state, SyncState::LocalOnly); }
 
-QTEST_GUILESS_MAIN(TestSyncState)
+DAYBOOK_TEST(TestSyncState)
+
+} // namespace daybook::tst_syncstate
+
 #include "tst_syncstate.moc"

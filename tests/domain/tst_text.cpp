@@ -1,10 +1,9 @@
 #include "models/domain/ids.h"
 #include "models/domain/random.h"
 #include "models/domain/text.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_text {
 
 class TestText : public QObject
 {
@@ -97,5 +96,8 @@ void TestText::idsAreVersion4AndRepeatable()
     }
 }
 
-QTEST_GUILESS_MAIN(TestText)
+DAYBOOK_TEST(TestText)
+
+} // namespace daybook::tst_text
+
 #include "tst_text.moc"

@@ -1,8 +1,7 @@
 #include "models/domain/trend.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_trend {
 
 class TestTrend : public QObject
 {
@@ -59,5 +58,8 @@ private:
     }
 };
 
-QTEST_GUILESS_MAIN(TestTrend)
+DAYBOOK_TEST(TestTrend)
+
+} // namespace daybook::tst_trend
+
 #include "tst_trend.moc"

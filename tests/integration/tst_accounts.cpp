@@ -1,12 +1,12 @@
 #include "tests/integration/signedin.h"
 #include "tests/support/files.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 #include <QDirIterator>
 #include <QElapsedTimer>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_accounts {
 
 /// People who come and go: nothing of theirs is lost, and nothing reaches anybody else.
 class TestAccounts : public QObject
@@ -587,5 +587,8 @@ void TestAccounts::conflictsAreDecided()
     QCOMPARE(there.value(ids[2]).thousandths, 71'000);
 }
 
-QTEST_GUILESS_MAIN(TestAccounts)
+DAYBOOK_TEST(TestAccounts)
+
+} // namespace daybook::tst_accounts
+
 #include "tst_accounts.moc"

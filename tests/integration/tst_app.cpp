@@ -1,11 +1,11 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 #include <QFile>
 #include <QImage>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_app {
 
 /// The real window's program as a process, offscreen.
 class TestApp : public QObject
@@ -106,7 +106,7 @@ void TestApp::aSecondStartHandsOver()
     const auto second = m.here.startApp();
     QVERIFY(second->waitForFinished(patience));
     QCOMPARE(second->exitCode(), 0);
-    QTRY_COMPARE(first->state(), QProcess::Running); // its start may not be heard of yet
+    WAIT_COMPARE(first->state(), QProcess::Running); // its start may not be heard of yet
     first->terminate();
     first->waitForFinished(patience);
 }
@@ -180,5 +180,8 @@ void TestApp::refusesBadInput()
     QVERIFY2(said.contains("daybook: ") && said.contains(word), said);
 }
 
-QTEST_GUILESS_MAIN(TestApp)
+DAYBOOK_TEST(TestApp)
+
+} // namespace daybook::tst_app
+
 #include "tst_app.moc"

@@ -1,6 +1,7 @@
 #include "app/datafolder.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/program.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 #include <QFile>
@@ -9,9 +10,8 @@
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QTemporaryDir>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_cli {
 
 /// daybook-cli without a network: what it does, what it prints, how it ends.
 class TestCli : public QObject
@@ -311,5 +311,8 @@ void TestCli::knowsEveryFault()
         QVERIFY2(help.output.contains(name), name);
 }
 
-QTEST_GUILESS_MAIN(TestCli)
+DAYBOOK_TEST(TestCli)
+
+} // namespace daybook::tst_cli
+
 #include "tst_cli.moc"

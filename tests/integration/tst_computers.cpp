@@ -1,9 +1,9 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
 #include <QFile>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_computers {
 
 /// Several computers of one person and their server, all of them real programs.
 class TestComputers : public QObject
@@ -113,5 +113,8 @@ private:
     std::unique_ptr<Installation> m_laptop;
 };
 
-QTEST_GUILESS_MAIN(TestComputers)
+DAYBOOK_TEST(TestComputers)
+
+} // namespace daybook::tst_computers
+
 #include "tst_computers.moc"

@@ -1,9 +1,8 @@
 #include "models/domain/crashpoint.h"
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_crash {
 
 /// A process that ends itself at each named point between two effects, and what the next start makes of it.
 /// From Save to its confirmation the client ends twenty times at each.
@@ -327,5 +326,8 @@ void TestCrash::everyPointIsTested()
     }
 }
 
-QTEST_GUILESS_MAIN(TestCrash)
+DAYBOOK_TEST(TestCrash)
+
+} // namespace daybook::tst_crash
+
 #include "tst_crash.moc"

@@ -1,8 +1,7 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_faults {
 
 /// The network lab of the real command line, before the real server: every conversation ends with the store
 /// verified.
@@ -241,5 +240,8 @@ void TestFaults::figuresAndReportTellNothingOfThePerson()
         QVERIFY2(!said.contains(secret), secret);
 }
 
-QTEST_GUILESS_MAIN(TestFaults)
+DAYBOOK_TEST(TestFaults)
+
+} // namespace daybook::tst_faults
+
 #include "tst_faults.moc"

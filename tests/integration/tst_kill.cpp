@@ -1,13 +1,13 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
 #include <QRandomGenerator>
 #include <QSet>
-#include <QTest>
 #include <QThread>
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_kill {
 
 /// Real processes killed (SIGKILL): with a request under way, and at random moments of a scripted run in
 /// which 50 entries are recorded and synced while command line, app and server die again and again.
@@ -159,5 +159,8 @@ void TestKill::fiftyEntriesSurviveTwoHundredKills()
     qInfo("%d kills", m_kills);
 }
 
-QTEST_GUILESS_MAIN(TestKill)
+DAYBOOK_TEST(TestKill)
+
+} // namespace daybook::tst_kill
+
 #include "tst_kill.moc"

@@ -1,13 +1,13 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
 #include <QRandomGenerator>
-#include <QTest>
 
 #include <array>
 #include <csignal>
 
-using namespace daybook;
+namespace daybook::tst_processes {
 
 /// Several real processes on one store: who may send, what comes of those who were stopped while they did,
 /// and that a person can go on editing meanwhile.
@@ -212,5 +212,8 @@ void TestProcesses::theLastIntentWinsWhileOthersSync()
     }
 }
 
-QTEST_GUILESS_MAIN(TestProcesses)
+DAYBOOK_TEST(TestProcesses)
+
+} // namespace daybook::tst_processes
+
 #include "tst_processes.moc"

@@ -1,11 +1,11 @@
 #include "tests/integration/twoservers.h"
+#include "tests/support/testing.h"
 
 #include <QDeadlineTimer>
-#include <QTest>
 
 #include <future>
 
-using namespace daybook;
+namespace daybook::tst_serverlosses {
 
 /// Eight devices write to two processes while one of them or their PostgreSQL goes away: what is confirmed is
 /// there once, nothing else is, and nobody has to start anything again.
@@ -158,5 +158,8 @@ void TestServerLosses::aProcessHangsAndGoesOn()
     writeDuring(lose, isMissing);
 }
 
-QTEST_GUILESS_MAIN(TestServerLosses)
+DAYBOOK_TEST(TestServerLosses)
+
+} // namespace daybook::tst_serverlosses
+
 #include "tst_serverlosses.moc"

@@ -1,12 +1,12 @@
 #include "models/domain/crashpoint.h"
 #include "tests/integration/twoservers.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
-#include <QTest>
 
 #include <future>
 
-using namespace daybook;
+namespace daybook::tst_serverprocesses {
 
 /// Two processes over one PostgreSQL keep the promises of one.
 class TestServerProcesses : public QObject
@@ -188,7 +188,7 @@ void TestServerProcesses::whoDiesWhileForgettingHasForgottenNothing()
     RawClient client(forgetful.url());
     client.send(ann.bytes(request));
     QCOMPARE(client.receive().status, 201);
-    QTRY_VERIFY(m_servers.ask(0, ann, request).header("Idempotency-Expires").isEmpty()); // its time is over
+    WAIT_VERIFY(m_servers.ask(0, ann, request).header("Idempotency-Expires").isEmpty()); // its time is over
 
     const Request receipt{.method = "GET", .target = "/v1/receipts", .key = request.key};
     forgetful.setVariable(crashAt, QString::fromLatin1(crashPointName(CrashPoint::ServerHalfPurged)));
@@ -199,5 +199,8 @@ void TestServerProcesses::whoDiesWhileForgettingHasForgottenNothing()
     QCOMPARE(m_servers.ask(0, ann, receipt).status, 404);
 }
 
-QTEST_GUILESS_MAIN(TestServerProcesses)
+DAYBOOK_TEST(TestServerProcesses)
+
+} // namespace daybook::tst_serverprocesses
+
 #include "tst_serverprocesses.moc"

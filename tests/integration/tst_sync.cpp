@@ -1,8 +1,7 @@
 #include "tests/integration/signedin.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_sync {
 
 /// The real command line against the real server: every conversation ends with the store verified and the
 /// server's rows compared.
@@ -259,5 +258,8 @@ void TestSync::twoProgramsSyncAtOnce()
         QCOMPARE(attemptsOf(m->operationsOf(field(entry, "clientEntryId")), 0).size(), 1);
 }
 
-QTEST_GUILESS_MAIN(TestSync)
+DAYBOOK_TEST(TestSync)
+
+} // namespace daybook::tst_sync
+
 #include "tst_sync.moc"

@@ -1,12 +1,13 @@
 #include "models/items/attemptmodel.h"
+#include "tests/support/testing.h"
 
 #include <QAbstractItemModelTester>
 #include <QElapsedTimer>
 #include <QItemSelectionModel>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_attemptmodel {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -189,5 +190,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAttemptModel)
+DAYBOOK_TEST(TestAttemptModel)
+
+} // namespace daybook::tst_attemptmodel
+
 #include "tst_attemptmodel.moc"

@@ -2,13 +2,14 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/syntheticentries.h"
+#include "tests/support/testing.h"
 
 #include <QAbstractItemModelTester>
 #include <QRandomGenerator>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_entrytablemodel {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -127,7 +128,7 @@ private Q_SLOTS:
     {
         constexpr int all = 10'000;
         Table table(all);
-        QTRY_COMPARE(table.rows(), all);
+        WAIT_COMPARE(table.rows(), all);
         const ClientEntryId kept = table.idAt(5000);
         table.model.keep(kept);
         for (int row = 0; row < all; row += EntryWindow::pageSize)
@@ -155,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(source.measures, 0); // nobody has looked yet
         QVERIFY(model.index(0, 0).data(EntryTableModel::IdRole).isValid());
         QCOMPARE(source.measures, 0);
-        QTRY_VERIFY(source.measures > 0);
+        WAIT_VERIFY(source.measures > 0);
     }
 
     void countsPieceByPiece()
@@ -243,7 +244,7 @@ private Q_SLOTS:
     void syncOnlyChangesJustUpdateRows()
     {
         Table table(1000);
-        QTRY_COMPARE(table.rows(), 1000);
+        WAIT_COMPARE(table.rows(), 1000);
         table.inserted.clear();
         QList<ClientEntryId> ids;
         for (const int number : {0, 5, 6, 900}) { // 900 is not in memory
@@ -255,7 +256,7 @@ private Q_SLOTS:
         const int measures = table.source.measures;
         table.model.entriesChanged(ids);
         QCOMPARE(table.updated.size(), 3);
-        QTRY_VERIFY(table.source.measures > measures);
+        WAIT_VERIFY(table.source.measures > measures);
         QCOMPARE(table.inserted.size() + table.removed.size() + table.moved.size() + table.reset.size(), 0);
         QVERIFY(table.agreesWithSource(880, 60));
     }
@@ -279,7 +280,7 @@ private Q_SLOTS:
         QFETCH(int, minutesNewer);
         QFETCH(int, expectedRow);
         Table table(6000);
-        QTRY_COMPARE(table.rows(), 6000);
+        WAIT_COMPARE(table.rows(), 6000);
         const QPersistentModelIndex selected = table.model.index(number, 0);
         Entry entry = SyntheticEntries::entry(number);
         entry.fields.recordedAt.instant += std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s);
@@ -294,7 +295,7 @@ private Q_SLOTS:
     void movesOfOneBatchSurviveAFullWindow()
     {
         Table table(10'000);
-        QTRY_COMPARE(table.rows(), 10'000);
+        WAIT_COMPARE(table.rows(), 10'000);
         for (int page = 0; page < EntryWindow::maximumPages; ++page)
             table.idAt(page * EntryWindow::pageSize);
         QList<ClientEntryId> ids;
@@ -308,8 +309,8 @@ private Q_SLOTS:
         const int measures = table.source.measures;
         table.model.entriesChanged(ids);
         QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
-        QTRY_VERIFY(table.source.measures > measures);
-        QTRY_VERIFY(table.agreesWithSource(0, 10'000));
+        WAIT_VERIFY(table.source.measures > measures);
+        WAIT_VERIFY(table.agreesWithSource(0, 10'000));
         QCOMPARE(table.rows(), 10'000);
         QCOMPARE(table.reset.size(), 0);
     }
@@ -317,7 +318,7 @@ private Q_SLOTS:
     void aListenerMayReadWhileOthersChange()
     {
         Table table(10'000);
-        QTRY_COMPARE(table.rows(), 10'000);
+        WAIT_COMPARE(table.rows(), 10'000);
         for (int page = 0; page < EntryWindow::maximumPages; ++page)
             table.idAt(page * EntryWindow::pageSize);
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(9000); });
@@ -343,7 +344,7 @@ private Q_SLOTS:
     {
         QFETCH(int, minutes);
         Table table(12'000);
-        QTRY_COMPARE(table.rows(), 12'000);
+        WAIT_COMPARE(table.rows(), 12'000);
         table.tester.reset(); // it reads rows, and so decides what is in memory
         const int from = 6000;
         QCOMPARE(table.idAt(from), SyntheticEntries::idOf(from));
@@ -362,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(timesShown(), 1);
         table.model.entriesChanged({entry.id});
         QCOMPARE(timesShown(), 1);
-        QTRY_VERIFY(table.agreesWithSource(0, 12'000));
+        WAIT_VERIFY(table.agreesWithSource(0, 12'000));
     }
 
     /// As where an import and the queue tell of the same entries at the same moment.
@@ -379,7 +380,7 @@ private Q_SLOTS:
     void aListenerMayReadWhatArrives()
     {
         Table table(2000);
-        QTRY_COMPARE(table.rows(), 2000);
+        WAIT_COMPARE(table.rows(), 2000);
         table.tester.reset();
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(129); });
         Entry arrived = newEntry(-128);
@@ -389,14 +390,14 @@ private Q_SLOTS:
         table.source.put(arrived);
         table.source.put(edited);
         table.model.entriesChanged({edited.id, arrived.id});
-        QTRY_COMPARE(table.rows(), 2001);
-        QTRY_VERIFY(table.agreesWithSource(0, 2001));
+        WAIT_COMPARE(table.rows(), 2001);
+        WAIT_VERIFY(table.agreesWithSource(0, 2001));
     }
 
     void deletedRowsGoOneRunAtATime()
     {
         Table table(200);
-        QTRY_COMPARE(table.rows(), 200);
+        WAIT_COMPARE(table.rows(), 200);
         QCOMPARE(table.idAt(128), SyntheticEntries::idOf(128)); // the second page is in memory as well
         QList<ClientEntryId> ids;
         for (const int number : {10, 11, 12, 50, 127, 128}) {
@@ -445,7 +446,7 @@ private Q_SLOTS:
         }
         table.model.entriesChanged(ids);
         QVERIFY(table.rows() < 300); // no key waits until all have been read
-        QTRY_COMPARE(table.rows(), 6000);
+        WAIT_COMPARE(table.rows(), 6000);
         QVERIFY(table.inserted.size() < 30);
         QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
         QVERIFY(table.agreesWithSource(0, 6000));
@@ -464,7 +465,7 @@ private Q_SLOTS:
     void refreshFindsWhatNobodyNamed()
     {
         Table table(500);
-        QTRY_COMPARE(table.rows(), 500);
+        WAIT_COMPARE(table.rows(), 500);
         const QPersistentModelIndex selected = table.model.index(20, 0);
         table.source.put(newEntry(3));
         table.source.remove(SyntheticEntries::idOf(4));
@@ -475,7 +476,7 @@ private Q_SLOTS:
             table.model.refresh();
         QCOMPARE(table.source.fetched, fetched); // all of them are one, a little later
         QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
-        QTRY_VERIFY(table.rows() == 501 && table.agreesWithSource(0, 501));
+        WAIT_VERIFY(table.rows() == 501 && table.agreesWithSource(0, 501));
         for (const QList<QVariant> &update : table.updated) // no row in memory has become another
             QCOMPARE(update.at(2).value<QList<int>>(), {EntryTableModel::DayStartRole});
         QCOMPARE(table.reset.size(), 0);
@@ -484,14 +485,14 @@ private Q_SLOTS:
     void anUnheardChangeIsNoticedWhileScrolling()
     {
         Table table(1000);
-        QTRY_COMPARE(table.rows(), 1000);
+        WAIT_COMPARE(table.rows(), 1000);
         for (int number = 990; number < 1000; ++number)
             table.source.remove(SyntheticEntries::idOf(number));
         const QPersistentModelIndex selected = table.model.index(20, 0);
         QVERIFY(!table.model.entry(999));
-        QTRY_COMPARE(table.rows(), 990);
+        WAIT_COMPARE(table.rows(), 990);
         QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
-        QTRY_VERIFY(table.agreesWithSource(0, 990)); // once it has counted to the end
+        WAIT_VERIFY(table.agreesWithSource(0, 990)); // once it has counted to the end
         QCOMPARE(table.reset.size(), 0);
     }
 
@@ -525,7 +526,7 @@ private Q_SLOTS:
         QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
         table.countPieces(5);
         table.source.failing = true;
-        QTRY_COMPARE(failed.size(), 1);
+        WAIT_COMPARE(failed.size(), 1);
         const int rows = table.rows();
         QCOMPARE(rows, EntryWindow::pageSize + 3 * EntryCounter::pieceLength);
         QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
@@ -533,7 +534,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
         QCOMPARE(failed.size(), 1);
         QCOMPARE(table.removed.size() + table.reset.size(), 0);
-        QTRY_VERIFY(table.agreesWithSource(rows - 100, 200));
+        WAIT_VERIFY(table.agreesWithSource(rows - 100, 200));
     }
 
     void aListThatCouldNotBeReadComesLater()
@@ -544,23 +545,23 @@ private Q_SLOTS:
         EntryTableModel model(source, clock);
         QCOMPARE(model.rowCount(), 0);
         source.failing = false;
-        QTRY_COMPARE(model.rowCount(), 1000);
+        WAIT_COMPARE(model.rowCount(), 1000);
         QVERIFY(model.entry(500));
     }
 
     void aFailingSourceIsReportedAndSurvived()
     {
         Table table(1000);
-        QTRY_COMPARE(table.rows(), 1000);
+        WAIT_COMPARE(table.rows(), 1000);
         QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
         table.source.failing = true;
         QVERIFY(!table.model.entry(900));
-        QTRY_VERIFY(!failed.isEmpty());
+        WAIT_VERIFY(!failed.isEmpty());
         QCOMPARE(failed.first().first().value<Error>().kind, ErrorKind::StoreUnavailable);
         QTest::qWait(0);
         table.source.failing = false;
         table.changed(newEntry(1));
-        QTRY_VERIFY(table.model.entry(900));
+        WAIT_VERIFY(table.model.entry(900));
         QCOMPARE(table.rows(), 1001);
     }
 
@@ -603,7 +604,7 @@ private Q_SLOTS:
         }
         table.model.refresh();
         const int rows = static_cast<int>(table.source.count());
-        QTRY_VERIFY(table.rows() == rows && table.agreesWithSource(0, rows));
+        WAIT_VERIFY(table.rows() == rows && table.agreesWithSource(0, rows));
         for (auto kept = selected.cbegin(); kept != selected.cend(); ++kept) {
             if (entries <= 1500 && kept->isValid()) // all rows are in memory
                 QCOMPARE(table.idAt(kept->row()), kept.key());
@@ -622,7 +623,7 @@ private Q_SLOTS:
             }
             return rows;
         };
-        QTRY_COMPARE(table.rows(), 24 * 60);
+        WAIT_COMPARE(table.rows(), 24 * 60);
         QCOMPARE(starts(), (QList{0, 481}));
         QCOMPARE(table.textAt(480, EntryTableModel::Day), QStringLiteral("Today"));
         QCOMPARE(table.textAt(481, EntryTableModel::Day), QStringLiteral("Yesterday"));
@@ -668,7 +669,7 @@ private Q_SLOTS:
         QSignalSpy updated(&model, &QAbstractItemModel::dataChanged);
         QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), QStringLiteral("Today"));
         clock.advance(20ms);
-        QTRY_COMPARE(updated.size(), 1);
+        WAIT_COMPARE(updated.size(), 1);
         QCOMPARE(updated.first().at(0).toModelIndex(), model.index(0, EntryTableModel::Day));
         QCOMPARE(updated.first().at(1).toModelIndex(), model.index(2, EntryTableModel::Day));
         QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), QStringLiteral("Yesterday"));
@@ -706,5 +707,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestEntryTableModel)
+DAYBOOK_TEST(TestEntryTableModel)
+
+} // namespace daybook::tst_entrytablemodel
+
 #include "tst_entrytablemodel.moc"

@@ -1,8 +1,7 @@
 #include "models/items/recordedtext.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_recordedtext {
 
 class TestRecordedText : public QObject
 {
@@ -83,5 +82,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRecordedText)
+DAYBOOK_TEST(TestRecordedText)
+
+} // namespace daybook::tst_recordedtext
+
 #include "tst_recordedtext.moc"

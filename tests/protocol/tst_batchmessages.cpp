@@ -1,9 +1,8 @@
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/changemessages.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_batchmessages {
 
 /// Messages that hold many others.
 class TestBatchMessages : public QObject
@@ -75,5 +74,8 @@ void TestBatchMessages::aPageOfChangesComesBack()
     QVERIFY(!decodeChangePage(QByteArray(body).replace("\"version\":4", "\"version\":0")));
 }
 
-QTEST_GUILESS_MAIN(TestBatchMessages)
+DAYBOOK_TEST(TestBatchMessages)
+
+} // namespace daybook::tst_batchmessages
+
 #include "tst_batchmessages.moc"

@@ -1,10 +1,10 @@
 #include "sync/protocol/fingerprint.h"
 
 #include "sync/protocol/messages.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_fingerprint {
 
-using namespace daybook;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -146,5 +146,8 @@ void TestFingerprint::typeAndEntryMatter()
             fingerprint(OperationType::DeleteEntry, otherId, nullptr));
 }
 
-QTEST_APPLESS_MAIN(TestFingerprint)
+DAYBOOK_TEST(TestFingerprint)
+
+} // namespace daybook::tst_fingerprint
+
 #include "tst_fingerprint.moc"

@@ -1,8 +1,8 @@
 #include "sync/protocol/jsonreader.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_jsonreader {
 
-using namespace daybook;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -273,5 +273,8 @@ void TestJsonReader::longTextsAndNamesArriveWhole()
     QCOMPARE(std::get<QString>(members(*value).front().value.content), expected);
 }
 
-QTEST_APPLESS_MAIN(TestJsonReader)
+DAYBOOK_TEST(TestJsonReader)
+
+} // namespace daybook::tst_jsonreader
+
 #include "tst_jsonreader.moc"

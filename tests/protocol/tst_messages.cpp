@@ -1,8 +1,8 @@
 #include "sync/protocol/messages.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_messages {
 
-using namespace daybook;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -476,5 +476,8 @@ void TestMessages::repliesOfANewerServerAreUnderstood()
         newer(encodeReceipt({200, OperationType::UpdateEntry, entryId(), 2, Instant(), Instant()}))));
 }
 
-QTEST_APPLESS_MAIN(TestMessages)
+DAYBOOK_TEST(TestMessages)
+
+} // namespace daybook::tst_messages
+
 #include "tst_messages.moc"

@@ -1,9 +1,10 @@
 #include "sync/protocol/problem.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_problem {
+
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
@@ -215,5 +216,8 @@ void TestProblem::refusesWhatIsNoProblemOfOurs()
     QCOMPARE(decodeProblem(body, 412), std::nullopt);
 }
 
-QTEST_APPLESS_MAIN(TestProblem)
+DAYBOOK_TEST(TestProblem)
+
+} // namespace daybook::tst_problem
+
 #include "tst_problem.moc"

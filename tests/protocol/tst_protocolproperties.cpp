@@ -1,9 +1,8 @@
 #include "sync/protocol/fingerprint.h"
 #include "tests/support/generatedentries.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_protocolproperties {
 
 namespace {
 
@@ -153,5 +152,8 @@ void TestProtocolProperties::damagedBodiesAreRefusedOrReadAlike()
     QVERIFY(holds);
 }
 
-QTEST_APPLESS_MAIN(TestProtocolProperties)
+DAYBOOK_TEST(TestProtocolProperties)
+
+} // namespace daybook::tst_protocolproperties
+
 #include "tst_protocolproperties.moc"

@@ -1,10 +1,10 @@
 #include "sync/server/reply.h"
 #include "tests/robustness/httpsystem.h"
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_robustness_answers {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 using Headers = QList<std::pair<QByteArray, QByteArray>>;
 using Reach = SyncFacts::Connection;
@@ -67,9 +67,6 @@ Outcome refused(const char *code)
 Headers retryAfter(const QByteArray &value) { return {{"Retry-After", value}}; }
 
 } // namespace
-
-Q_DECLARE_METATYPE(Outcome)
-Q_DECLARE_METATYPE(Served)
 
 /// The table "What a result means" over real sockets: a row is a whole conversation, from the first answer to
 /// the entry that arrived once.
@@ -360,5 +357,8 @@ void tst_RobustnessAnswers::anotherDeviceWasFaster()
     QTEST(entry ? std::optional(entry->sync.state) : std::nullopt, "badge");
 }
 
-QTEST_GUILESS_MAIN(tst_RobustnessAnswers)
+DAYBOOK_TEST(tst_RobustnessAnswers)
+
+} // namespace daybook::tst_robustness_answers
+
 #include "tst_robustness_answers.moc"

@@ -1,12 +1,12 @@
 #include "tests/robustness/wholesystem.h"
 
 #include "models/items/recordedtext.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <ctime>
 
-using namespace daybook;
+namespace daybook::tst_robustness_computers {
+
 using namespace std::chrono_literals;
 
 /// What a person finds on several computers, or on one that has travelled.
@@ -206,5 +206,8 @@ void tst_RobustnessComputers::r20_changesOfDifferentFieldsAreBothKept()
     }
 }
 
-QTEST_GUILESS_MAIN(tst_RobustnessComputers)
+DAYBOOK_TEST(tst_RobustnessComputers)
+
+} // namespace daybook::tst_robustness_computers
+
 #include "tst_robustness_computers.moc"

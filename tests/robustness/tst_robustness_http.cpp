@@ -1,12 +1,13 @@
 #include "sync/client/networktransport.h"
 #include "tests/robustness/httpsystem.h"
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_robustness_http {
+
 using namespace std::chrono_literals;
 using Served = ScriptedServer::Step;
 
@@ -24,8 +25,6 @@ Served redirect(int status, const QUrl &to)
 const Served hears{.answersAnything = true};
 
 } // namespace
-
-Q_DECLARE_METATYPE(Served)
 
 /// Requirements on what lies between client and server, over real sockets: the client's own network, the
 /// server's own handlers, and a front between them that misbehaves.
@@ -376,7 +375,7 @@ void tst_RobustnessHttp::r29_http2IsNotOffered()
     url.setScheme(QStringLiteral("https"));
     QNetworkAccessManager manager;
     const std::unique_ptr<QNetworkReply> control(manager.get(QNetworkRequest(url)));
-    QTRY_COMPARE(server.requests().size(), 1);
+    WAIT_COMPARE(server.requests().size(), 1);
     QVERIFY(server.requests()[0].contains(offer)); // what Qt does if it may
 
     NetworkTransport transport;
@@ -384,9 +383,12 @@ void tst_RobustnessHttp::r29_http2IsNotOffered()
     request.method = "GET";
     request.url = url;
     const auto call = transport.send(request, [](const TransportReply &) {});
-    QTRY_COMPARE(server.requests().size(), 2);
+    WAIT_COMPARE(server.requests().size(), 2);
     QVERIFY(!server.requests()[1].contains(offer));
 }
 
-QTEST_GUILESS_MAIN(tst_RobustnessHttp)
+DAYBOOK_TEST(tst_RobustnessHttp)
+
+} // namespace daybook::tst_robustness_http
+
 #include "tst_robustness_http.moc"

@@ -6,6 +6,7 @@
 #include "tests/app/entriesinwindow.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 #include "ui/filedialogs.h"
 #include "ui/importdialog.h"
 #include "ui/storeproblem.h"
@@ -16,11 +17,10 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <unistd.h>
 
-using namespace daybook;
+namespace daybook::tst_robustness_program {
 
 /// The window's program when its disk or its data file is in trouble, and when it is told to end meanwhile.
 class TestRobustnessProgram : public QObject
@@ -291,9 +291,9 @@ void TestRobustnessProgram::quittingNeverHangs()
         window().files().importFrom(file.fileName());
         auto *import =
             window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
-        QTRY_VERIFY(import->isEnabled());
+        WAIT_VERIFY(import->isEnabled());
         import->click();
-        QTRY_VERIFY(notes().size() > 1);
+        WAIT_VERIFY(notes().size() > 1);
     }
     QElapsedTimer timer;
     timer.start();
@@ -301,5 +301,8 @@ void TestRobustnessProgram::quittingNeverHangs()
     QVERIFY2(timer.elapsed() < 5000, qPrintable(QString::number(timer.elapsed())));
 }
 
-QTEST_MAIN(TestRobustnessProgram)
+DAYBOOK_TEST(TestRobustnessProgram)
+
+} // namespace daybook::tst_robustness_program
+
 #include "tst_robustness_program.moc"

@@ -1,8 +1,8 @@
 #include "tests/robustness/wholesystem.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_robustness_sessions {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 using Reach = SyncFacts::Connection;
 
@@ -151,5 +151,8 @@ void tst_RobustnessSessions::r18_aChangedPassword()
     QCOMPARE(executed(), onceEach(ids));
 }
 
-QTEST_GUILESS_MAIN(tst_RobustnessSessions)
+DAYBOOK_TEST(tst_RobustnessSessions)
+
+} // namespace daybook::tst_robustness_sessions
+
 #include "tst_robustness_sessions.moc"

@@ -2,10 +2,12 @@
 #include "tests/store/storeworld.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 
-using namespace daybook;
+namespace daybook::tst_robustness_store {
+
 using namespace std::chrono_literals;
 
 /// What happens to the data file itself.
@@ -212,5 +214,8 @@ void TestRobustnessStore::r26_whatTheServerHasIsComparedThen()
     QCOMPARE(must(after.store->entry(lost)).sync.errorCode, QString(clientcode::lostByServer));
 }
 
-QTEST_GUILESS_MAIN(TestRobustnessStore)
+DAYBOOK_TEST(TestRobustnessStore)
+
+} // namespace daybook::tst_robustness_store
+
 #include "tst_robustness_store.moc"

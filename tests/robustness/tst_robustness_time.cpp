@@ -1,14 +1,15 @@
 #include "sync/client/retryafter.h"
 #include "sync/server/reply.h"
 #include "tests/robustness/wholesystem.h"
+#include "tests/support/testing.h"
 
 #include <QLoggingCategory>
 #include <QRegularExpression>
-#include <QTest>
 
 #include <ctime>
 
-using namespace daybook;
+namespace daybook::tst_robustness_time {
+
 using namespace std::chrono_literals;
 using End = TransportReply::End;
 using Reach = SyncFacts::Connection;
@@ -495,5 +496,8 @@ void tst_RobustnessTime::r27_anAddressThatChangesLeavesDeadConnections()
     QCOMPARE(serverCount(), 20);
 }
 
-QTEST_GUILESS_MAIN(tst_RobustnessTime)
+DAYBOOK_TEST(tst_RobustnessTime)
+
+} // namespace daybook::tst_robustness_time
+
 #include "tst_robustness_time.moc"

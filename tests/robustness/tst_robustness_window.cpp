@@ -1,5 +1,6 @@
 #include "models/items/entrytablemodel.h"
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 #include "ui/entrytable.h"
 #include "ui/mainwindow.h"
 
@@ -12,7 +13,8 @@
 #include <QPushButton>
 #include <QScrollBar>
 
-using namespace daybook;
+namespace daybook::tst_robustness_window {
+
 using namespace std::chrono_literals;
 
 /// What a person does in the window, with the store behind it as the program has it.
@@ -140,7 +142,7 @@ void tst_RobustnessWindow::r13_decimalComma()
         QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("93,5"));
         QTest::keyClicks(editor->findChild<QPlainTextEdit *>(), QString::fromLatin1(note));
         editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
-        QTRY_VERIFY(!m_window->findChild<QDialog *>());
+        WAIT_VERIFY(!m_window->findChild<QDialog *>());
         activate();
     }
     const Entry stored = must(m_world->store->entriesAfter({}, {}, 2)).value(0);
@@ -188,5 +190,8 @@ void tst_RobustnessWindow::r23_backgroundSyncDoesNotDisturb()
     QCOMPARE(order(), before);
 }
 
-QTEST_MAIN(tst_RobustnessWindow)
+DAYBOOK_TEST(tst_RobustnessWindow)
+
+} // namespace daybook::tst_robustness_window
+
 #include "tst_robustness_window.moc"

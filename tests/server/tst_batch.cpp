@@ -1,8 +1,7 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_batch {
 
 /// Many operations in one request: the same answers as if each had come alone.
 class TestBatch : public ConversationTest
@@ -226,5 +225,8 @@ void TestBatch::theFrameSaysWhoAsks()
     QCOMPARE(m_service->entries(), QString());
 }
 
-QTEST_GUILESS_MAIN(TestBatch)
+DAYBOOK_TEST(TestBatch)
+
+} // namespace daybook::tst_batch
+
 #include "tst_batch.moc"

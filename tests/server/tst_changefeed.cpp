@@ -1,10 +1,11 @@
 #include "sync/protocol/changemessages.h"
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_changefeed {
+
 using namespace std::chrono_literals;
 
 /// Reading what has changed, page by page, and waiting for the next change.
@@ -303,5 +304,8 @@ void TestChangeFeed::aCrowdThatWaitsHoldsUpNobody()
         QCOMPARE(waiting.get().status, 200);
 }
 
-QTEST_GUILESS_MAIN(TestChangeFeed)
+DAYBOOK_TEST(TestChangeFeed)
+
+} // namespace daybook::tst_changefeed
+
 #include "tst_changefeed.moc"

@@ -1,8 +1,7 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_check {
 
 /// What `check` finds, and what `restored` changes.
 class TestCheck : public QObject
@@ -77,5 +76,8 @@ void TestCheck::aRestoredDatabaseHasANewEpoch()
     m_service->play({read().gets(200, "\"2\"")});
 }
 
-QTEST_GUILESS_MAIN(TestCheck)
+DAYBOOK_TEST(TestCheck)
+
+} // namespace daybook::tst_check
+
 #include "tst_check.moc"

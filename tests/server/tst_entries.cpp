@@ -1,8 +1,7 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_entries {
 
 /// Requests on entries, from the first header to the rows they leave behind.
 class TestEntries : public QObject
@@ -243,5 +242,8 @@ void TestEntries::damagedEntriesAreNotShown()
     m_service->play({receipt("k1").gets(500, "INTERNAL_ERROR")});
 }
 
-QTEST_GUILESS_MAIN(TestEntries)
+DAYBOOK_TEST(TestEntries)
+
+} // namespace daybook::tst_entries
+
 #include "tst_entries.moc"

@@ -1,8 +1,7 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_exactcontent {
 
 /// What is sent is what is kept and given back, to the digit and the character, or it is refused.
 class TestExactContent : public ConversationTest
@@ -146,5 +145,8 @@ void TestExactContent::r15_textsOfAccounts()
     QCOMPARE(status("long enough\\ud800"), 400);
 }
 
-QTEST_GUILESS_MAIN(TestExactContent)
+DAYBOOK_TEST(TestExactContent)
+
+} // namespace daybook::tst_exactcontent
+
 #include "tst_exactcontent.moc"

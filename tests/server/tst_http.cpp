@@ -1,13 +1,14 @@
 #include "tests/server/echoserver.h"
 #include "tests/server/rawclient.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
-#include <QTest>
 
 #include <array>
 #include <thread>
 
-using namespace daybook;
+namespace daybook::tst_http {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -305,7 +306,7 @@ private Q_SLOTS:
         server.hold();
         RawClient client(server.url());
         client.send(get("/"));
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
         RawClient later(server.url());
         QVERIFY(later.isClosedByServer()); // so both deadlines have passed for the first one, too
         server.release();
@@ -356,7 +357,7 @@ private Q_SLOTS:
         server.answerWith({200, "text/plain", {}, QByteArray(size, 'a')});
         RawClient client(server.url());
         client.send(get("/"));
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
         QElapsedTimer elapsed;
         elapsed.start();
         server.http().drain(30s); // returns as soon as nobody is connected
@@ -388,7 +389,7 @@ private Q_SLOTS:
             return another.receive().status == 200;
         };
         bool served = false; // kept: the condition is looked at again after it became true
-        QTRY_VERIFY(served || (served = isServed()));
+        WAIT_VERIFY(served || (served = isServed()));
     }
 
     void connectionsAreCountedByAddressAndInTotal_data()
@@ -498,7 +499,7 @@ private Q_SLOTS:
         RawClient idle(server.url());
         RawClient busy(server.url());
         busy.send(get("/busy") + get("/behind"));
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
 
         QThreadPool drainer;
         std::atomic<bool> drained = false;
@@ -515,7 +516,7 @@ private Q_SLOTS:
         QCOMPARE(reply.header("Connection"), "close");
         QVERIFY(busy.isClosedByServer());
         busy.close();
-        QTRY_VERIFY(drained);
+        WAIT_VERIFY(drained);
         QCOMPARE(server.seen(), QList<QByteArray>{"GET /busy"});
     }
 
@@ -527,7 +528,7 @@ private Q_SLOTS:
         RawClient half(server.url());
         busy.send(get("/"));
         half.send("GET /half HT");
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
         QElapsedTimer elapsed;
         elapsed.start();
         server.http().drain(100ms);
@@ -542,7 +543,7 @@ private Q_SLOTS:
         server.hold();
         RawClient client(server.url());
         client.send(get("/"));
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
         server.end();
         QVERIFY(client.isClosedByServer());
         server.release();
@@ -555,7 +556,7 @@ private Q_SLOTS:
         {
             RawClient client(server.url());
             client.send(get("/"));
-            QTRY_COMPARE(server.seen().size(), 1);
+            WAIT_COMPARE(server.seen().size(), 1);
             client.close();
         }
         server.release();
@@ -595,5 +596,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(HttpTest)
+DAYBOOK_TEST(HttpTest)
+
+} // namespace daybook::tst_http
+
 #include "tst_http.moc"

@@ -1,10 +1,9 @@
 #include "sync/server/framing.h"
 #include "tests/server/echoserver.h"
 #include "tests/server/rawclient.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_httpframing {
 
 /// Where a request ends, and what is refused because others might see that differently.
 class HttpFramingTest : public QObject
@@ -261,5 +260,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(HttpFramingTest)
+DAYBOOK_TEST(HttpFramingTest)
+
+} // namespace daybook::tst_httpframing
+
 #include "tst_httpframing.moc"

@@ -1,10 +1,9 @@
 #include "tests/server/conversation.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <thread>
 
-using namespace daybook;
+namespace daybook::tst_idempotency {
 
 /// What a repeat gets: at once, late, under another payload, after a restart.
 class TestIdempotency : public ConversationTest
@@ -248,5 +247,8 @@ void TestIdempotency::whatIsWithdrawnNeverHappens()
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500; bob 1 1500"));
 }
 
-QTEST_GUILESS_MAIN(TestIdempotency)
+DAYBOOK_TEST(TestIdempotency)
+
+} // namespace daybook::tst_idempotency
+
 #include "tst_idempotency.moc"

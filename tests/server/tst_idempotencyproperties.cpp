@@ -2,14 +2,13 @@
 #include "sync/server/reply.h"
 #include "tests/server/conversation.h"
 #include "tests/support/generatedentries.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <algorithm>
 #include <array>
 #include <vector>
 
-using namespace daybook;
+namespace daybook::tst_idempotencyproperties {
 
 namespace {
 
@@ -183,5 +182,8 @@ void TestIdempotencyProperties::theSameContentIsTheSameRequest()
     QVERIFY(holds);
 }
 
-QTEST_GUILESS_MAIN(TestIdempotencyProperties)
+DAYBOOK_TEST(TestIdempotencyProperties)
+
+} // namespace daybook::tst_idempotencyproperties
+
 #include "tst_idempotencyproperties.moc"

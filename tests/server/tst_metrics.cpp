@@ -1,8 +1,7 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_metrics {
 
 /// The figures for the operator, after things have happened that they count.
 class MetricsTest : public QObject
@@ -81,5 +80,8 @@ private:
     TwoPeople m_known;
 };
 
-QTEST_GUILESS_MAIN(MetricsTest)
+DAYBOOK_TEST(MetricsTest)
+
+} // namespace daybook::tst_metrics
+
 #include "tst_metrics.moc"

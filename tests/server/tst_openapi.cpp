@@ -4,13 +4,14 @@
 #include "sync/server/webhookdelivery.h"
 #include "tests/server/apidescription.h"
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QSet>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_openapi {
+
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
@@ -301,5 +302,8 @@ private:
     QStringList m_faults;
 };
 
-QTEST_GUILESS_MAIN(OpenApiTest)
+DAYBOOK_TEST(OpenApiTest)
+
+} // namespace daybook::tst_openapi
+
 #include "tst_openapi.moc"

@@ -1,9 +1,10 @@
 #include "sync/server/options.h"
+#include "tests/support/testing.h"
 
 #include <QTemporaryDir>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_options {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -273,5 +274,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(OptionsTest)
+DAYBOOK_TEST(OptionsTest)
+
+} // namespace daybook::tst_options
+
 #include "tst_options.moc"

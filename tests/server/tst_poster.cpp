@@ -2,11 +2,12 @@
 #include "tests/server/certificate.h"
 #include "tests/server/echoserver.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_poster {
+
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
@@ -123,5 +124,8 @@ private:
     }
 };
 
-QTEST_GUILESS_MAIN(PosterTest)
+DAYBOOK_TEST(PosterTest)
+
+} // namespace daybook::tst_poster
+
 #include "tst_poster.moc"

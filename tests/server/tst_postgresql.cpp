@@ -2,12 +2,12 @@
 #include "sync/server/storage.h"
 #include "tests/server/conversation.h"
 #include "tests/support/postgresqlserver.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <latch>
 
-using namespace daybook;
+namespace daybook::tst_postgresql {
+
 using namespace std::chrono_literals;
 
 /// Two services on one PostgreSQL, as two processes are: what one is at the other respects, and the database
@@ -113,7 +113,7 @@ void TestPostgresql::waitForLock() const
 {
     const QString waiting =
         QStringLiteral("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
-    QTRY_COMPARE(m_one->read(waiting), QStringLiteral("1"));
+    WAIT_COMPARE(m_one->read(waiting), QStringLiteral("1"));
 }
 
 void TestPostgresql::manyMayBeginOnANewDatabase()
@@ -203,7 +203,7 @@ void TestPostgresql::aCrowdOfOneSessionHoldsNobodyUp()
     QCOMPARE(storage->writeNow([](StorageTransaction &) {}), Storage::Outcome::Durable);
     QCOMPARE(finished.load(), 0);
     released.set_value();
-    QTRY_COMPARE(finished.load(), 50);
+    WAIT_COMPARE(finished.load(), 50);
 }
 
 void TestPostgresql::twoMayPurgeAtOnce()
@@ -367,5 +367,8 @@ void TestPostgresql::whoHangsLeavesTheOthersReady()
     QCOMPARE(m_one->ask(ready).status, 200);
 }
 
-QTEST_GUILESS_MAIN(TestPostgresql)
+DAYBOOK_TEST(TestPostgresql)
+
+} // namespace daybook::tst_postgresql
+
 #include "tst_postgresql.moc"

@@ -1,10 +1,9 @@
 #include "sync/server/publicaddress.h"
-
-#include <QTest>
+#include "tests/support/testing.h"
 
 #include <arpa/inet.h>
 
-using namespace daybook;
+namespace daybook::tst_publicaddress {
 
 /// Where webhooks may go without being allowed to.
 class PublicAddressTest : public QObject
@@ -63,5 +62,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(PublicAddressTest)
+DAYBOOK_TEST(PublicAddressTest)
+
+} // namespace daybook::tst_publicaddress
+
 #include "tst_publicaddress.moc"

@@ -1,8 +1,8 @@
 #include "tests/server/conversation.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_purge {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 
 /// What the server forgets, when, and that nothing happens twice because of it.
@@ -139,7 +139,7 @@ void TestPurge::itHappensByItself()
     m_service->options.purgeInterval = 1ms;
     m_service->clock.advance(24h * 400);
     m_service->start();
-    QTRY_COMPARE(records(QStringLiteral("count(*)")), QStringLiteral("0"));
+    WAIT_COMPARE(records(QStringLiteral("count(*)")), QStringLiteral("0"));
 }
 
 void TestPurge::aRemovedAccountLeavesNothing()
@@ -165,5 +165,8 @@ void TestPurge::aRemovedAccountLeavesNothing()
     QCOMPARE(m_service->read(left), QStringLiteral("1 1 1 1"));
 }
 
-QTEST_GUILESS_MAIN(TestPurge)
+DAYBOOK_TEST(TestPurge)
+
+} // namespace daybook::tst_purge
+
 #include "tst_purge.moc"

@@ -1,6 +1,7 @@
 #include "tests/server/certificate.h"
 #include "tests/server/rawclient.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -10,7 +11,6 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <csignal>
 #include <cstdlib>
@@ -18,7 +18,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-using namespace daybook;
+namespace daybook::tst_serverprogram {
 
 namespace {
 
@@ -224,7 +224,7 @@ private Q_SLOTS:
         begun.send(request.left(body));
         QCOMPARE(begun.receive(false).status, 100);
         QCOMPARE(::kill(static_cast<pid_t>(server.processId()), SIGTERM), 0);
-        QTRY_VERIFY(!RawClient(server.url()).isConnected());
+        WAIT_VERIFY(!RawClient(server.url()).isConnected());
         begun.send(request.mid(body));
         const Reply reply = begun.receive();
         QCOMPARE(reply.status, 201);
@@ -245,7 +245,7 @@ private Q_SLOTS:
 
         const auto process = static_cast<pid_t>(server.processId());
         QCOMPARE(::kill(process, SIGTERM), 0);
-        QTRY_COMPARE(exchange(server.url(), "GET / HTTP/1.0\r\n\r\n"), QByteArray());
+        WAIT_COMPARE(exchange(server.url(), "GET / HTTP/1.0\r\n\r\n"), QByteArray());
         QCOMPARE(::kill(process, SIGTERM), 0);
         QCOMPARE(server.waitForExit(), -1);
         QCOMPARE(slow.readAll().left(12), "HTTP/1.1 100"); // it was not waited for
@@ -444,5 +444,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ServerProgramTest)
+DAYBOOK_TEST(ServerProgramTest)
+
+} // namespace daybook::tst_serverprogram
+
 #include "tst_serverprogram.moc"

@@ -1,14 +1,15 @@
 #include "tests/server/conversation.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
 #include <QSqlDatabase>
 #include <QSqlQuery>
-#include <QTest>
 
 #include <sys/stat.h>
 
-using namespace daybook;
+namespace daybook::tst_service {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -279,5 +280,8 @@ void TestService::tokensAndPasswordsAreNotStored()
         QVERIFY(!m_known.database.contains(hidden));
 }
 
-QTEST_GUILESS_MAIN(TestService)
+DAYBOOK_TEST(TestService)
+
+} // namespace daybook::tst_service
+
 #include "tst_service.moc"

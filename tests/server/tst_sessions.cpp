@@ -1,8 +1,7 @@
 #include "tests/server/servicefixture.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_sessions {
 
 namespace {
 
@@ -383,5 +382,8 @@ void TestSessions::aCrowdThatSignsInHoldsUpNobody()
              100);
 }
 
-QTEST_GUILESS_MAIN(TestSessions)
+DAYBOOK_TEST(TestSessions)
+
+} // namespace daybook::tst_sessions
+
 #include "tst_sessions.moc"

@@ -1,13 +1,13 @@
 #include "sync/server/storage.h"
+#include "tests/support/testing.h"
 
 #include <QSqlDatabase>
 #include <QSqlQuery>
 #include <QTemporaryDir>
-#include <QTest>
 
 #include <future>
 
-using namespace daybook;
+namespace daybook::tst_storage {
 
 using Outcome = Storage::Outcome;
 
@@ -328,5 +328,8 @@ void TestStorage::textComesBackAsItWas()
     QCOMPARE(found, expected);
 }
 
-QTEST_GUILESS_MAIN(TestStorage)
+DAYBOOK_TEST(TestStorage)
+
+} // namespace daybook::tst_storage
+
 #include "tst_storage.moc"

@@ -1,10 +1,10 @@
 #include "tests/server/certificate.h"
 #include "tests/server/echoserver.h"
 #include "tests/server/rawclient.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
+namespace daybook::tst_tls {
 
-using namespace daybook;
 using namespace std::chrono_literals;
 
 /// What TLS changes, and that it changes nothing else.
@@ -75,7 +75,7 @@ private Q_SLOTS:
         server.hold();
         RawClient client(server.url(), m_own.certificate());
         client.send(get("/"));
-        QTRY_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.seen().size(), 1);
         QThreadPool drainer;
         drainer.start([&server] { server.http().drain(30s); });
         server.release();
@@ -113,5 +113,8 @@ private:
     const Certificate m_other;
 };
 
-QTEST_GUILESS_MAIN(TlsTest)
+DAYBOOK_TEST(TlsTest)
+
+} // namespace daybook::tst_tls
+
 #include "tst_tls.moc"

@@ -3,14 +3,15 @@
 #include "tests/server/conversation.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QTest>
 
 #include <ctime>
 
-using namespace daybook;
+namespace daybook::tst_webhooks {
+
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
@@ -96,7 +97,7 @@ private Q_SLOTS:
              {create("k1", "1"), create("k1", "1"), create("k1", "2"), create("k2", "3"),
               update("k3", "\"1\"", "2"), update("k4", "\"1\"", "2"), remove("k5", "\"2\"")})
             ask(step);
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(eventsAt(receiver),
                  (QStringList{u"entry.created 1"_s, u"entry.updated 2"_s, u"entry.deleted 3"_s}));
 
@@ -118,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(service().beginEpoch());
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(eventsAt(receiver), QStringList(u"entry.created 1768291200"_s));
     }
 
@@ -134,7 +135,7 @@ private Q_SLOTS:
         service().deliverEvents();
         ask(update("k2", "\"1\"", "2").by(Bob));
         ask(create("k1", "1"));
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(eventsAt(ofAnn), QStringList(u"entry.created 1"_s));
         QCOMPARE(ofAll.requests().size(), 2);
         const auto idOfCreate = [](const ScriptedServer &receiver) {
@@ -153,10 +154,10 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(receiver), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_VERIFY(state().contains("takes nothing"_L1));
+        WAIT_VERIFY(state().contains("takes nothing"_L1));
         QCOMPARE(waiting(), 1);
         m_fixture->clock.advance(2s);
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QVERIFY(state().contains("active"_L1));
         QCOMPARE(receiver.requests().size(), 2);
         const QByteArray first = receiver.requests().first();
@@ -177,10 +178,10 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(receiver), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_VERIFY(state().contains("takes nothing"_L1));
+        WAIT_VERIFY(state().contains("takes nothing"_L1));
         ask(create("k2", "1", entryTwo));
         m_fixture->clock.advance(2s); // both are due
-        QTRY_COMPARE(waiting(), 1);
+        WAIT_COMPARE(waiting(), 1);
     }
 
     void whoIsGoneGetsNothingMore()
@@ -190,9 +191,9 @@ private Q_SLOTS:
         ask(create("k1", "1"));
         ask(update("k2", "\"1\"", "2"));
         service().deliverEvents();
-        QTRY_VERIFY(state().contains("gone"_L1));
+        WAIT_VERIFY(state().contains("gone"_L1));
         ask(update("k3", "\"2\"", "3"));
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(receiver.requests().size(), 1);
     }
 
@@ -202,13 +203,13 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(receiver), {}));
         ask(create("k1", "1"));
         service().deliverEvents();
-        QTRY_VERIFY(state().contains("takes nothing"_L1));
+        WAIT_VERIFY(state().contains("takes nothing"_L1));
         ask(create("k2", "1", entryTwo));
         QVERIFY(!service().removeWebhook(2));
         QVERIFY(service().removeWebhook(1));
         QVERIFY(!service().removeWebhook(1));
         QCOMPARE(service().webhooks().value(), QStringList());
-        QTRY_COMPARE(m_fixture->read(u"SELECT count(*) FROM outbox"_s), u"0"_s);
+        WAIT_COMPARE(m_fixture->read(u"SELECT count(*) FROM outbox"_s), u"0"_s);
         QCOMPARE(receiver.requests().size(), 1);
     }
 
@@ -219,14 +220,14 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(busy), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_VERIFY(state().contains("takes nothing"_L1));
+        WAIT_VERIFY(state().contains("takes nothing"_L1));
         m_fixture->clock.advance(99s);
         QVERIFY(service().addWebhook(hook(idle), {}));
         ask(create("k2", "1", entryTwo));
-        QTRY_COMPARE(idle.requests().size(), 1); // so somebody has looked
+        WAIT_COMPARE(idle.requests().size(), 1); // so somebody has looked
         QCOMPARE(busy.requests().size(), 1);
         m_fixture->clock.advance(2s);
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(busy.requests().size(), 3);
     }
 
@@ -236,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(busy), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_VERIFY(state().contains("takes nothing"_L1));
+        WAIT_VERIFY(state().contains("takes nothing"_L1));
         QCOMPARE(m_fixture->read(u"SELECT free_at FROM webhooks"_s).toLongLong(),
                  toEpochMilliseconds(m_fixture->clock.now() + 24h));
     }
@@ -255,9 +256,9 @@ private Q_SLOTS:
                                  create("k4", "1", entryTwo), update("k5", "\"1\"", "2", entryTwo)})
             ask(step);
         service().deliverEvents();
-        QTRY_VERIFY(waiting() < 4); // the first of each are there, one is refused
+        WAIT_VERIFY(waiting() < 4); // the first of each are there, one is refused
         m_fixture->clock.advance(2s);
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         QCOMPARE(tried.size(), 6);
         QVERIFY(tried.indexOf(u"k4"_s) < tried.lastIndexOf(u"k2"_s));
         tried.removeAll(u"k4"_s);
@@ -273,10 +274,10 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(receiver), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_COMPARE(silent.openConnections(), 1);
+        WAIT_COMPARE(silent.openConnections(), 1);
         ask(update("k2", "\"1\"", "2"));
         ask(create("k3", "1", entryTwo));
-        QTRY_COMPARE(receiver.requests().size(), 3);
+        WAIT_COMPARE(receiver.requests().size(), 3);
         QCOMPARE(silent.openConnections(), 1);
     }
 
@@ -289,7 +290,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(hook(silent), {}));
         service().deliverEvents();
         ask(create("k1", "1"));
-        QTRY_COMPARE(silent.requests().size(), 1);
+        WAIT_COMPARE(silent.requests().size(), 1);
         const std::clock_t before = std::clock(); // of the processor
         m_fixture->stop();
         const std::clock_t used = std::clock() - before;
@@ -314,7 +315,7 @@ private Q_SLOTS:
             ask(create(expected.last().toLatin1(), "1", id));
             QCoreApplication::processEvents(); // the receivers are in this thread
         }
-        QTRY_COMPARE(waiting(), 0);
+        WAIT_COMPARE(waiting(), 0);
         for (const ScriptedServer *one : {&receiver, &other}) {
             QStringList keys;
             for (const QByteArray &request : one->requests())
@@ -378,12 +379,12 @@ private Q_SLOTS:
         ask(update("k2", "\"1\"", "2"));
         m_fixture->stop();
         QVERIFY(killed.start());
-        QTRY_COMPARE(receiver.requests().size(), 1);
+        WAIT_COMPARE(receiver.requests().size(), 1);
         QVERIFY(living.start());
         const qint64 freeAt = m_fixture->read(u"SELECT free_at FROM webhooks"_s).toLongLong();
         QVERIFY(freeAt <= toEpochMilliseconds(SystemClock().now() + 60s));
         m_fixture->write(u"UPDATE webhooks SET free_at = 0"_s); // so much for the minute
-        QTRY_COMPARE(eventsAt(receiver),
+        WAIT_COMPARE(eventsAt(receiver),
                      (QStringList{u"entry.created 1"_s, u"entry.created 1"_s, u"entry.updated 2"_s}));
         const QList<QByteArray> &requests = receiver.requests();
         QCOMPARE(headerOf(requests[1], "webhook-id"), headerOf(requests[0], "webhook-id"));
@@ -401,7 +402,7 @@ private Q_SLOTS:
                  QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 events waiting"_s));
         m_fixture->clock.advance(90s);
         service().deliverEvents();
-        QTRY_COMPARE(figure("outbox_events"), 1);
+        WAIT_COMPARE(figure("outbox_events"), 1);
         QCOMPARE(figure("outbox_oldest_seconds"), 90);
     }
 
@@ -433,5 +434,8 @@ private:
     std::unique_ptr<Conversation> m_fixture;
 };
 
-QTEST_GUILESS_MAIN(WebhooksTest)
+DAYBOOK_TEST(WebhooksTest)
+
+} // namespace daybook::tst_webhooks
+
 #include "tst_webhooks.moc"

@@ -1,6 +1,7 @@
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_accountrepository {
 
 class TestAccountRepository : public QObject
 {
@@ -162,5 +163,8 @@ private:
     std::unique_ptr<AccountRepository> m_accounts;
 };
 
-QTEST_GUILESS_MAIN(TestAccountRepository)
+DAYBOOK_TEST(TestAccountRepository)
+
+} // namespace daybook::tst_accountrepository
+
 #include "tst_accountrepository.moc"

@@ -2,10 +2,11 @@
 
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_accountstore {
 
 /// Each test ends with what `verify` says about the store.
 class TestAccountStore : public QObject
@@ -243,5 +244,8 @@ void TestAccountStore::deletesAsFarAsItCan()
              ids.size() - deleted.size()); // a transaction is whole or not
 }
 
-QTEST_GUILESS_MAIN(TestAccountStore)
+DAYBOOK_TEST(TestAccountStore)
+
+} // namespace daybook::tst_accountstore
+
 #include "tst_accountstore.moc"

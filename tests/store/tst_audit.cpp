@@ -2,12 +2,12 @@
 #include "models/store/connection.h"
 #include "models/store/statement.h"
 #include "tests/store/storebuilder.h"
+#include "tests/support/testing.h"
 
 #include <QFile>
 #include <QTemporaryDir>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_audit {
 
 namespace {
 
@@ -260,5 +260,8 @@ void TestAudit::brokenStore_data()
         "UPDATE accounts SET change_cursor = 'c' WHERE account_id = 1");
 }
 
-QTEST_GUILESS_MAIN(TestAudit)
+DAYBOOK_TEST(TestAudit)
+
+} // namespace daybook::tst_audit
+
 #include "tst_audit.moc"

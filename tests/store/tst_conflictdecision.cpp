@@ -1,8 +1,9 @@
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_conflictdecision {
 
 /// What becomes of a conflict that a person decides. Each test ends with what `verify` says.
 class TestConflictDecision : public QObject
@@ -244,5 +245,8 @@ void TestConflictDecision::sendingAsNewKeepsWhatOnlyOthersChanged()
     QCOMPARE(w().history(id).size(), 3); // as it was, theirs, and what was shown
 }
 
-QTEST_GUILESS_MAIN(TestConflictDecision)
+DAYBOOK_TEST(TestConflictDecision)
+
+} // namespace daybook::tst_conflictdecision
+
 #include "tst_conflictdecision.moc"

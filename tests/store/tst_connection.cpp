@@ -3,16 +3,16 @@
 #include "models/store/statement.h"
 #include "models/store/transaction.h"
 #include "tests/support/files.h"
+#include "tests/support/testing.h"
 
 #include <QDir>
 #include <QTemporaryDir>
-#include <QTest>
 #include <QThread>
 
 #include <atomic>
 #include <thread>
 
-using namespace daybook;
+namespace daybook::tst_connection {
 
 namespace {
 
@@ -260,5 +260,8 @@ private:
     QString m_path;
 };
 
-QTEST_GUILESS_MAIN(TestConnection)
+DAYBOOK_TEST(TestConnection)
+
+} // namespace daybook::tst_connection
+
 #include "tst_connection.moc"

@@ -1,6 +1,7 @@
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_entryhistory {
 
 /// What an entry was before, as people look back at it.
 class TestEntryHistory : public QObject
@@ -60,5 +61,8 @@ private:
     std::unique_ptr<StoreWorld> m_world;
 };
 
-QTEST_GUILESS_MAIN(TestEntryHistory)
+DAYBOOK_TEST(TestEntryHistory)
+
+} // namespace daybook::tst_entryhistory
+
 #include "tst_entryhistory.moc"

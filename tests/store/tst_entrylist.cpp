@@ -4,10 +4,11 @@
 #include "models/store/importwriter.h"
 #include "models/store/searchexpression.h"
 #include "models/store/trendreading.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
 
-using namespace daybook;
+namespace daybook::tst_entrylist {
 
 class TestEntryList : public QObject
 {
@@ -522,5 +523,8 @@ void TestEntryList::pagesComeFromAnIndex()
     }
 }
 
-QTEST_GUILESS_MAIN(TestEntryList)
+DAYBOOK_TEST(TestEntryList)
+
+} // namespace daybook::tst_entrylist
+
 #include "tst_entrylist.moc"

@@ -1,10 +1,11 @@
 #include "models/store/entryrepository.h"
 
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_entryrepository {
 
 namespace {
 
@@ -201,5 +202,8 @@ WHERE place NOT IN (SELECT position FROM entries))"),
     std::unique_ptr<EntryRepository> m_entries;
 };
 
-QTEST_GUILESS_MAIN(TestEntryRepository)
+DAYBOOK_TEST(TestEntryRepository)
+
+} // namespace daybook::tst_entryrepository
+
 #include "tst_entryrepository.moc"

@@ -2,11 +2,12 @@
 
 #include "models/store/entryrepository.h"
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QFile>
 #include <QRandomGenerator>
 
-using namespace daybook;
+namespace daybook::tst_handover {
 
 class TestHandover : public QObject
 {
@@ -281,5 +282,8 @@ private:
     std::unique_ptr<Handover> m_handover;
 };
 
-QTEST_GUILESS_MAIN(TestHandover)
+DAYBOOK_TEST(TestHandover)
+
+} // namespace daybook::tst_handover
+
 #include "tst_handover.moc"

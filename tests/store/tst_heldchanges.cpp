@@ -1,9 +1,11 @@
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_heldchanges {
+
 using namespace Qt::StringLiterals;
 
 /// What a person does about a change that does not go on. Each test ends with what `verify` says.
@@ -282,5 +284,8 @@ void TestHeldChanges::discardKnowsWhatMayHaveArrived()
     QCOMPARE(w().lastOperation(id).discardWanted, !discardable);
 }
 
-QTEST_GUILESS_MAIN(TestHeldChanges)
+DAYBOOK_TEST(TestHeldChanges)
+
+} // namespace daybook::tst_heldchanges
+
 #include "tst_heldchanges.moc"

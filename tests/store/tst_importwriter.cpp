@@ -2,8 +2,9 @@
 
 #include "models/store/handover.h"
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_importwriter {
 
 class TestImportWriter : public QObject
 {
@@ -193,5 +194,8 @@ private:
     std::unique_ptr<StoreWorld> m_world;
 };
 
-QTEST_GUILESS_MAIN(TestImportWriter)
+DAYBOOK_TEST(TestImportWriter)
+
+} // namespace daybook::tst_importwriter
+
 #include "tst_importwriter.moc"

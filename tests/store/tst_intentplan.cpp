@@ -1,10 +1,9 @@
 #include "models/store/intentplan.h"
 
 #include "models/store/payload.h"
+#include "tests/support/testing.h"
 
-#include <QTest>
-
-using namespace daybook;
+namespace daybook::tst_intentplan {
 
 namespace {
 
@@ -279,5 +278,8 @@ void TestIntentPlan::whatMayHaveArrivedIsNotReplacedAtOnce()
     QTEST(planIntent(intent, server, {{head}, true}), "plan");
 }
 
-QTEST_APPLESS_MAIN(TestIntentPlan)
+DAYBOOK_TEST(TestIntentPlan)
+
+} // namespace daybook::tst_intentplan
+
 #include "tst_intentplan.moc"

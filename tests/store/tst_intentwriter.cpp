@@ -1,8 +1,9 @@
 #include "tests/store/steps.h"
 
 #include "sync/protocol/messages.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_intentwriter {
 
 /// Every order of what a person does and what the sender does. Each test ends with what `verify` says.
 class TestIntentWriter : public QObject
@@ -250,5 +251,8 @@ void TestIntentWriter::refusedCreateIsSentAsNew()
     QCOMPARE(w().lease().operation.id, operations[1].id);
 }
 
-QTEST_GUILESS_MAIN(TestIntentWriter)
+DAYBOOK_TEST(TestIntentWriter)
+
+} // namespace daybook::tst_intentwriter
+
 #include "tst_intentwriter.moc"

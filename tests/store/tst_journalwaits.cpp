@@ -1,6 +1,7 @@
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_journalwaits {
 
 namespace {
 
@@ -181,5 +182,8 @@ void TestJournalWaits::keepsWhatAnotherProcessWasTold()
     QCOMPARE(must(w().journal->waits()), AccountWaits());
 }
 
-QTEST_GUILESS_MAIN(TestJournalWaits)
+DAYBOOK_TEST(TestJournalWaits)
+
+} // namespace daybook::tst_journalwaits
+
 #include "tst_journalwaits.moc"

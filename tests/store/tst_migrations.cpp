@@ -5,8 +5,9 @@
 
 #include "models/store/entrylist.h"
 #include "models/store/operationqueue.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_migrations {
 
 namespace {
 
@@ -182,5 +183,8 @@ private:
     QString m_path;
 };
 
-QTEST_GUILESS_MAIN(TestMigrations)
+DAYBOOK_TEST(TestMigrations)
+
+} // namespace daybook::tst_migrations
+
 #include "tst_migrations.moc"

@@ -5,10 +5,11 @@
 #include "models/store/operationqueue.h"
 #include "models/store/payload.h"
 #include "models/store/queuemetrics.h"
+#include "tests/support/testing.h"
 
 #include <QFileInfo>
 
-using namespace daybook;
+namespace daybook::tst_operationqueue {
 
 class TestOperationQueue : public QObject
 {
@@ -270,5 +271,8 @@ void TestOperationQueue::summaryAndMetricsCount()
     QCOMPARE(must(w().store->metrics()).leaseRecoveries, 1);
 }
 
-QTEST_GUILESS_MAIN(TestOperationQueue)
+DAYBOOK_TEST(TestOperationQueue)
+
+} // namespace daybook::tst_operationqueue
+
 #include "tst_operationqueue.moc"

@@ -4,8 +4,9 @@
 #include "models/store/accountrepository.h"
 #include "models/store/entrylist.h"
 #include "models/store/importwriter.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_pullwriter {
 
 /// What the server says has changed, and what becomes of it here.
 class TestPullWriter : public QObject
@@ -437,5 +438,8 @@ private:
     int m_pages = 0;
 };
 
-QTEST_GUILESS_MAIN(TestPullWriter)
+DAYBOOK_TEST(TestPullWriter)
+
+} // namespace daybook::tst_pullwriter
+
 #include "tst_pullwriter.moc"

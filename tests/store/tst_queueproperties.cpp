@@ -1,8 +1,9 @@
 #include "tests/store/plainserver.h"
+#include "tests/support/testing.h"
 
 #include <rapidcheck.h>
 
-using namespace daybook;
+namespace daybook::tst_queueproperties {
 
 namespace {
 
@@ -213,5 +214,8 @@ void TestQueueProperties::operationsKeepToTheirTable()
     QVERIFY(holds);
 }
 
-QTEST_GUILESS_MAIN(TestQueueProperties)
+DAYBOOK_TEST(TestQueueProperties)
+
+} // namespace daybook::tst_queueproperties
+
 #include "tst_queueproperties.moc"

@@ -1,9 +1,10 @@
 #include "tests/store/plainserver.h"
+#include "tests/support/testing.h"
 
 #include <semaphore>
 #include <thread>
 
-using namespace daybook;
+namespace daybook::tst_race {
 
 namespace {
 
@@ -234,5 +235,8 @@ std::optional<DecimalValue> TestRace::shownValue(const ClientEntryId &id) const
     return entry && !entry->deleted ? std::optional(entry->fields.value) : std::nullopt;
 }
 
-QTEST_GUILESS_MAIN(TestRace)
+DAYBOOK_TEST(TestRace)
+
+} // namespace daybook::tst_race
+
 #include "tst_race.moc"

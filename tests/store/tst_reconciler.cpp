@@ -1,6 +1,7 @@
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 
-using namespace daybook;
+namespace daybook::tst_reconciler {
 
 namespace {
 
@@ -436,5 +437,8 @@ void TestReconciler::anAbsenceOfAnotherDayForgetsNothing()
     QVERIFY(!entry(id).server);
 }
 
-QTEST_GUILESS_MAIN(TestReconciler)
+DAYBOOK_TEST(TestReconciler)
+
+} // namespace daybook::tst_reconciler
+
 #include "tst_reconciler.moc"

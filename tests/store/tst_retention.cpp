@@ -2,12 +2,14 @@
 
 #include "models/store/payload.h"
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>
 #include <QThread>
 
-using namespace daybook;
+namespace daybook::tst_retention {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -406,5 +408,8 @@ void TestRetention::saveGoesInBetween()
     QCOMPARE(w().number(countOperations), saves + 1);
 }
 
-QTEST_GUILESS_MAIN(TestRetention)
+DAYBOOK_TEST(TestRetention)
+
+} // namespace daybook::tst_retention
+
 #include "tst_retention.moc"

@@ -1,5 +1,6 @@
 #include "models/domain/crashpoint.h"
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QFile>
 
@@ -7,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-using namespace daybook;
+namespace daybook::tst_storecrash {
 
 namespace {
 
@@ -138,5 +139,8 @@ void TestStoreCrash::everyStepIsWholeOrNotAtAll()
     }
 }
 
-QTEST_GUILESS_MAIN(TestStoreCrash)
+DAYBOOK_TEST(TestStoreCrash)
+
+} // namespace daybook::tst_storecrash
+
 #include "tst_storecrash.moc"

@@ -1,10 +1,11 @@
 #include "tests/store/storeworld.h"
+#include "tests/support/testing.h"
 
 #include <QSet>
 
 #include <thread>
 
-using namespace daybook;
+namespace daybook::tst_syncjournal {
 
 namespace {
 
@@ -387,5 +388,8 @@ void TestSyncJournal::resultsOfALostLeaseAreIgnored()
     QCOMPARE(must(w().store->attempts(lost.operation.id)), attempts);
 }
 
-QTEST_GUILESS_MAIN(TestSyncJournal)
+DAYBOOK_TEST(TestSyncJournal)
+
+} // namespace daybook::tst_syncjournal
+
 #include "tst_syncjournal.moc"

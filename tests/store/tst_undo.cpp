@@ -1,8 +1,9 @@
 #include "tests/store/steps.h"
+#include "tests/support/testing.h"
 
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_undo {
 
 namespace {
 
@@ -464,5 +465,8 @@ void TestUndo::isBounded()
     QCOMPARE(intents(), 0);
 }
 
-QTEST_GUILESS_MAIN(TestUndo)
+DAYBOOK_TEST(TestUndo)
+
+} // namespace daybook::tst_undo
+
 #include "tst_undo.moc"

@@ -1,8 +1,9 @@
 #include "tests/store/plainserver.h"
+#include "tests/support/testing.h"
 
 #include <rapidcheck.h>
 
-using namespace daybook;
+namespace daybook::tst_undoproperties {
 
 namespace {
 
@@ -214,5 +215,8 @@ void TestUndoProperties::whateverTheSenderDoes()
     QVERIFY(holds);
 }
 
-QTEST_GUILESS_MAIN(TestUndoProperties)
+DAYBOOK_TEST(TestUndoProperties)
+
+} // namespace daybook::tst_undoproperties
+
 #include "tst_undoproperties.moc"

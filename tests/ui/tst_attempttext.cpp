@@ -1,15 +1,16 @@
 #include "ui/attempttext.h"
 
+#include "tests/support/testing.h"
 #include "ui/attemptreport.h"
 
 #include <QImage>
 #include <QLocale>
 #include <QSet>
-#include <QTest>
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_attempttext {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -185,5 +186,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestAttemptText)
+DAYBOOK_TEST(TestAttemptText)
+
+} // namespace daybook::tst_attempttext
+
 #include "tst_attempttext.moc"

@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "ui/attentionview.h"
 
 #include <QAbstractButton>
@@ -5,10 +6,9 @@
 #include <QLabel>
 #include <QScrollBar>
 #include <QSignalSpy>
-#include <QTest>
 #include <QVBoxLayout>
 
-using namespace daybook;
+namespace daybook::tst_attentionview {
 
 namespace {
 
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QTest::mouseClick(show, Qt::LeftButton);
         m_window->activateWindow();
         show->setFocus();
-        QTRY_VERIFY(show->hasFocus());
+        WAIT_VERIFY(show->hasFocus());
         const int y = show->mapTo(m_view, QPoint()).y();
         QSignalSpy chosen(m_view, &AttentionView::causeChosen);
         m_view->setCauses({{{}, 7}, {forbidden, 5}, {invalid, 2}});
@@ -123,7 +123,7 @@ private Q_SLOTS:
         m_window->activateWindow();
         show->setFocus();
         QTest::mouseClick(show, Qt::LeftButton);
-        QTRY_VERIFY(show->hasFocus());
+        WAIT_VERIFY(show->hasFocus());
         QSignalSpy chosen(m_view, &AttentionView::causeChosen);
         m_view->setCauses({{forbidden, 1}});
         QCOMPARE(chosen.size(), 1);
@@ -144,7 +144,7 @@ private Q_SLOTS:
                            {QStringLiteral("URI_TOO_LONG"), 1},
                            {{}, 1}});
         QVERIFY(m_view->height() <= three * 3 / 2);
-        QTRY_VERIFY(m_view->verticalScrollBar()->maximum() > 0);
+        WAIT_VERIFY(m_view->verticalScrollBar()->maximum() > 0);
         // Reached by keyboard it comes into view.
         QAbstractButton *last = buttons(QStringLiteral("Show these")).last();
         m_window->activateWindow();
@@ -152,7 +152,7 @@ private Q_SLOTS:
         for (int step = 0; step < 10 && !last->hasFocus(); ++step)
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(last->hasFocus());
-        QTRY_VERIFY(m_view->viewport()->rect().contains(last->mapTo(m_view->viewport(), QPoint(2, 2))));
+        WAIT_VERIFY(m_view->viewport()->rect().contains(last->mapTo(m_view->viewport(), QPoint(2, 2))));
     }
 
     void everythingHasAnAccessibleName()
@@ -195,5 +195,8 @@ private:
     AttentionView *m_view = nullptr;
 };
 
-QTEST_MAIN(TestAttentionView)
+DAYBOOK_TEST(TestAttentionView)
+
+} // namespace daybook::tst_attentionview
+
 #include "tst_attentionview.moc"

@@ -1,5 +1,6 @@
 #include "ui/conflictdialog.h"
 
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/messageline.h"
 #include "ui/textchoice.h"
@@ -9,7 +10,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_conflictdialog {
 
 /// A conflict goes in, a decision comes out.
 class TestConflictDialog : public QObject
@@ -134,7 +135,7 @@ private Q_SLOTS:
         open(edited());
         QSignalSpy decided(m_dialog.get(), &ConflictDialog::decisionRequested);
         QTest::keyClick(m_dialog.get(), Qt::Key_M, Qt::AltModifier);
-        QTRY_VERIFY(button("Keep mine")->isChecked());
+        WAIT_VERIFY(button("Keep mine")->isChecked());
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
         QCOMPARE(decided.size(), 1);
         choice("72.4")->setFocus();
@@ -247,5 +248,8 @@ private:
     std::unique_ptr<ConflictDialog> m_dialog;
 };
 
-QTEST_MAIN(TestConflictDialog)
+DAYBOOK_TEST(TestConflictDialog)
+
+} // namespace daybook::tst_conflictdialog
+
 #include "tst_conflictdialog.moc"

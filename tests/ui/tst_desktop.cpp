@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/diagnosticsdialog.h"
 #include "ui/filedialogs.h"
@@ -9,7 +10,7 @@
 #include <QMenu>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_desktop {
 
 using Columns = EntryTableModel::Column;
 
@@ -131,7 +132,7 @@ private Q_SLOTS:
 
         window().diagnostics().show(); // whoever looks needs no notice
         window().diagnostics().activateWindow();
-        QTRY_COMPARE(told.size(), 4);
+        WAIT_COMPARE(told.size(), 4);
         QVERIFY(told.last().first().value<Notice>() == Notice::SignInAgain && told.last()[1] == QString());
         m_fixture->action("Notify me").trigger();
         lookAway();
@@ -179,7 +180,7 @@ private Q_SLOTS:
         entry.fields.recordedAt.utcOffset = std::chrono::hours(9);
         entry.fields.note = QStringLiteral("=1+1");
         m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), entry);
-        QTRY_COMPARE(table().model()->rowCount(), 2);
+        WAIT_COMPARE(table().model()->rowCount(), 2);
         table().setFocus();
         QTest::keyClick(&table(), Qt::Key_A, Qt::ControlModifier);
         QTest::keyClick(&table(), Qt::Key_C, Qt::ControlModifier);
@@ -225,5 +226,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestDesktop)
+DAYBOOK_TEST(TestDesktop)
+
+} // namespace daybook::tst_desktop
+
 #include "tst_desktop.moc"

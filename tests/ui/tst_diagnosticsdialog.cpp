@@ -1,5 +1,6 @@
 #include "ui/diagnosticsdialog.h"
 
+#include "tests/support/testing.h"
 #include "ui/messageline.h"
 
 #include <QAccessible>
@@ -13,10 +14,9 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-#include <QTest>
 #include <QTreeWidget>
 
-using namespace daybook;
+namespace daybook::tst_diagnosticsdialog {
 
 class TestDiagnosticsDialog : public QObject
 {
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QSignalSpy save(m_dialog.get(), &DiagnosticsDialog::saveReportRequested);
         click("Save report…");
         auto *choice = m_dialog->findChild<QFileDialog *>();
-        QTRY_VERIFY(choice && choice->isVisible());
+        WAIT_VERIFY(choice && choice->isVisible());
         const QString suggested = choice->selectedFiles().value(0);
         QVERIFY2(QFileInfo(suggested).fileName().startsWith(QStringLiteral("daybook-report-")) &&
                      suggested.endsWith(QStringLiteral(".txt")),
@@ -153,7 +153,7 @@ private Q_SLOTS:
         auto *name = choice->findChild<QLineEdit *>();
         name->setText(path);
         QTest::keyClick(name, Qt::Key_Return);
-        QTRY_COMPARE(save.size(), 1);
+        WAIT_COMPARE(save.size(), 1);
         QCOMPARE(save.first().first().toString(), path);
         m_dialog->reportSaved(path);
         QVERIFY(isSaid(QStringLiteral("The report is saved in ") + path));
@@ -207,5 +207,8 @@ private:
     std::unique_ptr<QSignalSpy> m_asked;
 };
 
-QTEST_MAIN(TestDiagnosticsDialog)
+DAYBOOK_TEST(TestDiagnosticsDialog)
+
+} // namespace daybook::tst_diagnosticsdialog
+
 #include "tst_diagnosticsdialog.moc"

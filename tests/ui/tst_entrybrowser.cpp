@@ -1,5 +1,6 @@
 #include "ui/entrybrowser.h"
 
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/attentionview.h"
 #include "ui/chip.h"
@@ -18,7 +19,8 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
-using namespace daybook;
+namespace daybook::tst_entrybrowser {
+
 using namespace std::chrono_literals;
 
 class TestEntryBrowser : public QObject
@@ -68,13 +70,13 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_F, Qt::ControlModifier);
         QVERIFY(search()->hasFocus());
         QTest::keyClicks(search(), QStringLiteral("note 7"));
-        QTRY_COMPARE(rows(), 1);
+        WAIT_COMPARE(rows(), 1);
         QVERIFY(search()->hasFocus());
         QTest::keyClick(search(), Qt::Key_Down);
         QVERIFY(m_fixture->table().hasFocus());
         search()->setFocus();
         QTest::keyClick(search(), Qt::Key_Escape);
-        QTRY_COMPARE(rows(), 20);
+        WAIT_COMPARE(rows(), 20);
     }
 
     void whoeverSavesSeesTheEntry()
@@ -87,13 +89,13 @@ private Q_SLOTS:
         save(entry(-1));
         QCOMPARE(table.selectedCount(), 0); // it stands on top
         save(entry(30));
-        QTRY_COMPARE(table.selectedCount(), 1);
+        WAIT_COMPARE(table.selectedCount(), 1);
         QCOMPARE(table.selectedEntries().first().id, entry(30).id);
         QVERIFY(table.viewport()->rect().contains(table.visualRect(table.currentIndex()).center()));
         QVERIFY(m_fixture->value().hasFocus());
 
         search()->setText(QStringLiteral("note 7"));
-        QTRY_COMPARE(rows(), 1);
+        WAIT_COMPARE(rows(), 1);
         save(entry(31));
         QVERIFY(messages().contains(QStringLiteral("Saved. The search or a filter hides it")));
         QCOMPARE(rows(), 1);
@@ -105,7 +107,7 @@ private Q_SLOTS:
         open({1000, 640}, 400);
         const EntryTable &table = m_fixture->table();
         const auto top = [&table] { return table.visualRect(table.currentIndex()).top(); };
-        QTRY_COMPARE(rows(), 400);
+        WAIT_COMPARE(rows(), 400);
         m_fixture->select(200);
         table.verticalScrollBar()->setValue(table.verticalScrollBar()->value() + 50);
         const int before = top();
@@ -117,8 +119,8 @@ private Q_SLOTS:
         search()->setFocus();
         for (const char *words : {"weight", "weight (kg)", "note"}) {
             search()->setText(QString::fromLatin1(words));
-            QTRY_COMPARE(m_fixture->model.filter().search, QString::fromLatin1(words));
-            QTRY_VERIFY(isThere());
+            WAIT_COMPARE(m_fixture->model.filter().search, QString::fromLatin1(words));
+            WAIT_VERIFY(isThere());
         }
         QVERIFY(search()->hasFocus());
         QVERIFY(m_fixture->explained == entry(200).id);
@@ -130,10 +132,10 @@ private Q_SLOTS:
             list().put(imported);
         }
         m_fixture->model.refresh();
-        QTRY_COMPARE(rows(), 3400);
-        QTRY_VERIFY(isThere());
+        WAIT_COMPARE(rows(), 3400);
+        WAIT_VERIFY(isThere());
         search()->setText(QStringLiteral("note 7"));
-        QTRY_COMPARE(table.selectedCount(), 0);
+        WAIT_COMPARE(table.selectedCount(), 0);
         QVERIFY(!m_fixture->explained);
     }
 
@@ -142,9 +144,9 @@ private Q_SLOTS:
         auto *area = qobject_cast<QScrollArea *>(window().findChild<WhyPanel *>()->parentWidget()->parent());
         QVERIFY(area->isVisible());
         window().resize(1000, 320);
-        QTRY_VERIFY(!area->verticalScrollBar()->isVisible());
+        WAIT_VERIFY(!area->verticalScrollBar()->isVisible());
         m_fixture->select(0);
-        QTRY_VERIFY(area->verticalScrollBar()->isVisible());
+        WAIT_VERIFY(area->verticalScrollBar()->isVisible());
     }
 
     void theWhyPanelFitsBesideTheTable()
@@ -154,9 +156,9 @@ private Q_SLOTS:
         m_fixture->select(0); // refused: nothing has more to say, and to offer
         const auto *panel = window().findChild<WhyPanel *>();
         const auto *operations = panel->findChild<QStackedWidget *>();
-        QTRY_VERIFY(operations->isVisible());
+        WAIT_VERIFY(operations->isVisible());
         const auto *area = qobject_cast<QScrollArea *>(panel->parentWidget()->parent());
-        QTRY_VERIFY(!area->verticalScrollBar()->isVisible());
+        WAIT_VERIFY(!area->verticalScrollBar()->isVisible());
         const auto corner = [this](const QWidget *widget) {
             return widget->mapTo(&window(), widget->rect().bottomRight());
         };
@@ -170,7 +172,7 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_F4);
         m_fixture->select(1); // refused
         const auto *panel = window().findChild<WhyPanel *>();
-        QTRY_VERIFY(panel->findChild<QStackedWidget *>()->isVisible());
+        WAIT_VERIFY(panel->findChild<QStackedWidget *>()->isVisible());
         const QList<QPushButton *> buttons = panel->findChildren<QPushButton *>();
         const auto isWhole = [panel, buttons](const QLabel *label) {
             const auto covers = [panel, label](const QPushButton *button) {
@@ -182,7 +184,7 @@ private Q_SLOTS:
         const QList<QLabel *> labels = panel->findChildren<QLabel *>();
         for (int height = 700; height >= 400; height -= 20) {
             window().resize(640, height);
-            QTRY_VERIFY(std::all_of(labels.begin(), labels.end(), isWhole));
+            WAIT_VERIFY(std::all_of(labels.begin(), labels.end(), isWhole));
         }
     }
 
@@ -331,7 +333,7 @@ private Q_SLOTS:
     {
         QVERIFY(window().findChild<WhyPanel *>()->isVisible());
         window().resize(700, 500);
-        QTRY_VERIFY(!window().findChild<WhyPanel *>()->isVisible());
+        WAIT_VERIFY(!window().findChild<WhyPanel *>()->isVisible());
         QTest::keyClick(&window(), Qt::Key_F4);
         QVERIFY(window().findChild<WhyPanel *>()->isVisible());
         window().resize(640, 480); // what the person chose stays
@@ -359,9 +361,9 @@ private Q_SLOTS:
         splitter->setSizes({500, 480});
         const QList<int> chosen = splitter->sizes();
         QTest::keyClick(&window(), Qt::Key_F4);
-        QTRY_VERIFY(splitter->sizes() != chosen);
+        WAIT_VERIFY(splitter->sizes() != chosen);
         QTest::keyClick(&window(), Qt::Key_F4);
-        QTRY_COMPARE(splitter->sizes(), chosen);
+        WAIT_COMPARE(splitter->sizes(), chosen);
     }
 
     void aCauseNarrowsTheListDown()
@@ -442,5 +444,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestEntryBrowser)
+DAYBOOK_TEST(TestEntryBrowser)
+
+} // namespace daybook::tst_entrybrowser
+
 #include "tst_entrybrowser.moc"

@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/conflictdialog.h"
 #include "ui/messageline.h"
@@ -7,7 +8,7 @@
 #include <QPointer>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_entrycommands {
 
 /// What can be done with an entry, from wherever it is asked for.
 class TestEntryCommands : public QObject
@@ -64,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(decided.size(), 1);
         QCOMPARE(decided.first().first().value<ConflictDecision>(), decision);
         window().conflictDecided(SyntheticEntries::idOf(1));
-        QTRY_VERIFY(!dialog);
+        WAIT_VERIFY(!dialog);
     }
 
     void whatCannotBeDecidedStaysOpen()
@@ -105,5 +106,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestEntryCommands)
+DAYBOOK_TEST(TestEntryCommands)
+
+} // namespace daybook::tst_entrycommands
+
 #include "tst_entrycommands.moc"

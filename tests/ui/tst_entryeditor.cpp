@@ -1,6 +1,7 @@
 #include "ui/entryeditor.h"
 
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 #include "ui/messageline.h"
 #include "ui/timeedit.h"
 
@@ -12,9 +13,9 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_entryeditor {
+
 using namespace std::chrono_literals;
 
 class TestEntryEditor : public QObject
@@ -188,5 +189,8 @@ private:
     std::unique_ptr<QSignalSpy> m_saved;
 };
 
-QTEST_MAIN(TestEntryEditor)
+DAYBOOK_TEST(TestEntryEditor)
+
+} // namespace daybook::tst_entryeditor
+
 #include "tst_entryeditor.moc"

@@ -4,6 +4,7 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/listedentries.h"
 #include "tests/support/syntheticentries.h"
+#include "tests/support/testing.h"
 #include "ui/badgemodel.h"
 
 #include <QAccessible>
@@ -11,11 +12,11 @@
 #include <QHelpEvent>
 #include <QScrollBar>
 #include <QSignalSpy>
-#include <QTest>
 #include <QTimer>
 #include <QToolTip>
 
-using namespace daybook;
+namespace daybook::tst_entrytable {
+
 using namespace std::chrono_literals;
 
 using Columns = EntryTableModel::Column;
@@ -82,7 +83,7 @@ private Q_SLOTS:
     {
         m_table->activateWindow();
         m_table->setFocus();
-        QTRY_VERIFY(m_table->hasFocus());
+        WAIT_VERIFY(m_table->hasFocus());
         m_table->selectionModel()->setCurrentIndex(m_badges->index(4, Columns::Note),
                                                    QItemSelectionModel::NoUpdate);
         const QImage seen = m_table->viewport()->grab().toImage();
@@ -144,16 +145,16 @@ private Q_SLOTS:
         Entry waiting = entry(2);
         waiting.sync = {SyncState::RetryWaiting, QStringLiteral("RATE_LIMITED"), m_clock.now() + 40s};
         change(waiting);
-        QTRY_VERIFY(ticks->isActive());
+        WAIT_VERIFY(ticks->isActive());
         QSignalSpy ticked(ticks, &QTimer::timeout);
-        QTRY_COMPARE(ticked.size(), 2); // painting one starts the next
+        WAIT_COMPARE(ticked.size(), 2); // painting one starts the next
         QVERIFY(ticks->isActive());
         m_table->scrollToBottom();
-        QTRY_VERIFY(!ticks->isActive());
+        WAIT_VERIFY(!ticks->isActive());
         m_table->scrollToTop();
-        QTRY_VERIFY(ticks->isActive());
+        WAIT_VERIFY(ticks->isActive());
         m_clock.advance(41s);
-        QTRY_VERIFY(!ticks->isActive());
+        WAIT_VERIFY(!ticks->isActive());
     }
 
     void aNumberIsNeverCut()
@@ -162,7 +163,7 @@ private Q_SLOTS:
         Entry large = entry(1);
         large.fields.value = *DecimalValue::fromThousandths(999'999'999'999'999);
         change(large);
-        QTRY_VERIFY(m_table->columnWidth(Columns::Value) > usual);
+        WAIT_VERIFY(m_table->columnWidth(Columns::Value) > usual);
         const int wide = m_table->columnWidth(Columns::Value);
         QFont bold = m_table->font();
         bold.setBold(true);
@@ -228,7 +229,7 @@ private Q_SLOTS:
     {
         SyntheticEntries many(1000);
         open(many);
-        QTRY_COMPARE(m_model->rowCount(), 1000);
+        WAIT_COMPARE(m_model->rowCount(), 1000);
         m_table->setCurrentIndex(m_badges->index(500, 0));
         m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtTop);
         const int seenAt = m_table->visualRect(m_table->currentIndex()).top();
@@ -337,5 +338,8 @@ private:
     std::unique_ptr<EntryTable> m_table;
 };
 
-QTEST_MAIN(TestEntryTable)
+DAYBOOK_TEST(TestEntryTable)
+
+} // namespace daybook::tst_entrytable
+
 #include "tst_entrytable.moc"

@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/conflictdialog.h"
 #include "ui/diagnosticsdialog.h"
@@ -16,10 +17,9 @@
 #include <QPushButton>
 #include <QSet>
 
-using namespace daybook;
+namespace daybook::tst_everywindow {
 
 using Open = std::function<void(WindowFixture &)>;
-Q_DECLARE_METATYPE(Open)
 
 namespace {
 
@@ -228,7 +228,7 @@ private Q_SLOTS:
         const QList<QDialog *> opened = visibleDialogs(fixture.window);
         QWidget &window = opened.isEmpty() ? static_cast<QWidget &>(fixture.window) : *opened.first();
         window.activateWindow();
-        QTRY_COMPARE(QApplication::activeWindow(), &window);
+        WAIT_COMPARE(QApplication::activeWindow(), &window);
 
         QStringList found;
         findNameless(QAccessible::queryAccessibleInterface(&window), found);
@@ -261,5 +261,8 @@ private:
     }
 };
 
-QTEST_MAIN(TestEveryWindow)
+DAYBOOK_TEST(TestEveryWindow)
+
+} // namespace daybook::tst_everywindow
+
 #include "tst_everywindow.moc"

@@ -1,13 +1,14 @@
 #include "ui/factsbar.h"
 
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 
 #include <QAccessible>
 #include <QLabel>
-#include <QTest>
 #include <QTimer>
 
-using namespace daybook;
+namespace daybook::tst_factsbar {
+
 using namespace std::chrono_literals;
 
 class TestFactsBar : public QObject
@@ -101,9 +102,9 @@ private Q_SLOTS:
         m_facts.nextAttemptAt = m_clock.now() + 2min;
         QCOMPARE(shown().value(2), QStringLiteral("next try 08:02"));
         m_clock.advance(80s);
-        QTRY_COMPARE(texts().value(2), QStringLiteral("next try in 40 s")); // by its own timer
+        WAIT_COMPARE(texts().value(2), QStringLiteral("next try in 40 s")); // by its own timer
         m_clock.advance(41s);
-        QTRY_COMPARE(texts().size(), 2);
+        WAIT_COMPARE(texts().size(), 2);
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
@@ -240,5 +241,8 @@ private:
     std::unique_ptr<FactsBar> m_bar;
 };
 
-QTEST_MAIN(TestFactsBar)
+DAYBOOK_TEST(TestFactsBar)
+
+} // namespace daybook::tst_factsbar
+
 #include "tst_factsbar.moc"

@@ -1,5 +1,6 @@
 #include "ui/filterbar.h"
 
+#include "tests/support/testing.h"
 #include "ui/chip.h"
 
 #include <QAccessible>
@@ -8,9 +9,8 @@
 #include <QLayout>
 #include <QLineEdit>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_filterbar {
 
 class TestFilterBar : public QObject
 {
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void whatStandsBesideAChipStaysWhenNumbersFall()
     {
         m_bar->setCounts({10'000, 10'000, 10'000});
-        QTRY_VERIFY(chip(3)->width() >= chip(3)->sizeHint().width());
+        WAIT_VERIFY(chip(3)->width() >= chip(3)->sizeHint().width());
         const int place = chip(3)->x();
         m_bar->setCounts({});
         QCoreApplication::sendPostedEvents();
@@ -73,7 +73,7 @@ private Q_SLOTS:
         const QString composed = QStringLiteral("물");
         QInputMethodEvent composing(composed, {});
         QCoreApplication::sendEvent(search(), &composing);
-        QTRY_COMPARE(m_bar->filter().search, composed);
+        WAIT_COMPARE(m_bar->filter().search, composed);
         QInputMethodEvent done;
         done.setCommitString(composed);
         QCoreApplication::sendEvent(search(), &done);
@@ -97,14 +97,14 @@ private Q_SLOTS:
         QCOMPARE(m_bar->filter().search, QStringLiteral("wei a"));
         QTest::keyClick(search(), Qt::Key_Escape);
         QCOMPARE(search()->text(), QString());
-        QTRY_COMPARE(m_bar->filter().search, QString());
+        WAIT_COMPARE(m_bar->filter().search, QString());
     }
 
     void theClearButtonClears()
     {
         QVERIFY(search()->isClearButtonEnabled());
         search()->setText(QStringLiteral("x"));
-        QTRY_COMPARE(m_bar->filter().search, QStringLiteral("x"));
+        WAIT_COMPARE(m_bar->filter().search, QStringLiteral("x"));
         m_bar->focusSearch();
         QVERIFY(search()->hasFocus());
         QCOMPARE(search()->selectedText(), QStringLiteral("x"));
@@ -143,7 +143,7 @@ private Q_SLOTS:
         m_bar->setCause(QString());
         category()->setCurrentIndex(1);
         search()->setText(QStringLiteral("x"));
-        QTRY_COMPARE(m_bar->filter().search, QStringLiteral("x"));
+        WAIT_COMPARE(m_bar->filter().search, QStringLiteral("x"));
         m_filters->clear();
         m_bar->reset();
         QVERIFY(m_bar->filter() == EntryFilter());
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QVERIFY(m_bar->minimumSizeHint().width() <= 620);
         QVERIFY(!hasTwoRows());
         m_bar->resize(m_bar->minimumSizeHint().width(), 200);
-        QTRY_VERIFY(hasTwoRows());
+        WAIT_VERIFY(hasTwoRows());
         QVERIFY(chip(3)->geometry().right() <= m_bar->width());
     }
 
@@ -178,12 +178,12 @@ private Q_SLOTS:
         m_bar->setSyncs(false);
         m_bar->resize(oneRow - 1, 200);
         m_bar->setSyncs(true); // somebody signed in; the window stays as wide as it was
-        QTRY_VERIFY(hasTwoRows());
+        WAIT_VERIFY(hasTwoRows());
         QVERIFY(chip(3)->geometry().right() <= m_bar->width());
         m_bar->resize(oneRow, 200);
-        QTRY_VERIFY(!hasTwoRows());
+        WAIT_VERIFY(!hasTwoRows());
         m_bar->setCounts({10'000, 10'000, 10'000});
-        QTRY_VERIFY(hasTwoRows());
+        WAIT_VERIFY(hasTwoRows());
     }
 
     void chipsAreReadOutAsChoices()
@@ -211,5 +211,8 @@ private:
     std::unique_ptr<QSignalSpy> m_filters;
 };
 
-QTEST_MAIN(TestFilterBar)
+DAYBOOK_TEST(TestFilterBar)
+
+} // namespace daybook::tst_filterbar
+
 #include "tst_filterbar.moc"

@@ -1,5 +1,6 @@
 #include "ui/importdialog.h"
 
+#include "tests/support/testing.h"
 #include "ui/filedialogs.h"
 #include "ui/messageline.h"
 #include "ui/savefile.h"
@@ -21,10 +22,9 @@
 #include <QSignalSpy>
 #include <QTabWidget>
 #include <QTemporaryDir>
-#include <QTest>
 #include <QTreeWidget>
 
-using namespace daybook;
+namespace daybook::tst_importdialog {
 
 /// The dialog as somebody uses it who types and clicks, and those around it.
 class TestImportDialog : public QObject
@@ -291,5 +291,8 @@ private:
     std::unique_ptr<QSignalSpy> m_stops;
 };
 
-QTEST_MAIN(TestImportDialog)
+DAYBOOK_TEST(TestImportDialog)
+
+} // namespace daybook::tst_importdialog
+
 #include "tst_importdialog.moc"

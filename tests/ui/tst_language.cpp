@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "ui/language.h"
 
 #include <QDialogButtonBox>
@@ -5,10 +6,9 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QTest>
 #include <QXmlStreamReader>
 
-using namespace daybook;
+namespace daybook::tst_language {
 
 namespace {
 
@@ -123,5 +123,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestLanguage)
+DAYBOOK_TEST(TestLanguage)
+
+} // namespace daybook::tst_language
+
 #include "tst_language.moc"

@@ -1,5 +1,6 @@
 #include "ui/mainwindow.h"
 
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/diagnosticsdialog.h"
 #include "ui/entryeditor.h"
@@ -20,7 +21,8 @@
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_mainwindow {
+
 using namespace std::chrono_literals;
 
 class TestMainWindow : public QObject
@@ -85,7 +87,7 @@ private Q_SLOTS:
         QVERIFY(editor->findChild<MessageLine *>()->isVisible());
         QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("9"));
         window().entryEdited(SyntheticEntries::idOf(3));
-        QTRY_VERIFY(!editor);
+        WAIT_VERIFY(!editor);
     }
 
     void deletesOnlyWhenConfirmed()
@@ -135,7 +137,7 @@ private Q_SLOTS:
     void tooManyAreNotDeletedAtOnce()
     {
         open(20'000);
-        QTRY_COMPARE(m_fixture->model.rowCount(), 20'000);
+        WAIT_COMPARE(m_fixture->model.rowCount(), 20'000);
         table().setFocus();
         table().selectAll();
         QTest::keyClick(&table(), Qt::Key_Delete);
@@ -185,7 +187,7 @@ private Q_SLOTS:
 
     void backgroundChangesTakeNothingAway()
     {
-        QTRY_COMPARE(m_fixture->model.rowCount(), 1000);
+        WAIT_COMPARE(m_fixture->model.rowCount(), 1000);
         m_fixture->select(500);
         table().scrollTo(table().currentIndex(), QAbstractItemView::PositionAtTop);
         const int seenAt = table().visualRect(table().currentIndex()).top();
@@ -287,7 +289,7 @@ private Q_SLOTS:
         SyntheticEntries other(3);
         EntryTableModel model(other, m_fixture->clock);
         window().setEntryModel(&model);
-        QTRY_VERIFY(!window().findChild<EntryEditor *>());
+        WAIT_VERIFY(!window().findChild<EntryEditor *>());
         QCOMPARE(table().model()->rowCount(), 3);
         QCOMPARE(table().selectedCount(), 0);
         QVERIFY(!m_fixture->explained);
@@ -337,7 +339,7 @@ private Q_SLOTS:
         const QPointer<SignInDialog> dialog = window().findChild<SignInDialog *>(); // what is missing for it
         QVERIFY(dialog);
         dialog->reject();
-        QTRY_VERIFY(!dialog);
+        WAIT_VERIFY(!dialog);
         m_fixture->activate();
         facts.connection = WindowFacts::Connection::WorkingOffline;
         window().setFacts(facts);
@@ -397,5 +399,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestMainWindow)
+DAYBOOK_TEST(TestMainWindow)
+
+} // namespace daybook::tst_mainwindow
+
 #include "tst_mainwindow.moc"

@@ -2,6 +2,7 @@
 
 #include "sync/client/faultinjection.h"
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 #include "ui/emptytext.h"
 #include "ui/faultcomposer.h"
 #include "ui/faulttext.h"
@@ -19,10 +20,10 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTableView>
-#include <QTest>
 #include <QTreeWidget>
 
-using namespace daybook;
+namespace daybook::tst_networklab {
+
 using namespace std::chrono_literals;
 
 class TestNetworkLab : public QObject
@@ -448,5 +449,8 @@ private:
     int m_hits = 0;
 };
 
-QTEST_MAIN(TestNetworkLab)
+DAYBOOK_TEST(TestNetworkLab)
+
+} // namespace daybook::tst_networklab
+
 #include "tst_networklab.moc"

@@ -1,6 +1,7 @@
 #include "ui/quickentry.h"
 
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 #include "ui/messageline.h"
 #include "ui/timeedit.h"
 
@@ -10,9 +11,9 @@
 #include <QDateTimeEdit>
 #include <QLineEdit>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_quickentry {
+
 using namespace std::chrono_literals;
 
 class TestQuickEntry : public QObject
@@ -154,14 +155,14 @@ private Q_SLOTS:
         category()->setFocus();
         QTest::keyClicks(category(), QStringLiteral("weig"));
         QWidget *popup = category()->completer()->popup();
-        QTRY_VERIFY(popup->isVisible());
+        WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Return); // as it is
-        QTRY_COMPARE(m_saved->size(), 1);
+        WAIT_COMPARE(m_saved->size(), 1);
         QCOMPARE(saved().category, QStringLiteral("weig"));
 
         category()->clear();
         QTest::keyClicks(category(), QStringLiteral("weig"));
-        QTRY_VERIFY(popup->isVisible());
+        WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Down);
         QTest::keyClick(popup, Qt::Key_Return); // takes the offer
         QCOMPARE(category()->text(), QStringLiteral("Weight (kg)"));
@@ -204,7 +205,7 @@ private Q_SLOTS:
         const QString before = text(untouched);
         QVERIFY(half != before);
         m_clock.advance(1s);
-        QTRY_VERIFY(text(untouched) != before);
+        WAIT_VERIFY(text(untouched) != before);
         QCOMPARE(text(typedIn), half);
     }
 
@@ -332,5 +333,8 @@ private:
     std::unique_ptr<QSignalSpy> m_saved;
 };
 
-QTEST_MAIN(TestQuickEntry)
+DAYBOOK_TEST(TestQuickEntry)
+
+} // namespace daybook::tst_quickentry
+
 #include "tst_quickentry.moc"

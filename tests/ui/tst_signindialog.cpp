@@ -1,5 +1,6 @@
 #include "ui/signindialog.h"
 
+#include "tests/support/testing.h"
 #include "ui/messageline.h"
 
 #include <QCheckBox>
@@ -8,11 +9,10 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QTest>
 
 #include <algorithm>
 
-using namespace daybook;
+namespace daybook::tst_signindialog {
 
 class TestSignInDialog : public QObject
 {
@@ -283,5 +283,8 @@ private:
     static MessageLine *error(const SignInDialog &dialog) { return dialog.findChild<MessageLine *>(); }
 };
 
-QTEST_MAIN(TestSignInDialog)
+DAYBOOK_TEST(TestSignInDialog)
+
+} // namespace daybook::tst_signindialog
+
 #include "tst_signindialog.moc"

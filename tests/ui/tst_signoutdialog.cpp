@@ -1,5 +1,6 @@
 #include "ui/signoutdialog.h"
 
+#include "tests/support/testing.h"
 #include "ui/messageline.h"
 
 #include <QAbstractButton>
@@ -8,9 +9,8 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QSignalSpy>
-#include <QTest>
 
-using namespace daybook;
+namespace daybook::tst_signoutdialog {
 
 class TestSignOutDialog : public QObject
 {
@@ -226,5 +226,8 @@ private:
     std::unique_ptr<QSignalSpy> m_removed;
 };
 
-QTEST_MAIN(TestSignOutDialog)
+DAYBOOK_TEST(TestSignOutDialog)
+
+} // namespace daybook::tst_signoutdialog
+
 #include "tst_signoutdialog.moc"

@@ -3,17 +3,18 @@
 #include "models/domain/attempt.h"
 #include "sync/protocol/problem.h"
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 #include "ui/glyph.h"
 #include "ui/problemtext.h"
 
 #include <QImage>
 #include <QPalette>
 #include <QSet>
-#include <QTest>
 
 #include <cmath>
 
-using namespace daybook;
+namespace daybook::tst_syncbadge {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -362,7 +363,8 @@ private:
     FakeClock m_clock;
 };
 
-Q_DECLARE_METATYPE(daybook::WindowFacts)
+DAYBOOK_TEST(TestSyncBadge)
 
-QTEST_MAIN(TestSyncBadge)
+} // namespace daybook::tst_syncbadge
+
 #include "tst_syncbadge.moc"

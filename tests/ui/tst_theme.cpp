@@ -1,5 +1,6 @@
 #include "ui/theme.h"
 
+#include "tests/support/testing.h"
 #include "ui/glyph.h"
 
 #include <QApplication>
@@ -8,11 +9,10 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QStyle>
-#include <QTest>
 
 #include <cmath>
 
-using namespace daybook;
+namespace daybook::tst_theme {
 
 namespace {
 
@@ -169,13 +169,13 @@ private Q_SLOTS:
         QWidget open;
         open.show();
         applyTheme(Theme::Dark);
-        QTRY_COMPARE(open.palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
+        WAIT_COMPARE(open.palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
         QCOMPARE(QWidget().palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
         applyTheme(Theme::Light);
-        QTRY_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+        WAIT_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
         applyTheme(Theme::Dark);
         applyTheme(Theme::System); // which is light where nobody chose otherwise
-        QTRY_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+        WAIT_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
     }
 
     /// Pictures of another decade would stand beside the program's own.
@@ -205,5 +205,8 @@ private:
     }
 };
 
-QTEST_MAIN(TestTheme)
+DAYBOOK_TEST(TestTheme)
+
+} // namespace daybook::tst_theme
+
 #include "tst_theme.moc"

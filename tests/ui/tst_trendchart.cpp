@@ -1,5 +1,6 @@
 #include "ui/trendchart.h"
 
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/filterbar.h"
 #include "ui/trendpanel.h"
@@ -7,7 +8,8 @@
 #include <QAccessible>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_trendchart {
+
 using namespace std::chrono_literals;
 
 class TestTrendChart : public QObject
@@ -206,7 +208,7 @@ private Q_SLOTS:
         QFETCH(int, row);
         open();
         Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(row)));
-        QTRY_COMPARE(m_fixture->table().selectedCount(), 1);
+        WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
         QCOMPARE(m_fixture->table().selectedEntries().first().id, SyntheticEntries::idOf(row));
         const QRect shown = m_fixture->table().visualRect(m_fixture->table().currentIndex());
         QVERIFY(m_fixture->table().viewport()->rect().contains(shown.center()));
@@ -221,17 +223,17 @@ private Q_SLOTS:
         open(std::move(listed));
         auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
         search->setText(QStringLiteral("note 77"));
-        QTRY_COMPARE(m_fixture->model.rowCount(), 1);
+        WAIT_COMPARE(m_fixture->model.rowCount(), 1);
         Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(77)));
-        QTRY_COMPARE(m_fixture->table().selectedCount(), 1);
+        WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
         QCOMPARE(m_fixture->model.rowCount(), 1); // it was there
         Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(212)));
-        QTRY_COMPARE(m_fixture->model.rowCount(), count);
+        WAIT_COMPARE(m_fixture->model.rowCount(), count);
         const auto selected = [this] {
             const QList<Entry> entries = m_fixture->table().selectedEntries();
             return entries.size() == 1 ? entries.first().id : ClientEntryId();
         };
-        QTRY_COMPARE(selected(), SyntheticEntries::idOf(212));
+        WAIT_COMPARE(selected(), SyntheticEntries::idOf(212));
         QVERIFY(search->text().isEmpty());
     }
 
@@ -271,5 +273,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestTrendChart)
+DAYBOOK_TEST(TestTrendChart)
+
+} // namespace daybook::tst_trendchart
+
 #include "tst_trendchart.moc"

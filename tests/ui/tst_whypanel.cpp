@@ -1,6 +1,7 @@
 #include "ui/whypanel.h"
 
 #include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -10,11 +11,11 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabBar>
-#include <QTest>
 #include <QTimer>
 #include <QTreeView>
 
-using namespace daybook;
+namespace daybook::tst_whypanel {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -244,13 +245,13 @@ private Q_SLOTS:
         QVERIFY(texts().contains(QStringLiteral("Waiting: next try in 3 s.")));
         QVERIFY(ticks()->isActive());
         m_clock->advance(1s);
-        QTRY_VERIFY(texts().contains(QStringLiteral("Waiting: next try in 2 s.")));
+        WAIT_VERIFY(texts().contains(QStringLiteral("Waiting: next try in 2 s.")));
         m_panel->hide();
         QVERIFY(!ticks()->isActive());
         m_panel->show();
         QVERIFY(ticks()->isActive());
         m_clock->advance(2s);
-        QTRY_VERIFY(texts().contains(QStringLiteral("Waiting: next try at any moment.")));
+        WAIT_VERIFY(texts().contains(QStringLiteral("Waiting: next try at any moment.")));
         QVERIFY(!ticks()->isActive());
         QVERIFY(offered().contains(QStringLiteral("Retry now"))); // it stays under the pointer
     }
@@ -315,7 +316,7 @@ private Q_SLOTS:
         const int narrow = tree()->visualRect(index(0, 0)).height();
         QVERIFY(narrow >= 3 * tree()->fontMetrics().height()); // wrapped
         m_panel->resize(600, 480);
-        QTRY_VERIFY(tree()->visualRect(index(0, 0)).height() < narrow);
+        WAIT_VERIFY(tree()->visualRect(index(0, 0)).height() < narrow);
     }
 
     void theSameEntryKeepsWhatThePersonDid()
@@ -363,7 +364,7 @@ private Q_SLOTS:
         m_panel->setDetails(m_details);
         m_panel->activateWindow();
         button("Retry now")->setFocus();
-        QTRY_VERIFY(button("Retry now")->hasFocus());
+        WAIT_VERIFY(button("Retry now")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Pending;
         m_details.entry.sync = {SyncState::Waiting, {}, {}};
         m_panel->setDetails(m_details);
@@ -480,5 +481,8 @@ private:
     EntryDetails m_details;
 };
 
-QTEST_MAIN(TestWhyPanel)
+DAYBOOK_TEST(TestWhyPanel)
+
+} // namespace daybook::tst_whypanel
+
 #include "tst_whypanel.moc"

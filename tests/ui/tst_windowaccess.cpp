@@ -1,3 +1,4 @@
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 
 #include <QMenu>
@@ -5,7 +6,7 @@
 #include <QSet>
 #include <QToolBar>
 
-using namespace daybook;
+namespace daybook::tst_windowaccess {
 
 /// What the main window owes people besides what tst_everywindow finds out: its keys, and its room.
 class TestWindowAccess : public QObject
@@ -92,7 +93,7 @@ private Q_SLOTS:
         const auto *bar = window().findChild<QToolBar *>();
         QCOMPARE(bar->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
         window().resize(640, 480);
-        QTRY_COMPARE(bar->toolButtonStyle(), Qt::ToolButtonIconOnly);
+        WAIT_COMPARE(bar->toolButtonStyle(), Qt::ToolButtonIconOnly);
     }
 
 private:
@@ -101,5 +102,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestWindowAccess)
+DAYBOOK_TEST(TestWindowAccess)
+
+} // namespace daybook::tst_windowaccess
+
 #include "tst_windowaccess.moc"

@@ -1,5 +1,6 @@
 #include "ui/windowdialogs.h"
 
+#include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/entryeditor.h"
 #include "ui/filedialogs.h"
@@ -16,10 +17,9 @@
 #include <QPushButton>
 #include <QSignalSpy>
 
-using namespace daybook;
+namespace daybook::tst_windowdialogs {
 
 using Ask = std::function<void(MainWindow &)>;
-Q_DECLARE_METATYPE(Ask)
 
 /// As the window opens and closes them.
 class TestWindowDialogs : public QObject
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QVERIFY(dialog->isVisible());
         QVERIFY(dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("password")));
         window().signedIn();
-        QTRY_VERIFY(!dialog);
+        WAIT_VERIFY(!dialog);
     }
 
     /// Nobody is to think that signing in lost them.
@@ -63,7 +63,7 @@ private Q_SLOTS:
         };
         window().setFacts({});
         QVERIFY(!isTold());
-        QTRY_VERIFY(!signInDialog());
+        WAIT_VERIFY(!signInDialog());
         m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), SyntheticEntries::entry(1));
         QVERIFY(isTold());
     }
@@ -75,7 +75,7 @@ private Q_SLOTS:
         m_fixture->action("Sign in…").trigger();
         signInDialog()->reject();
         QCOMPARE(cancelled.size(), 1);
-        QTRY_VERIFY(!signInDialog());
+        WAIT_VERIFY(!signInDialog());
         m_fixture->action("Sign in…").trigger();
         window().signedIn();
         QCOMPARE(cancelled.size(), 1);
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(window().isSigningOut());
         QCOMPARE(tried.size(), 1); // what can be sent is, meanwhile
         signOutDialog()->reject();
-        QTRY_VERIFY(!window().isSigningOut());
+        WAIT_VERIFY(!window().isSigningOut());
         QCOMPARE(signedOut.size(), 0);
 
         m_fixture->action("Sign out…").trigger();
@@ -116,7 +116,7 @@ private Q_SLOTS:
         m_fixture->answer(QDialogButtonBox::AcceptRole);
         QVERIFY(signInDialog());
         signInDialog()->reject();
-        QTRY_VERIFY(!signInDialog());
+        WAIT_VERIFY(!signInDialog());
 
         WindowFacts ended = WindowFixture::signedIn();
         ended.connection = WindowFacts::Connection::SignInAgain;
@@ -150,7 +150,7 @@ private Q_SLOTS:
         const QPointer<SignOutDialog> asked = signOutDialog();
         Q_EMIT asked->keepRequested();
         QVERIFY(!window().isSigningOut());
-        QTRY_VERIFY(!asked);
+        WAIT_VERIFY(!asked);
     }
 
     /// Else a screen reader has the program look at what is gone.
@@ -166,7 +166,7 @@ private Q_SLOTS:
         note(window().findChild<ImportDialog *>());
         window().setEntryModel(nullptr);
         for (const QAccessible::Id id : ids)
-            QTRY_VERIFY(!QAccessible::accessibleInterface(id));
+            WAIT_VERIFY(!QAccessible::accessibleInterface(id));
     }
 
     void earlierEntriesAreAskedAbout()
@@ -220,7 +220,7 @@ private Q_SLOTS:
         for (const QAbstractButton *button : question->buttons())
             QVERIFY(!button->isDown());
         QTest::keyClick(question, Qt::Key_Return);
-        QTRY_VERIFY(!question);
+        WAIT_VERIFY(!question);
         QCOMPARE(moved.size() + apart.size() + trusted.size(), 0);
     }
 
@@ -284,5 +284,8 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-QTEST_MAIN(TestWindowDialogs)
+DAYBOOK_TEST(TestWindowDialogs)
+
+} // namespace daybook::tst_windowdialogs
+
 #include "tst_windowdialogs.moc"

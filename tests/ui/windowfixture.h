@@ -4,6 +4,7 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/listedentries.h"
 #include "tests/support/syntheticentries.h"
+#include "tests/support/testing.h"
 #include "ui/entrytable.h"
 #include "ui/mainwindow.h"
 
@@ -12,7 +13,6 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QMessageBox>
-#include <QTest>
 
 namespace daybook {
 
@@ -145,7 +145,7 @@ public:
                 break;
             }
         }
-        QTRY_VERIFY(!question());
+        WAIT_VERIFY(!question());
         activate();
     }
 
