@@ -1,3 +1,5 @@
 add_subdirectory(protocol)
 add_subdirectory(client)
-add_subdirectory(server)
+if(DAYBOOK_SERVER)
+  add_subdirectory(server)
+endif()

@@ -1,64 +1,110 @@
-set(CMAKE_UNITY_BUILD OFF)
-# daybook_test(NAME SOURCES source... LINK target... [TIMEOUT seconds]): a QtTest executable, registered with ctest. Those of
-# models, sync and server are also what the asan preset builds (target `sanitized_tests`) and runs (label `sanitized`).
-add_custom_target(sanitized_tests)
-function(daybook_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIMEOUT" "SOURCES;LINK")
-  add_executable(${name} ${arg_SOURCES})
-  target_link_libraries(${name} PRIVATE daybook_options Qt6::Test ${arg_LINK})
-  target_compile_options(${name} PRIVATE -include ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/support/patience.h)
-  # What AUTOMOC would compile for each of them beside its only source takes longer than that source.
-  list(GET arg_SOURCES 0 source)
-  set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
-  qt_generate_moc(${source} ${moc} TARGET ${name})
-  target_sources(${name} PRIVATE ${moc})
-  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
-  set_target_properties(${name} PROPERTIES
-    AUTOMOC OFF AUTORCC OFF
-    RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-  add_test(NAME ${name} COMMAND ${name})
-  if(NOT arg_TIMEOUT)
-    set(arg_TIMEOUT 300)
-  endif()
-  set_tests_properties(${name} PROPERTIES
-    TIMEOUT ${arg_TIMEOUT}
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/tests/config"
-    FAIL_REGULAR_EXPRESSION "SKIP   :")
-  set_property(GLOBAL APPEND PROPERTY DAYBOOK_TEST_SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/${source})
-  if(source MATCHES "^(domain|protocol|store|items|client|server|blackbox)/")
-    set_property(TEST ${name} PROPERTY LABELS sanitized)
-    add_dependencies(sanitized_tests ${name})
-  endif()
-endfunction()
+find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+find_package(rapidcheck REQUIRED)
+include(support/TestGroup.cmake)
 
-# Each room registers its tests in a file of its own. The longest come first, so that none is left to run alone.
-include(robustness.cmake)
-include(app.cmake)
-include(domain.cmake)
-include(protocol.cmake)
-include(store.cmake)
-include(audit.cmake)
-include(items.cmake)
-include(client.cmake)
-include(server.cmake)
-include(blackbox.cmake)
-include(ui.cmake)
-add_subdirectory(bench)
+daybook_test_group(domain LINK daybook_domain LABELS asan)
+daybook_test_group(protocol LINK daybook_protocol rapidcheck LABELS asan)
+daybook_test_group(store LINK daybook_store daybook_protocol rapidcheck LABELS asan)
+daybook_test_group(items LINK daybook_items LABELS asan)
+daybook_test_group(client LINK daybook_client daybook_store daybook_protocol LABELS asan)
+daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol)
+daybook_test_group(bench SOURCES bench/statistics.cpp)
+
+daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
+daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
+daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
+
+add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
+add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
+add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
+
+if(NOT DAYBOOK_SERVER)
+  message(STATUS "DAYBOOK_SERVER is off: omitting the tests that need the server")
+  return()
+endif()
+
+# Runs daybook-server and PostgreSQL as child processes.
+add_library(daybook_server_process STATIC support/postgresqlserver.cpp)
+target_link_libraries(daybook_server_process PUBLIC daybook_options Qt6::Network Qt6::Test)
+target_compile_definitions(daybook_server_process PUBLIC
+  DAYBOOK_SERVER_PROGRAM="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/daybook-server")
+
+# Runs the server's request handlers in the test process.
+add_library(daybook_service_fixture STATIC server/conversation.cpp server/servicefixture.cpp)
+target_link_libraries(daybook_service_fixture PUBLIC daybook_server_core daybook_server_process)
+set_target_properties(daybook_service_fixture PROPERTIES AUTOMOC ON)
+
+# Runs daybook and daybook-cli as child processes.
+find_file(DAYBOOK_FAKETIME libfaketimeMT.so.1 REQUIRED
+  PATHS /usr/lib/${CMAKE_LIBRARY_ARCHITECTURE} /usr/lib64 /usr/lib PATH_SUFFIXES faketime)
+add_library(daybook_programs STATIC integration/signedin.cpp support/program.cpp)
+target_link_libraries(daybook_programs PUBLIC daybook_server_process Qt6::Sql)
+target_compile_definitions(daybook_programs PUBLIC
+  DAYBOOK_PROGRAM_FOLDER="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" DAYBOOK_FAKETIME="${DAYBOOK_FAKETIME}")
+
+# An HTTP client for a server that is known only by its address.
+add_library(daybook_blackbox STATIC blackbox/somebody.cpp blackbox/subject.cpp)
+target_link_libraries(daybook_blackbox PUBLIC daybook_server_process)
+
+# Starts PostgreSQL and a given number of server processes for the black-box tests.
+add_executable(daybook-servers blackbox/servers.cpp ${PROJECT_SOURCE_DIR}/app/terminationsignals.cpp)
+target_link_libraries(daybook-servers PRIVATE daybook_server_process)
+set_target_properties(daybook-servers PROPERTIES AUTOMOC ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+
+daybook_use_pch(test_core daybook_server_process daybook_service_fixture daybook_programs daybook_blackbox daybook-servers)
+
+daybook_test_group(server
+  SOURCES server/apidescription.cpp
+  LINK daybook_service_fixture daybook_server_http rapidcheck
+  PROGRAMS daybook-server
+  LABELS asan tsan)
+daybook_test_group(blackbox
+  LINK daybook_blackbox
+  PROGRAMS daybook-server daybook-servers
+  LABELS asan tsan)
+daybook_test_group(integration WIDGETS
+  SOURCES integration/twoservers.cpp
+  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store
+  PROGRAMS daybook daybook-cli daybook-server)
+daybook_test_group(robustness WIDGETS
+  SOURCES robustness/httpsystem.cpp robustness/wholesystem.cpp
+  LINK daybook_application daybook_service_fixture
+  PROGRAMS daybook-server)
+if(NOT DAYBOOK_NOTIFICATIONS)
+  list(APPEND excluded_tests tst_notifier)
+endif()
+daybook_test_group(app WIDGETS
+  LINK daybook_application daybook_programs daybook_server_http rapidcheck
+  PROGRAMS daybook daybook-cli daybook-server
+  EXCLUDE ${excluded_tests})
+
+# SQLite and PostgreSQL must behave identically.
+foreach(name batch changefeed check entries exactcontent idempotency idempotencyproperties purge sessions webhooks)
+  daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
+endforeach()
+foreach(name operations requests)
+  foreach(count 1 2)
+    daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_${count}
+      ENVIRONMENT "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers> ${count}")
+  endforeach()
+endforeach()
+
+daybook_rapidcheck_parameters("max_success=10" tst_importfile)
+daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
+
+add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(simulation)
 if(DAYBOOK_FUZZ)
   add_subdirectory(fuzz)
 endif()
 
-add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
-add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
-add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_BINARY_DIR}/bin)
-add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
-
-# A test that nobody registered would never fail.
-file(GLOB_RECURSE written CONFIGURE_DEPENDS tst_*.cpp)
-get_property(registered GLOBAL PROPERTY DAYBOOK_TEST_SOURCES)
-foreach(source IN LISTS written)
-  if(NOT source IN_LIST registered)
-    message(FATAL_ERROR "${source} is not registered; see daybook_test()")
+# A test in a folder without a group would never run.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+foreach(source IN LISTS sources)
+  cmake_path(GET source PARENT_PATH folder)
+  if(NOT TARGET test_${folder})
+    message(FATAL_ERROR "tests/${source} is not built. Call daybook_test_group() for its folder.")
   endif()
 endforeach()

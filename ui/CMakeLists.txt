@@ -71,6 +71,8 @@ add_library(daybook_ui STATIC
   windowparts.cpp windowparts.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
 target_link_libraries(daybook_ui PUBLIC daybook_items daybook_domain Qt6::Widgets)
+set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON)
+daybook_use_pch(widgets daybook_ui)
 
 # Its texts in other languages, with Qt's own.
 qt_add_lrelease(daybook_ui

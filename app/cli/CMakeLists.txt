@@ -8,3 +8,5 @@ add_executable(daybook-cli
   output.cpp output.h
   synccommand.cpp synccommand.h)
 target_link_libraries(daybook-cli PRIVATE daybook_profile daybook_store daybook_client)
+set_target_properties(daybook-cli PROPERTIES AUTOMOC ON)
+daybook_use_pch(core daybook-cli)

@@ -29,3 +29,4 @@ add_library(daybook_domain STATIC
   trend.cpp trend.h
   writtentime.cpp writtentime.h)
 target_link_libraries(daybook_domain PUBLIC daybook_options Qt6::Core)
+daybook_use_pch(core daybook_domain)

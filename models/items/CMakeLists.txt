@@ -9,3 +9,5 @@ add_library(daybook_items STATIC
   entrywindow.cpp entrywindow.h
   recordedtext.cpp recordedtext.h)
 target_link_libraries(daybook_items PUBLIC daybook_domain Qt6::Core)
+set_target_properties(daybook_items PROPERTIES AUTOMOC ON)
+daybook_use_pch(core daybook_items)

@@ -39,3 +39,5 @@ add_library(daybook_store STATIC
   undohistory.cpp undohistory.h
   undowriter.cpp undowriter.h)
 target_link_libraries(daybook_store PUBLIC daybook_domain Qt6::Sql PRIVATE daybook_protocol)
+set_target_properties(daybook_store PROPERTIES AUTOMOC ON)
+daybook_use_pch(core daybook_store)

@@ -22,13 +22,16 @@ install(FILES ../icons/daybook.svg RENAME org.daybook.Daybook.svg
 
 install_program(daybook-cli cli 1)
 
-install_program(daybook-server server 8)
-install(FILES daybook-server.service DESTINATION lib/systemd/system COMPONENT server)
-install(FILES daybook-server.conf DESTINATION /etc COMPONENT server)
+set(CPACK_COMPONENTS_ALL app cli)
+if(DAYBOOK_SERVER)
+  list(APPEND CPACK_COMPONENTS_ALL server)
+  install_program(daybook-server server 8)
+  install(FILES daybook-server.service DESTINATION lib/systemd/system COMPONENT server)
+  install(FILES daybook-server.conf DESTINATION /etc COMPONENT server)
+endif()
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
-set(CPACK_COMPONENTS_ALL app cli server)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PACKAGE_CONTACT "The authors of Daybook <daybook@localhost>")
 set(CPACK_DEB_COMPONENT_INSTALL ON)

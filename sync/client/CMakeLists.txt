@@ -31,3 +31,5 @@ add_library(daybook_client STATIC
   trustedcertificates.cpp trustedcertificates.h
   wakeup.h)
 target_link_libraries(daybook_client PUBLIC daybook_domain Qt6::Core PRIVATE daybook_store daybook_protocol Qt6::Network)
+set_target_properties(daybook_client PROPERTIES AUTOMOC ON)
+daybook_use_pch(core daybook_client)

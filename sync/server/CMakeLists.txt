@@ -75,3 +75,4 @@ endif()
 
 add_executable(daybook-server main.cpp passwordinput.cpp passwordinput.h)
 target_link_libraries(daybook-server PRIVATE daybook_server_http daybook_server_core)
+daybook_use_pch(core daybook_server_core daybook_server_http daybook-server)

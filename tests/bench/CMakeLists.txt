@@ -1,4 +1,6 @@
 find_package(SQLite3 REQUIRED)
+set(CMAKE_AUTOMOC ON)
+set(CMAKE_UNITY_BUILD OFF) # The measurements use the same file-local names.
 
 add_executable(daybook-bench
   capidatabase.cpp capidatabase.h
@@ -23,7 +25,7 @@ add_executable(daybook-bench
   statistics.cpp statistics.h
   syncedrows.cpp syncedrows.h)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_store daybook_client daybook_programs daybook_server_core
-  daybook_server_http daybook_server_process daybook_postgresql Qt6::Network SQLite::SQLite3)
+  daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
 
 # What it starts as processes of their own, to be measured from outside.
 add_executable(daybook-bench-launch launch.cpp)
@@ -39,13 +41,7 @@ add_executable(daybook-bench-stalls
   report.cpp report.h
   samples.h
   stalls.cpp
-  statistics.cpp statistics.h
-  ${PROJECT_SOURCE_DIR}/app/accountsession.cpp ${PROJECT_SOURCE_DIR}/app/accountsession.h
-  ${PROJECT_SOURCE_DIR}/app/filework.cpp ${PROJECT_SOURCE_DIR}/app/filework.h
-  ${PROJECT_SOURCE_DIR}/app/workthread.cpp ${PROJECT_SOURCE_DIR}/app/workthread.h)
-target_link_libraries(daybook-bench-stalls PRIVATE
-  daybook_profile daybook_store daybook_items daybook_client daybook_ui)
+  statistics.cpp statistics.h)
+target_link_libraries(daybook-bench-stalls PRIVATE daybook_application)
 add_dependencies(daybook-bench
-  daybook-bench-launch daybook-bench-select daybook-bench-stalls daybook-bench-window daybook daybook-cli)
-
-daybook_test(tst_statistics SOURCES tst_statistics.cpp statistics.cpp)
+  daybook-bench-launch daybook-bench-select daybook-bench-stalls daybook-bench-window daybook daybook-cli daybook-server)

@@ -12,6 +12,6 @@ foreach(name framing json canonical)
   set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   add_test(NAME fuzz_${name}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:fuzz_${name}> ${CMAKE_BINARY_DIR}/fuzz/${name} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
-  set_tests_properties(fuzz_${name} PROPERTIES LABELS sanitized TIMEOUT 600)
-  add_dependencies(sanitized_tests fuzz_${name})
+  set_tests_properties(fuzz_${name} PROPERTIES LABELS asan TIMEOUT 600)
+  add_dependencies(asan_tests fuzz_${name})
 endforeach()

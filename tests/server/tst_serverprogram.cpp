@@ -58,7 +58,7 @@ QByteArray exchange(const QUrl &server, const QByteArray &request)
 /// Status line, header lines and body of the reply to a sign-in.
 QByteArray session(const QUrl &server, const QByteArray &password)
 {
-    const QByteArray body = R"({"username":"ann","password":")" + password + R"(","deviceName":""})";
+    const QByteArray body = "{\"username\":\"ann\",\"password\":\"" + password + "\",\"deviceName\":\"\"}";
     return exchange(server, "POST /v1/sessions HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
                             "Content-Type: application/json\r\nContent-Length: " +
                                 QByteArray::number(body.size()) + "\r\n\r\n" + body);

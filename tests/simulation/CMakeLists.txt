@@ -27,6 +27,7 @@ add_executable(daybook-simulation
   world.cpp world.h)
 target_link_libraries(daybook-simulation PRIVATE
   daybook_service_fixture daybook_client daybook_store daybook_protocol daybook_options Qt6::Test)
+daybook_use_pch(core daybook-simulation)
 
 # What has to be met on the way is in expectations.cpp.
 add_test(NAME simulation COMMAND daybook-simulation --seeds 250 --everything)

@@ -1,0 +1,56 @@
+# Shortens build times with ccache, a fast linker and precompiled headers. None of them is required.
+
+find_program(DAYBOOK_CCACHE ccache DOC "Path of ccache, or OFF")
+if(DAYBOOK_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER AND NOT MSVC)
+  # Depend mode avoids a second preprocessor run on a cache miss. Precompiled headers require the other settings; see
+  # "Precompiled headers" in the ccache manual.
+  set(CMAKE_CXX_COMPILER_LAUNCHER
+    ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${DAYBOOK_CCACHE})
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    target_compile_options(daybook_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
+  endif()
+endif()
+
+if(LINUX AND NOT CMAKE_LINKER_TYPE AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES -fuse-ld)
+  include(CheckLinkerFlag)
+  foreach(linker mold lld)
+    check_linker_flag(CXX -fuse-ld=${linker} DAYBOOK_HAS_${linker})
+    if(DAYBOOK_HAS_${linker})
+      # Release builds keep the default linker, which supports the compiler's link-time optimization.
+      target_link_options(daybook_options INTERFACE $<$<CONFIG:Debug>:-fuse-ld=${linker}>)
+      break()
+    endif()
+  endforeach()
+endif()
+
+# daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])
+#
+# Defines a precompiled header that contains the common Qt Core and standard headers, and HEADERS.
+function(daybook_add_pch name)
+  if(NOT DAYBOOK_PRECOMPILED_HEADERS)
+    return()
+  endif()
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINK;HEADERS")
+  file(CONFIGURE OUTPUT pch_${name}.cpp CONTENT "")
+  add_library(pch_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/pch_${name}.cpp)
+  target_link_libraries(pch_${name} PRIVATE daybook_options ${arg_LINK})
+  target_precompile_headers(pch_${name} PRIVATE
+    <QCoreApplication> <QDateTime> <QDir> <QHash> <QLocale> <QLoggingCategory> <QSet> <QThread> <QTimer> <QUrl> <QUuid>
+    <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <variant> <vector>
+    ${arg_HEADERS})
+endfunction()
+
+# daybook_use_pch(<name> <target>...)
+#
+# Compiles the targets with a header that daybook_add_pch() has defined. Do not add -include options to these targets:
+# GCC silently ignores a precompiled header that is not the first include.
+function(daybook_use_pch name)
+  if(DAYBOOK_PRECOMPILED_HEADERS)
+    foreach(target IN LISTS ARGN)
+      target_precompile_headers(${target} REUSE_FROM pch_${name})
+    endforeach()
+  endif()
+endfunction()
+
+daybook_add_pch(core LINK Qt6::Core)
+daybook_add_pch(widgets LINK Qt6::Widgets HEADERS <QApplication> <QBoxLayout> <QDialog> <QKeyEvent> <QLabel> <QPainter> <QTreeView>)

@@ -1,0 +1,76 @@
+# Functions that build the QtTest classes and register them with CTest.
+
+# <QTest> depends on the Qt modules that a target links, so there is one precompiled header for each set of modules.
+set(test_core_modules Qt6::Test Qt6::Network)
+set(test_widgets_modules Qt6::Test Qt6::Network Qt6::Widgets)
+set(headers <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QSignalSpy> <QTcpServer> <QTcpSocket> <QTest>)
+daybook_add_pch(test_core LINK ${test_core_modules} HEADERS ${headers})
+daybook_add_pch(test_widgets LINK ${test_widgets_modules} HEADERS ${headers} <QLabel> <QMainWindow> <QTreeView>)
+
+# Each of these targets builds the tests that have the corresponding label.
+add_custom_target(asan_tests)
+add_custom_target(tsan_tests)
+
+# daybook_test_group(<folder> [WIDGETS] [SOURCES <file>...] [LINK <target>...] [PROGRAMS <target>...]
+#                    [LABELS <asan|tsan>...] [EXCLUDE <test>...])
+#
+# Builds <folder>/tst_*.cpp and SOURCES into the executable test_<folder>, with one CTest entry for each tst_ file.
+# WIDGETS runs the tests with a QApplication. PROGRAMS are the executables that the tests start.
+function(daybook_test_group folder)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE")
+  set(target test_${folder})
+  set(kind test_core)
+  if(arg_WIDGETS)
+    set(kind test_widgets)
+  endif()
+
+  add_executable(${target} support/testmain.cpp ${arg_SOURCES})
+  target_link_libraries(${target} PRIVATE daybook_options ${${kind}_modules} ${arg_LINK})
+  target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
+  set_target_properties(${target} PROPERTIES
+    RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
+    UNITY_BUILD_BATCH_SIZE 7 # Test files are larger than product files.
+    LABELS "${arg_LABELS}")
+  daybook_use_pch(${kind} ${target})
+  foreach(program IN LISTS arg_PROGRAMS)
+    add_dependencies(${target} ${program})
+  endforeach()
+  foreach(label IN LISTS arg_LABELS)
+    add_dependencies(${label}_tests ${target})
+  endforeach()
+
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/tst_*.cpp)
+  foreach(source IN LISTS sources)
+    cmake_path(GET source STEM name)
+    if(NOT name IN_LIST arg_EXCLUDE)
+      # Unlike AUTOMOC, this runs moc without the include paths, so moc does not parse the Qt headers.
+      set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
+      qt_generate_moc(${source} ${moc})
+      target_sources(${target} PRIVATE ${source} ${moc})
+      daybook_add_test(${folder} ${name})
+    endif()
+  endforeach()
+endfunction()
+
+# daybook_add_test(<folder> <name> [SUFFIX <suffix>] [ENVIRONMENT <variable=value>...])
+#
+# Adds the CTest entry <name><suffix>, which runs the class in <folder>/<name>.cpp. A skipped test function fails it.
+function(daybook_add_test folder name)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "SUFFIX" "ENVIRONMENT")
+  get_target_property(labels test_${folder} LABELS)
+  list(APPEND labels ${folder})
+  list(APPEND arg_ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/config)
+  add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${folder} ${name})
+  set_tests_properties(${name}${arg_SUFFIX} PROPERTIES
+    TIMEOUT 400
+    ENVIRONMENT "${arg_ENVIRONMENT}"
+    LABELS "${labels}"
+    FAIL_REGULAR_EXPRESSION "SKIP   :")
+endfunction()
+
+# daybook_rapidcheck_parameters(<parameters> <test>...)
+#
+# Appends to the RC_PARAMS environment variable of the tests, so that the caller of CTest can still pass a seed.
+function(daybook_rapidcheck_parameters parameters)
+  set_tests_properties(${ARGN} PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_append: ${parameters}")
+endfunction()

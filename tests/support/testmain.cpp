@@ -1,0 +1,79 @@
+// The main function of every test executable. Usage: test_FOLDER tst_NAME [QtTest arguments]
+
+#include "tests/support/testing.h"
+
+#include <QFileInfo>
+#include <QMap>
+
+#ifdef QT_WIDGETS_LIB
+#include <QApplication>
+#endif
+
+#include <cstdio>
+#include <mutex>
+
+namespace daybook {
+
+namespace {
+
+QMap<QString, TestFactory> &registeredTests()
+{
+    static QMap<QString, TestFactory> tests;
+    return tests;
+}
+
+QtMessageHandler qtTestMessageHandler = nullptr;
+
+/// Fails the current test function on a Qt warning, unless the test has called QTest::ignoreMessage() for it.
+///
+/// QtTest resets failOnWarning() after each test function, so this handler calls it for each warning.
+/// Daybook's own categories are exempt, because they report the failures that the tests inject.
+void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QString &message)
+{
+    if (type != QtWarningMsg && type != QtCriticalMsg)
+        return qtTestMessageHandler(type, context, message);
+    static std::recursive_mutex mutex; // failOnWarning() is not thread-safe.
+    const std::lock_guard lock(mutex);
+    if (!QByteArrayView(context.category).startsWith("daybook.")) {
+        QTest::failOnWarning(qUtf8Printable(message));
+        type = QtWarningMsg; // failOnWarning() does not apply to critical messages.
+    }
+    qtTestMessageHandler(type, context, message);
+}
+
+} // namespace
+
+bool registerTest(const char *sourceFile, TestFactory factory)
+{
+    registeredTests().insert(QFileInfo(QString::fromUtf8(sourceFile)).baseName(), factory);
+    return true;
+}
+
+} // namespace daybook
+
+int main(int argc, char **argv)
+{
+    using namespace daybook;
+
+    const TestFactory factory = argc > 1 ? registeredTests().value(QString::fromUtf8(argv[1])) : nullptr;
+    if (factory == nullptr) {
+        std::fprintf(stderr, "Usage: %s TEST [QtTest arguments]\nTests: %s\n", argv[0],
+                     qPrintable(registeredTests().keys().join(u' ')));
+        return 2;
+    }
+    if (!isFullRun() && !qgetenv("RC_PARAMS").contains("seed="))
+        qputenv("RC_PARAMS", "seed=1 " + qgetenv("RC_PARAMS"));
+
+#ifdef QT_WIDGETS_LIB
+    const QApplication application(argc, argv);
+#else
+    const QCoreApplication application(argc, argv);
+#endif
+    QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
+    const std::unique_ptr<QObject> test = factory();
+    QTest::qInit(test.get(), argc - 1, argv + 1);
+    qtTestMessageHandler = qInstallMessageHandler(failOnQtWarning);
+    const int failures = QTest::qRun();
+    QTest::qCleanup();
+    return failures;
+}
