@@ -60,6 +60,9 @@ struct AttentionView::Row
         auto *line = lineOf(widget.get(), glyph(QLatin1StringView("needs-attention"), Tone::Alarm), text);
         line->addWidget(show);
         line->addWidget(retry);
+        text->setObjectName(QStringLiteral("causeLabel"));
+        show->setObjectName(QStringLiteral("showCauseButton"));
+        retry->setObjectName(QStringLiteral("retryCauseButton"));
         show->setCheckable(true);
         show->setToolTip(tr("List only the entries with this cause"));
         retry->setToolTip(tr("Send all entries with this cause once more as they are"));
@@ -133,6 +136,8 @@ void AttentionView::addConflictsRow()
 {
     auto *line = lineOf(m_conflicts, glyph(QLatin1StringView("conflict"), Tone::Decision), m_conflictsText);
     QPushButton *show = button(tr("Show conflicts"));
+    show->setObjectName(QStringLiteral("showConflictsButton"));
+    m_conflictsText->setObjectName(QStringLiteral("conflictsLabel"));
     show->setToolTip(tr("List only the entries in conflict, each of which can be decided there"));
     line->addWidget(show);
     connect(show, &QPushButton::clicked, this, &AttentionView::conflictsRequested);

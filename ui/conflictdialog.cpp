@@ -57,6 +57,9 @@ ConflictDialog::ConflictDialog(const EntryConflict &conflict, QWidget *parent)
       m_message(new MessageLine)
 {
     setWindowTitle(tr("Conflict"));
+    m_keepMine->setObjectName(QStringLiteral("keepMineButton"));
+    m_keepTheirs->setObjectName(QStringLiteral("keepTheirsButton"));
+    m_keepBoth->setObjectName(QStringLiteral("keepBothButton"));
     setMinimumWidth(fontMetrics().averageCharWidth() * 76);
     resize(fontMetrics().averageCharWidth() * 92, 0);
     layOut();
@@ -86,6 +89,7 @@ void ConflictDialog::layOut()
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
     m_save = buttons->button(QDialogButtonBox::Save);
+    m_save->setObjectName(QStringLiteral("saveButton"));
     m_save->setDefault(true);
     connect(buttons, &QDialogButtonBox::accepted, this, &ConflictDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -50,9 +50,16 @@ CsvRulesForm::CsvRulesForm(const QStringList &categories, QWidget *parent)
     m_dateOrder = addChoice(tr("&Dates"), {{tr("day, month, year"), value(DateOrder::DayFirst)},
                                            {tr("month, day, year"), value(DateOrder::MonthFirst)},
                                            {tr("year, month, day"), value(DateOrder::YearFirst)}});
+    m_encoding->setObjectName(QStringLiteral("encodingCombo"));
+    m_separator->setObjectName(QStringLiteral("separatorCombo"));
+    m_decimalPoint->setObjectName(QStringLiteral("decimalPointCombo"));
+    m_dateOrder->setObjectName(QStringLiteral("dateOrderCombo"));
     const std::array names = {tr("&Value"), tr("&Time"), tr("Time o&f day"), tr("Cate&gory"), tr("&Note")};
+    const std::array objectNames = {"valueColumnCombo", "timeColumnCombo", "timeOfDayColumnCombo",
+                                    "categoryColumnCombo", "noteColumnCombo"};
     for (size_t i = 0; i < names.size(); ++i) {
         m_columns[i] = addChoice(names[i]);
+        m_columns[i]->setObjectName(QString::fromLatin1(objectNames[i]));
         connect(m_columns[i], &QComboBox::activated, this,
                 [this, i] { chooseColumn(static_cast<CsvPurpose>(i), m_columns[i]->currentData().toInt()); });
     }

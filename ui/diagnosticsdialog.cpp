@@ -82,6 +82,8 @@ void DiagnosticsDialog::Private::layOut()
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
+    outcome->setObjectName(QStringLiteral("outcomeLabel"));
+    saved->setObjectName(QStringLiteral("savedLabel"));
     saved->hide();
     auto *column = new QVBoxLayout(dialog);
     column->addWidget(figures, 3);
@@ -141,6 +143,10 @@ QLayout *DiagnosticsDialog::Private::buttons()
     auto *refresh = new QPushButton(glyph(QLatin1StringView("sync-now")), tr("&Refresh"));
     auto *save = new QPushButton(glyph(QLatin1StringView("save-report")), tr("&Save report…"));
     auto *close = new QPushButton(tr("&Close"));
+    refresh->setObjectName(QStringLiteral("refreshButton"));
+    verify->setObjectName(QStringLiteral("verifyButton"));
+    save->setObjectName(QStringLiteral("saveReportButton"));
+    close->setObjectName(QStringLiteral("closeButton"));
     refresh->setToolTip(tr("Read the figures once more"));
     save->setToolTip(tr("All figures and findings in a file, without values, notes and sessions"));
     connect(refresh, &QPushButton::clicked, dialog, [this] {

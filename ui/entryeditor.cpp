@@ -25,6 +25,10 @@ EntryEditor::EntryEditor(const Entry &entry, const QStringList &categories, cons
       m_error(new MessageLine)
 {
     setWindowTitle(tr("Edit entry"));
+    m_value->setObjectName(QStringLiteral("valueEdit"));
+    m_category->setObjectName(QStringLiteral("categoryEdit"));
+    m_time->setObjectName(QStringLiteral("timeEdit"));
+    m_note->setObjectName(QStringLiteral("noteEdit"));
     m_value->setText(entry.fields.value.toUserText(locale()));
     m_category->setCategories(categories);
     m_category->setText(entry.fields.category);

@@ -149,6 +149,13 @@ FactsBar::FactsBar(const Clock &clock, QWidget *parent)
     m_nextAttempt = addFact(tr("Next try"), new QLabel);
     row->addStretch(1);
     m_lastSynced = addFact(tr("Last synced"), new ElidedLabel);
+    m_account->setObjectName(QStringLiteral("accountLabel"));
+    m_connection->setObjectName(QStringLiteral("connectionLabel"));
+    m_busy->setObjectName(QStringLiteral("activityLabel"));
+    m_queue->setObjectName(QStringLiteral("queueLabel"));
+    m_attention->setObjectName(QStringLiteral("attentionLabel"));
+    m_nextAttempt->setObjectName(QStringLiteral("nextAttemptLabel"));
+    m_lastSynced->setObjectName(QStringLiteral("lastSyncedLabel"));
     connect(m_ticks, &QTimer::timeout, this, &FactsBar::refresh);
     connect(new DateWatch(clock, this), &DateWatch::dateChanged, this, &FactsBar::refresh);
 }

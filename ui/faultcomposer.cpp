@@ -50,6 +50,13 @@ FaultComposer::FaultComposer(QWidget *parent)
       m_seed(spinBox(0, 999'999, 1, tr("Seed"))),
       m_text(new ElidedLabel)
 {
+    m_what->setObjectName(QStringLiteral("faultCombo"));
+    m_retryAfter->setObjectName(QStringLiteral("retryAfterSpinBox"));
+    m_latency->setObjectName(QStringLiteral("latencySpinBox"));
+    m_often->setObjectName(QStringLiteral("frequencyCombo"));
+    m_times->setObjectName(QStringLiteral("timesSpinBox"));
+    m_percent->setObjectName(QStringLiteral("percentSpinBox"));
+    m_seed->setObjectName(QStringLiteral("seedSpinBox"));
     m_retryAfter->setSuffix(tr(" s"));
     m_retryAfter->setSpecialValueText(tr("not said"));
     m_latency->setSuffix(tr(" ms"));
@@ -115,6 +122,7 @@ void FaultComposer::layOut()
     add(often, tr("S&eed"), m_seed);
     often->addWidget(m_text, 1);
     auto *switchOn = new QPushButton(glyph(QLatin1StringView("add")), tr("Switch o&n"));
+    switchOn->setObjectName(QStringLiteral("addFaultButton"));
     connect(switchOn, &QPushButton::clicked, this, [this] { Q_EMIT switchOnRequested(fault()); });
     often->addWidget(switchOn);
 

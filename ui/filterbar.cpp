@@ -76,8 +76,13 @@ void FilterBar::Private::layOut()
     addChip(EntryFilter::Sync::Conflicts, tr("Conflicts"),
             tr("Only entries that were changed elsewhere at the same time"));
     chipLayout->addStretch(1);
+    chip(EntryFilter::Sync::All)->setObjectName(QStringLiteral("allChip"));
+    chip(EntryFilter::Sync::NotSynced)->setObjectName(QStringLiteral("notSyncedChip"));
+    chip(EntryFilter::Sync::NeedsAttention)->setObjectName(QStringLiteral("needsAttentionChip"));
+    chip(EntryFilter::Sync::Conflicts)->setObjectName(QStringLiteral("conflictsChip"));
     chip(EntryFilter::Sync::All)->setChecked(true);
 
+    category->setObjectName(QStringLiteral("categoryFilterCombo"));
     category->setAccessibleName(tr("Category"));
     category->setToolTip(tr("Only entries of this category"));
     category->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -85,6 +90,7 @@ void FilterBar::Private::layOut()
     category->addItem(tr("All categories"));
     connect(category, &QComboBox::currentIndexChanged, bar, [this] { apply(); });
 
+    search->setObjectName(QStringLiteral("searchEdit"));
     search->setAccessibleName(tr("Search"));
     search->setPlaceholderText(tr("Search categories and notes"));
     search->setToolTip(tr("Only entries with words that begin like these (Ctrl+F)"));

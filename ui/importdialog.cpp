@@ -103,6 +103,10 @@ void ImportDialog::layOut()
     m_noneBad = new EmptyText({}, m_bad);
     m_import->setDefault(true);
     m_import->setObjectName(QStringLiteral("import"));
+    m_close->setObjectName(QStringLiteral("closeButton"));
+    m_copy->setObjectName(QStringLiteral("copyButton"));
+    m_skipsKnown->setObjectName(QStringLiteral("skipKnownCheckBox"));
+    m_summary->setObjectName(QStringLiteral("summaryLabel"));
     m_close->setAutoDefault(false);
     m_copy->setAutoDefault(false);
 

@@ -108,6 +108,7 @@ void NetworkLab::Private::layOut()
     auto *offlineHint = new ElidedLabel(tr("Nothing is sent while this is on."));
     offlineHint->setForegroundRole(QPalette::PlaceholderText);
     offlineHint->setToolTip(offlineHint->text());
+    workOffline->setObjectName(QStringLiteral("workOfflineCheckBox"));
     auto *offline = new QHBoxLayout;
     offline->addWidget(workOffline);
     offline->addWidget(offlineHint, 1);
@@ -149,8 +150,10 @@ QLayout *NetworkLab::Private::presetButtons()
 QWidget *NetworkLab::Private::activePart()
 {
     prepareActive();
+    remove->setObjectName(QStringLiteral("removeButton"));
     remove->setIcon(glyph(QLatin1StringView("close")));
     remove->setToolTip(tr("End the selected faults (Delete)"));
+    endAll->setObjectName(QStringLiteral("removeAllButton"));
     endAll->setIcon(glyph(QLatin1StringView("discard")));
     endAll->setToolTip(tr("The network is as it is again"));
     connect(remove, &QPushButton::clicked, lab, [this] { removeSelected(); });
@@ -192,8 +195,10 @@ QWidget *NetworkLab::Private::logPart()
 {
     auto *hits = new HitView(log);
     auto *copy = new QPushButton(glyph(QLatin1StringView("copy")), tr("&Copy"));
+    copy->setObjectName(QStringLiteral("copyButton"));
     copy->setToolTip(tr("Copy the selected lines, or all of them"));
     auto *clear = new QPushButton(glyph(QLatin1StringView("delete")), tr("Clea&r"));
+    clear->setObjectName(QStringLiteral("clearButton"));
     clear->setToolTip(tr("Empty the list of requests"));
     connect(copy, &QPushButton::clicked, hits, &HitView::copy);
     connect(clear, &QPushButton::clicked, lab, &NetworkLab::clearLog);

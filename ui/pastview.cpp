@@ -55,6 +55,9 @@ PastView::PastView(const Clock &clock, QWidget *parent)
                             tr("Make the entry again what is selected; that can be undone"))),
       m_copy(glyphButton(QLatin1StringView("copy"), tr("Copy text"), tr("Copy what is selected")))
 {
+    m_list->setObjectName(QStringLiteral("revisionView"));
+    m_putBack->setObjectName(QStringLiteral("restoreButton"));
+    m_copy->setObjectName(QStringLiteral("copyRevisionButton"));
     m_list->setModel(m_model);
     m_list->setRootIsDecorated(false);
     m_list->setAccessibleName(tr("Earlier values"));

@@ -44,6 +44,7 @@ QuickEntry::QuickEntry(const Clock &clock, QWidget *parent)
     m_category->setObjectName(QStringLiteral("quickEntryCategory"));
     m_time->setObjectName(QStringLiteral("quickEntryTime"));
     m_note->setObjectName(QStringLiteral("quickEntryNote"));
+    m_save->setObjectName(QStringLiteral("quickEntrySaveButton"));
     m_time->setAccessibleNames(m_time->accessibleName());
     m_value->setAlignment(Qt::AlignRight);
     m_value->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("0000000000000")));

@@ -57,6 +57,13 @@ SignInDialog::SignInDialog(const Account &known, bool leavesEntries, QWidget *pa
       m_error(new MessageLine)
 {
     setWindowTitle(tr("Sign in"));
+    m_export->setObjectName(QStringLiteral("exportHintLabel"));
+    m_server->setObjectName(QStringLiteral("serverEdit"));
+    m_signUp->setObjectName(QStringLiteral("signUpCheckBox"));
+    m_username->setObjectName(QStringLiteral("usernameEdit"));
+    m_displayName->setObjectName(QStringLiteral("displayNameEdit"));
+    m_password->setObjectName(QStringLiteral("passwordEdit"));
+    m_keepInFile->setObjectName(QStringLiteral("keepInFileCheckBox"));
     m_server->setPlaceholderText(QStringLiteral("https://daybook.example.org"));
     m_serverWarning->setWordWrap(true);
     m_serverWarning->setText(
@@ -117,6 +124,7 @@ void SignInDialog::layOut(bool leavesEntries)
     grid->setRowStretch(grid->rowCount(), 1); // the buttons stay below
     auto *buttons = new QDialogButtonBox;
     m_submit = buttons->addButton(tr("Sign in"), QDialogButtonBox::AcceptRole);
+    m_submit->setObjectName(QStringLiteral("signInButton"));
     buttons->addButton(QDialogButtonBox::Cancel); // second, or Tab would pass it by
     grid->addWidget(buttons, grid->rowCount(), 0, 1, 2);
     connect(buttons, &QDialogButtonBox::accepted, this, &SignInDialog::submit);
@@ -167,6 +175,7 @@ void SignInDialog::setKeptWork(const QList<KeptWork> &kept)
         auto *button =
             addButton(work.entries == 1 ? tr("1 entry of %1").arg(owner)
                                         : tr("%1 entries of %2").arg(locale().toString(work.entries), owner));
+        button->setObjectName(QStringLiteral("keptWorkButton"));
         if (work.isReplaced) {
             connect(button, &QPushButton::clicked, this, &SignInDialog::explainExport);
         } else {
@@ -177,6 +186,7 @@ void SignInDialog::setKeptWork(const QList<KeptWork> &kept)
         commands += work.exportCommand;
     }
     m_cannotSignIn = addButton(tr("Cannot sign in any more?"));
+    m_cannotSignIn->setObjectName(QStringLiteral("cannotSignInButton"));
     m_cannotSignIn->setFlat(true);
     connect(m_cannotSignIn, &QPushButton::clicked, this, &SignInDialog::explainExport);
     m_export->setText(

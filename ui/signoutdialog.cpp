@@ -40,6 +40,9 @@ SignOutDialog::SignOutDialog(const WindowFacts &facts, QWidget *parent)
       m_error(new MessageLine)
 {
     setWindowTitle(tr("Sign out"));
+    m_counts->setObjectName(QStringLiteral("countsLabel"));
+    m_activity->setObjectName(QStringLiteral("syncStatusLabel"));
+    m_confirmation->setObjectName(QStringLiteral("confirmationEdit"));
     setMinimumWidth(fontMetrics().averageCharWidth() * 72);
     layOut();
     m_keep->setChecked(true);
@@ -71,6 +74,10 @@ void SignOutDialog::layOut()
     m_sync = addChoice(column, tr("&Sync first"));
     m_export = addChoice(column, tr("&Export, then remove"));
     m_discard = addChoice(column, tr("&Discard"));
+    m_keep->setObjectName(QStringLiteral("keepRadioButton"));
+    m_sync->setObjectName(QStringLiteral("syncRadioButton"));
+    m_export->setObjectName(QStringLiteral("exportRadioButton"));
+    m_discard->setObjectName(QStringLiteral("discardRadioButton"));
     auto *confirmation = new QHBoxLayout;
     confirmation->setContentsMargins(fontMetrics().height() * 3 / 2, 0, 0, 0);
     m_confirmationLabel->setTextFormat(Qt::PlainText);
@@ -85,12 +92,14 @@ void SignOutDialog::layOut()
 
     column->addSpacing(fontMetrics().height() / 2);
     auto *note = new QLabel(tr("Signing in again needs a connection to the server."));
+    note->setObjectName(QStringLiteral("connectionHintLabel"));
     note->setWordWrap(true);
     column->addWidget(note);
     column->addWidget(m_error);
     column->addStretch(1);
     auto *buttons = new QDialogButtonBox;
     m_submit = buttons->addButton(tr("Sign out"), QDialogButtonBox::AcceptRole);
+    m_submit->setObjectName(QStringLiteral("signOutButton"));
     buttons->addButton(QDialogButtonBox::Cancel); // second, or Tab would pass it by
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &SignOutDialog::submit);

@@ -99,6 +99,20 @@ WhyPanel::Private::Private(WhyPanel *p, const Clock &c)
       past(new PastView(c)),
       ticks(new QTimer(p))
 {
+    empty->setObjectName(QStringLiteral("selectionHintLabel"));
+    headline->setObjectName(QStringLiteral("headlineLabel"));
+    time->setObjectName(QStringLiteral("timeLabel"));
+    note->setObjectName(QStringLiteral("noteLabel"));
+    sentence->setObjectName(QStringLiteral("syncStateLabel"));
+    whatToDo->setObjectName(QStringLiteral("adviceLabel"));
+    noOperations->setObjectName(QStringLiteral("noOperationsLabel"));
+    retry->setObjectName(QStringLiteral("retryButton"));
+    edit->setObjectName(QStringLiteral("editButton"));
+    decide->setObjectName(QStringLiteral("resolveButton"));
+    sendAsNew->setObjectName(QStringLiteral("sendAsNewButton"));
+    discard->setObjectName(QStringLiteral("discardButton"));
+    copy->setObjectName(QStringLiteral("copyDetailsButton"));
+    view->setObjectName(QStringLiteral("attemptView"));
     words.setSourceModel(&attempts);
     view->setModel(&words);
     ticks->setInterval(1s);
