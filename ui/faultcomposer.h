@@ -15,6 +15,9 @@ class FaultComposer final : public QWidget
     Q_OBJECT
 
 public:
+    /// The items of the frequency combo box, in order.
+    enum class Often { Once, Times, Always, Percent };
+
     explicit FaultComposer(QWidget *parent = nullptr);
 
     /// Such as `status=503,retry-after=5,percent=30,seed=1`.
@@ -24,8 +27,6 @@ Q_SIGNALS:
     void switchOnRequested(const QString &fault);
 
 private:
-    enum class Often { Once, Times, Always, Percent };
-
     void fillChoices();
     void layOut();
     void adapt();

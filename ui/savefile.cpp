@@ -35,6 +35,7 @@ void askToReplace(QWidget *parent, const QString &path, const std::function<void
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     auto *replace = box->addButton(SaveFile::tr("&Replace"), QMessageBox::AcceptRole);
+    replace->setObjectName(QStringLiteral("replaceButton"));
     QObject::connect(replace, &QPushButton::clicked, parent, then);
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
     box->open();

@@ -1,5 +1,6 @@
 #include "models/items/entrytablemodel.h"
 
+#include "models/items/recordedtext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/syntheticentries.h"
 #include "tests/support/testing.h"
@@ -94,6 +95,9 @@ ClientEntryId changeSomething(SyntheticEntries &source, int entries, QRandomGene
     return entry.id;
 }
 
+QString todayText() { return dayText(QDate(2026, 1, 13), QDate(2026, 1, 13), QLocale()); }
+QString yesterdayText() { return dayText(QDate(2026, 1, 12), QDate(2026, 1, 13), QLocale()); }
+
 } // namespace
 
 class TestEntryTableModel : public QObject
@@ -114,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(table.textAt(1, EntryTableModel::Value), QStringLiteral("1"));
         QCOMPARE(table.textAt(1, EntryTableModel::Category), QStringLiteral("Weight (kg)"));
         QCOMPARE(table.textAt(1, EntryTableModel::Note), QStringLiteral("note 1"));
-        QCOMPARE(table.textAt(1, EntryTableModel::Day), QStringLiteral("Today"));
+        QCOMPARE(table.textAt(1, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(1, EntryTableModel::Time), QStringLiteral("07:59"));
         const auto status = table.model.index(1, 0).data(EntryTableModel::SyncStatusRole).value<SyncStatus>();
         QCOMPARE(status.state, SyncState::Waiting);
@@ -625,8 +629,8 @@ private Q_SLOTS:
         };
         WAIT_COMPARE(table.rows(), 24 * 60);
         QCOMPARE(starts(), (QList{0, 481}));
-        QCOMPARE(table.textAt(480, EntryTableModel::Day), QStringLiteral("Today"));
-        QCOMPARE(table.textAt(481, EntryTableModel::Day), QStringLiteral("Yesterday"));
+        QCOMPARE(table.textAt(480, EntryTableModel::Day), todayText());
+        QCOMPARE(table.textAt(481, EntryTableModel::Day), yesterdayText());
 
         const auto heard = [&table](int row) {
             const auto is = [row](const QList<QVariant> &update) {
@@ -667,12 +671,12 @@ private Q_SLOTS:
         SyntheticEntries source(3);
         EntryTableModel model(source, clock);
         QSignalSpy updated(&model, &QAbstractItemModel::dataChanged);
-        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), QStringLiteral("Today"));
+        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), todayText());
         clock.advance(20ms);
         WAIT_COMPARE(updated.size(), 1);
         QCOMPARE(updated.first().at(0).toModelIndex(), model.index(0, EntryTableModel::Day));
         QCOMPARE(updated.first().at(1).toModelIndex(), model.index(2, EntryTableModel::Day));
-        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), QStringLiteral("Yesterday"));
+        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), yesterdayText());
     }
 
     void whatACellLeavesOutIsInItsTip()

@@ -17,8 +17,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         const QDate sameYear(2026, 1, 5);
         const QDate otherYear(2025, 12, 5);
-        QTest::newRow("today") << "en_US" << QDate(2026, 1, 13) << "Today";
-        QTest::newRow("yesterday") << "en_US" << QDate(2026, 1, 12) << "Yesterday";
+        QTest::newRow("two days ago") << "en_US" << QDate(2026, 1, 11) << "Sun, Jan 11";
         QTest::newRow("tomorrow") << "en_US" << QDate(2026, 1, 14) << "Wed, Jan 14";
         QTest::newRow("year last") << "en_US" << sameYear << "Mon, Jan 5";
         QTest::newRow("another year") << "en_US" << otherYear << "Fri, Dec 5, 2025";
@@ -40,6 +39,19 @@ private Q_SLOTS:
         QFETCH(QDate, day);
         QFETCH(QString, expected);
         QCOMPARE(dayText(day, QDate(2026, 1, 13), QLocale(locale)), expected);
+    }
+
+    void todayAndYesterdayHaveRelativeNames()
+    {
+        const QLocale locale(QLocale::English, QLocale::UnitedStates);
+        const QDate day(2026, 1, 13);
+        const QString today = dayText(day, day, locale);
+        const QString yesterday = dayText(day.addDays(-1), day, locale);
+        QVERIFY(!today.isEmpty() && !yesterday.isEmpty());
+        QVERIFY(today != yesterday);
+        const QDate newYear(2027, 1, 1);
+        QCOMPARE(dayText(newYear, newYear, locale), today);
+        QCOMPARE(dayText(newYear.addDays(-1), newYear, locale), yesterday);
     }
 
     void theDayIsThatOfItsOwnWallClock_data()

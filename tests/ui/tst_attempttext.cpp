@@ -1,7 +1,10 @@
 #include "ui/attempttext.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
 #include "ui/attemptreport.h"
+#include "ui/problemtext.h"
+#include "ui/timetext.h"
 
 #include <QImage>
 #include <QLocale>
@@ -95,40 +98,45 @@ private Q_SLOTS:
     void resultsSayWhy_data()
     {
         QTest::addColumn<Attempt>("attempt");
-        QTest::addColumn<QString>("said");
-        const auto row = [](const char *said, const Attempt &attempt) {
-            QTest::newRow(said) << attempt << QString::fromLatin1(said);
-        };
-        row("Confirmed (HTTP 201)", endedWith(AttemptResult::Confirmed, 201));
-        Attempt replayed = endedWith(AttemptResult::Confirmed, 201);
-        replayed.replayed = true;
-        row("Confirmed; the server replayed its stored answer (HTTP 201)", replayed);
-        row("Confirmed: there was nothing left to do (HTTP 410)", endedWith(AttemptResult::Confirmed, 410));
-        Attempt repeated = endedWith(AttemptResult::Conflict, 412, "VERSION_CONFLICT");
-        repeated.replayed = true;
-        row("Conflict: the entry was changed elsewhere meanwhile; the server replayed its stored answer "
-            "(HTTP "
-            "412)",
-            repeated);
-        row("Refused: a value is not acceptable (HTTP 422)",
-            endedWith(AttemptResult::Refused, 422, "VALIDATION_FAILED"));
-        row("Put off: the server asks to slow down (HTTP 429)",
-            endedWith(AttemptResult::NotNow, 429, "RATE_LIMITED"));
-        row("Put off (HTTP 504)", endedWith(AttemptResult::NotNow, 504));
-        row("Not sent: the server cannot be reached",
-            endedWith(AttemptResult::NotReachable, 0, "NOT_REACHABLE"));
-        row("Not sent: this system does not trust the server's certificate",
-            endedWith(AttemptResult::NotReachable, 0, "CERTIFICATE_UNTRUSTED"));
-        row("No complete answer came; the server may have it",
-            endedWith(AttemptResult::Unknown, 0, "NO_REPLY"));
-        row("Conflict: the entry was changed elsewhere meanwhile (HTTP 412)",
-            endedWith(AttemptResult::Conflict, 412, "VERSION_CONFLICT"));
+        QTest::addColumn<bool>("showsCause");
+        QTest::newRow("confirmed") << endedWith(AttemptResult::Confirmed, 201) << false;
+        QTest::newRow("already deleted") << endedWith(AttemptResult::Confirmed, 410) << false;
+        QTest::newRow("conflict") << endedWith(AttemptResult::Conflict, 412, "VERSION_CONFLICT") << true;
+        QTest::newRow("rejected") << endedWith(AttemptResult::Refused, 422, "VALIDATION_FAILED") << true;
+        QTest::newRow("rate limited") << endedWith(AttemptResult::NotNow, 429, "RATE_LIMITED") << true;
+        QTest::newRow("no error code") << endedWith(AttemptResult::NotNow, 504) << false;
+        QTest::newRow("unreachable") << endedWith(AttemptResult::NotReachable, 0, "NOT_REACHABLE") << true;
+        QTest::newRow("untrusted") << endedWith(AttemptResult::NotReachable, 0, "CERTIFICATE_UNTRUSTED")
+                                   << true;
+        QTest::newRow("no response") << endedWith(AttemptResult::Unknown, 0, "NO_REPLY") << false;
     }
 
     void resultsSayWhy()
     {
         QFETCH(Attempt, attempt);
-        QTEST(resultWords(attempt), "said");
+        QFETCH(bool, showsCause);
+        Attempt replayed = attempt;
+        replayed.replayed = true;
+        const QStringList texts{resultWords(attempt), resultWords(replayed)};
+        QVERIFY(areDistinct(texts));
+        for (const QString &text : texts) {
+            QCOMPARE(numbersIn(text),
+                     attempt.httpStatus > 0 ? QString::number(attempt.httpStatus) : QString());
+            if (showsCause)
+                VERIFY_CONTAINS(text, resultWords(endedWith(*attempt.result)),
+                                problemText(attempt.errorCode).what);
+        }
+        if (!showsCause)
+            QCOMPARE(resultWords(attempt), resultWords(endedWith(*attempt.result, attempt.httpStatus)));
+    }
+
+    void confirmationWithErrorStatusHasItsOwnText()
+    {
+        const auto withoutStatus = [](int status) {
+            return resultWords(endedWith(AttemptResult::Confirmed, status)).remove(QString::number(status));
+        };
+        VERIFY_CONTAINS(withoutStatus(201), resultWords(endedWith(AttemptResult::Confirmed)));
+        QVERIFY(areDistinct({withoutStatus(201), withoutStatus(410)}));
     }
 
     void linesSayWhenAndHowLong()
@@ -137,29 +145,36 @@ private Q_SLOTS:
         attempt.trigger = AttemptTrigger::Scheduled;
         attempt.startedAt += 15s;
         attempt.finishedAt = attempt.startedAt + 300ms;
-        QCOMPARE(attemptLine(attempt, now),
-                 QString::fromUtf8("2 · 08:00:15 · by itself, after a wait · 0.3 s"));
+        VERIFY_CONTAINS(attemptLine(attempt, now), "2", "08:00:15", triggerWords(attempt.trigger), "0.3",
+                        shortDurationText(300ms));
         attempt.finishedAt = attempt.startedAt + 42ms;
-        QVERIFY(attemptLine(attempt, now).endsWith(QStringLiteral("42 ms")));
+        VERIFY_CONTAINS(attemptLine(attempt, now), "42", shortDurationText(42ms));
+        QVERIFY(areDistinct({shortDurationText(42ms), durationText(42s), durationText(42min)}));
         attempt.finishedAt = attempt.startedAt + 30s;
-        QVERIFY(attemptLine(attempt, now).endsWith(QStringLiteral("30 s")));
+        VERIFY_CONTAINS(attemptLine(attempt, now), "30", durationText(30s));
         attempt.finishedAt.reset();
-        QVERIFY(attemptLine(attempt, now).endsWith(QStringLiteral("after a wait")));
+        QVERIFY(attemptLine(attempt, now).endsWith(triggerWords(attempt.trigger)));
         QVERIFY(attemptLine(attempt, now + 24h).contains(QStringLiteral("13/01/2026 08:00:15")));
 
         Operation operation;
         operation.createdAt = now + 11s;
         operation.state = OperationState::Done;
-        QCOMPARE(operationLine(operation, now), QString::fromUtf8("Created 08:00:11 · done"));
+        VERIFY_CONTAINS(operationLine(operation, now), stateWords(OperationState::Done));
 
-        operation.discardWanted = true;
-        QCOMPARE(operationLine(operation, now),
-                 QString::fromUtf8("Created 08:00:11 · given up, but the server had done it"));
+        QStringList lines;
+        for (const OperationState state : {OperationState::Done, OperationState::Pending}) {
+            operation.state = state;
+            for (const bool discardWanted : {false, true}) {
+                operation.discardWanted = discardWanted;
+                lines << operationLine(operation, now);
+            }
+        }
         operation.state = OperationState::Discarded;
-        QCOMPARE(operationLine(operation, now), QString::fromUtf8("Created 08:00:11 · discarded"));
-        operation.state = OperationState::Pending;
-        QCOMPARE(operationLine(operation, now),
-                 QString::fromUtf8("Created 08:00:11 · given up, the server will be asked"));
+        lines << operationLine(operation, now);
+        VERIFY_CONTAINS(lines.last(), stateWords(OperationState::Discarded));
+        QVERIFY(areDistinct(lines));
+        for (const QString &line : lines)
+            VERIFY_CONTAINS(line, intentWords(OperationType::CreateEntry), "08:00:11");
     }
 
     void theReportHasIdsAndCodesButNothingThatWasWritten()
@@ -179,10 +194,11 @@ private Q_SLOTS:
         details.operations = {{operation, {endedWith(AttemptResult::Refused, 422, "VALIDATION_FAILED")}}};
         const QString report = attemptReport(details, now);
         QVERIFY(!report.contains(QStringLiteral("Secret")));
-        for (const char *part :
-             {"11111111-", "22222222-", "CREATE_ENTRY", "permanent_failed", "given up", "HTTP 422",
-              "VALIDATION_FAILED", "2026-01-13T08:00:00.000Z", "300 ms", "refused"})
+        for (const char *part : {"11111111-", "22222222-", "CREATE_ENTRY", "permanent_failed", "HTTP 422",
+                                 "VALIDATION_FAILED", "2026-01-13T08:00:00.000Z", "300 ms", "refused"})
             QVERIFY2(report.contains(QLatin1StringView(part)), part);
+        details.operations.first().operation.discardWanted = false;
+        QVERIFY(attemptReport(details, now).size() < report.size());
     }
 };
 

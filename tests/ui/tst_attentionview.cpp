@@ -1,5 +1,8 @@
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/attentionview.h"
+#include "ui/problemtext.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -40,24 +43,21 @@ private Q_SLOTS:
     {
         QCOMPARE(m_view->height(), 0);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}, {{}, 2}});
-        QCOMPARE(texts(),
-                 (QStringList{
-                     QStringLiteral("3 entries: a value is not acceptable. Correct the entry, or discard "
-                                    "this change."),
-                     QStringLiteral("1 entry: this account is not allowed to do that. Ask whoever runs the "
-                                    "server, then retry; or discard this change."),
-                     QStringLiteral("2 entries: made by a newer version of Daybook. Install the latest "
-                                    "version of Daybook."),
-                 }));
-        QCOMPARE(buttons(QStringLiteral("Show these")).size(), 3);
-        QCOMPARE(buttons(QStringLiteral("Retry all")).size(), 2); // nobody refused the last one
+        QCOMPARE(texts().size(), 3);
+        VERIFY_CONTAINS(texts()[0], "3", problemText(invalid).what, problemText(invalid).whatToDo);
+        VERIFY_CONTAINS(texts()[1], "1", problemText(forbidden).what, problemText(forbidden).whatToDo);
+        VERIFY_CONTAINS(texts()[2], "2");
+        // Operations from a newer version have no error code. The advice for unknown codes does not apply.
+        QVERIFY(!texts()[2].contains(problemText({}).whatToDo));
+        QCOMPARE(buttons("showCauseButton").size(), 3);
+        QCOMPARE(buttons("retryCauseButton").size(), 2); // nobody refused the last one
     }
 
     void choosesOneCauseOrNone()
     {
         QSignalSpy chosen(m_view, &AttentionView::causeChosen);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        const auto show = buttons(QStringLiteral("Show these"));
+        const auto show = buttons("showCauseButton");
         QTest::mouseClick(show[0], Qt::LeftButton);
         QCOMPARE(m_view->chosenCause(), invalid);
         QVERIFY(show[0]->isChecked());
@@ -76,7 +76,7 @@ private Q_SLOTS:
     {
         QSignalSpy retried(m_view, &AttentionView::retryCauseRequested);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        QTest::mouseClick(buttons(QStringLiteral("Retry all"))[1], Qt::LeftButton);
+        QTest::mouseClick(buttons("retryCauseButton")[1], Qt::LeftButton);
         QCOMPARE(retried.size(), 1);
         QCOMPARE(retried.first().first().toString(), forbidden);
     }
@@ -88,9 +88,8 @@ private Q_SLOTS:
         const int height = m_view->height();
         m_view->setConflicts(2);
         QVERIFY(m_view->height() > height);
-        QVERIFY(texts().contains(
-            QStringLiteral("2 entries were changed here and elsewhere. Decide what stays.")));
-        QTest::mouseClick(buttons(QStringLiteral("Show conflicts"))[0], Qt::LeftButton);
+        VERIFY_CONTAINS(childNamed<QLabel>(*m_view, "conflictsLabel")->text(), "2");
+        QTest::mouseClick(buttons("showConflictsButton")[0], Qt::LeftButton);
         QCOMPARE(asked.size(), 1);
         m_view->setConflicts(0);
         QCOMPARE(m_view->height(), height);
@@ -99,7 +98,7 @@ private Q_SLOTS:
     void aCauseThatStaysKeepsItsPlaceAndFocus()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        QAbstractButton *show = buttons(QStringLiteral("Show these"))[1];
+        QAbstractButton *show = buttons("showCauseButton")[1];
         QTest::mouseClick(show, Qt::LeftButton);
         m_window->activateWindow();
         show->setFocus();
@@ -109,17 +108,17 @@ private Q_SLOTS:
         m_view->setCauses({{{}, 7}, {forbidden, 5}, {invalid, 2}});
         QVERIFY(show->hasFocus());
         QVERIFY(show->isChecked());
-        QCOMPARE(buttons(QStringLiteral("Show these"))[1], show);
+        QCOMPARE(buttons("showCauseButton")[1], show);
         QCOMPARE(show->mapTo(m_view, QPoint()).y(), y);
-        QVERIFY(texts()[1].startsWith(QStringLiteral("5 entries: ")));
-        QVERIFY(texts()[2].startsWith(QStringLiteral("7 entries: ")));
+        VERIFY_CONTAINS(texts()[1], "5");
+        VERIFY_CONTAINS(texts()[2], "7");
         QVERIFY(chosen.isEmpty());
     }
 
     void theChosenCauseThatIsGoneGivesAllBack()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        QAbstractButton *show = buttons(QStringLiteral("Show these"))[0];
+        QAbstractButton *show = buttons("showCauseButton")[0];
         m_window->activateWindow();
         show->setFocus();
         QTest::mouseClick(show, Qt::LeftButton);
@@ -128,7 +127,7 @@ private Q_SLOTS:
         m_view->setCauses({{forbidden, 1}});
         QCOMPARE(chosen.size(), 1);
         QVERIFY(!m_view->chosenCause());
-        QVERIFY(buttons(QStringLiteral("Show these"))[0]->hasFocus());
+        QVERIFY(buttons("showCauseButton")[0]->hasFocus());
         m_view->setCauses({});
         QCOMPARE(m_view->height(), 0);
     }
@@ -146,9 +145,9 @@ private Q_SLOTS:
         QVERIFY(m_view->height() <= three * 3 / 2);
         WAIT_VERIFY(m_view->verticalScrollBar()->maximum() > 0);
         // Reached by keyboard it comes into view.
-        QAbstractButton *last = buttons(QStringLiteral("Show these")).last();
+        QAbstractButton *last = buttons("showCauseButton").last();
         m_window->activateWindow();
-        buttons(QStringLiteral("Show these")).first()->setFocus();
+        buttons("showCauseButton").first()->setFocus();
         for (int step = 0; step < 10 && !last->hasFocus(); ++step)
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(last->hasFocus());
@@ -174,21 +173,15 @@ private:
     QStringList texts() const
     {
         QStringList texts;
-        for (const QLabel *label : m_view->findChildren<QLabel *>())
-            if (!label->text().isEmpty())
-                texts << label->text();
+        for (const QLabel *label : m_view->findChildren<QLabel *>(QStringLiteral("causeLabel")))
+            texts << label->text();
         return texts;
     }
 
-    QList<QAbstractButton *> buttons(const QString &text) const
+    QList<QAbstractButton *> buttons(const char *name) const
     {
         QCoreApplication::processEvents(); // new rows are shown by an event
-        QList<QAbstractButton *> found;
-        for (QAbstractButton *each : m_view->findChildren<QAbstractButton *>()) {
-            if (each->text() == text && each->isVisible())
-                found << each;
-        }
-        return found;
+        return visibleChildren<QAbstractButton>(*m_view, name);
     }
 
     std::unique_ptr<QWidget> m_window;

@@ -1,7 +1,10 @@
 #include "ui/conflictdialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/entrytext.h"
 #include "ui/messageline.h"
 #include "ui/textchoice.h"
 
@@ -27,7 +30,8 @@ private Q_SLOTS:
         QCOMPARE(choices(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
                                          QStringLiteral("tired"), QStringLiteral("–")}));
         QVERIFY(labels().contains(QStringLiteral("72"))); // before
-        QVERIFY(!labels().contains(QStringLiteral("Category")));
+        QVERIFY(labels().contains(fieldName(EntryField::Value)));
+        QVERIFY(!labels().contains(fieldName(EntryField::Category)));
     }
 
     /// What only one side changed goes without saying, everything else is the person's.
@@ -35,7 +39,7 @@ private Q_SLOTS:
     {
         open(edited());
         QCOMPARE(chosen(), QStringList{QStringLiteral("tired")});
-        QVERIFY(!button("Save")->isEnabled());
+        QVERIFY(!button("saveButton")->isEnabled());
         QTest::mouseClick(choice("73"), Qt::LeftButton);
         QCOMPARE(chosen(), (QStringList{QStringLiteral("73"), QStringLiteral("tired")}));
         const ConflictDecision decision = save();
@@ -48,43 +52,59 @@ private Q_SLOTS:
     void keepsOneSideOrBoth()
     {
         open(edited());
-        QTest::mouseClick(button("Keep mine"), Qt::LeftButton);
-        QVERIFY(button("Keep mine")->isChecked());
+        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
+        QVERIFY(button("keepMineButton")->isChecked());
         QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.mine, {}}));
-        QTest::mouseClick(button("Keep theirs"), Qt::LeftButton);
-        QVERIFY(!button("Keep mine")->isChecked());
+        QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
+        QVERIFY(!button("keepMineButton")->isChecked());
         QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.theirs, {}}));
-        QTest::mouseClick(button("Keep both as two entries"), Qt::LeftButton);
+        QTest::mouseClick(button("keepBothButton"), Qt::LeftButton);
         QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.theirs, m_conflict.mine}));
         QTest::mouseClick(choice("72.4"), Qt::LeftButton);
-        QVERIFY(!button("Keep both as two entries")->isChecked());
+        QVERIFY(!button("keepBothButton")->isChecked());
     }
 
     void decidesAboutDeletions_data()
     {
         QTest::addColumn<bool>("isGoneHere");
-        QTest::addColumn<QString>("mine");
-        QTest::addColumn<QString>("theirs");
-        QTest::newRow("deleted there")
-            << false << QStringLiteral("Bring it back") << QStringLiteral("Let it go");
-        QTest::newRow("deleted here") << true << QStringLiteral("Delete it") << QStringLiteral("Keep it");
+        QTest::newRow("deleted there") << false;
+        QTest::newRow("deleted here") << true;
     }
 
     void decidesAboutDeletions()
     {
         QFETCH(bool, isGoneHere);
-        QFETCH(QString, mine);
-        QFETCH(QString, theirs);
         EntryConflict conflict = edited();
         (isGoneHere ? conflict.mine : conflict.theirs).reset();
         open(conflict);
-        QVERIFY(!button("Save")->isEnabled());
-        QVERIFY(button("Keep both as two entries")->isHidden());
-        QVERIFY(choices().contains(QStringLiteral("Deleted")));
-        QTest::mouseClick(button(qPrintable(mine)), Qt::LeftButton);
+        QVERIFY(!button("saveButton")->isEnabled());
+        QVERIFY(button("keepBothButton")->isHidden());
+        QCOMPARE(choices().size(), 2);
+        QCOMPARE(choices()[isGoneHere ? 1 : 0],
+                 entryText(isGoneHere ? *conflict.theirs : *conflict.mine, QLocale()));
+        QVERIFY(areDistinct(choices()));
+        QCOMPARE(numbersIn(choices()[isGoneHere ? 0 : 1]), QString()); // the deleted side has no value
+        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         QCOMPARE(save().fields, conflict.mine);
-        QTest::mouseClick(button(qPrintable(theirs)), Qt::LeftButton);
+        QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
         QCOMPARE(save().fields, conflict.theirs);
+    }
+
+    void buttonTextsDependOnDeletedSide()
+    {
+        EntryConflict deletedLocally = edited();
+        deletedLocally.mine.reset();
+        EntryConflict deletedOnServer = edited();
+        deletedOnServer.theirs.reset();
+        QStringList mine;
+        QStringList theirs;
+        for (const EntryConflict &conflict : {edited(), deletedLocally, deletedOnServer}) {
+            const ConflictDialog dialog(conflict);
+            mine << childNamed<QPushButton>(dialog, "keepMineButton")->text();
+            theirs << childNamed<QPushButton>(dialog, "keepTheirsButton")->text();
+        }
+        QVERIFY(areDistinct(mine));
+        QVERIFY(areDistinct(theirs));
     }
 
     void keepsChoicesWhileTheOtherSideChanges()
@@ -96,21 +116,25 @@ private Q_SLOTS:
         later.theirs->category = QStringLiteral("Mass (kg)");
         later.version = 5;
         m_dialog->setConflict(later);
-        QVERIFY(m_dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("changed again")));
+        const auto *message = m_dialog->findChild<MessageLine *>();
+        QVERIFY(message->isVisible());
+        const QString changedMessage = message->text();
         QVERIFY(choices().contains(QStringLiteral("74")));
         QCOMPARE(chosen(),
                  (QStringList{QStringLiteral("72.4"), QStringLiteral("Mass (kg)"), QStringLiteral("tired")}));
         EntryFields all = *later.mine;
         all.category = later.theirs->category;
         QCOMPARE(save(), (ConflictDecision{m_conflict.id, 5, all, {}}));
+        m_dialog->setConflict({});
+        QVERIFY(areDistinct({changedMessage, message->text()}));
     }
 
     void decidesNothingThatIsOver()
     {
         open(edited());
-        QTest::mouseClick(button("Keep mine"), Qt::LeftButton);
+        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         m_dialog->setConflict({});
-        QVERIFY(!button("Save")->isEnabled());
+        QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(m_dialog->isVisible()); // nobody's click is to hit what is behind it
         QVERIFY(!m_dialog->findChild<MessageLine *>()->text().isEmpty());
     }
@@ -119,12 +143,12 @@ private Q_SLOTS:
     void goesOnWhereTheConflictIsThereAgain()
     {
         open(edited());
-        QTest::mouseClick(button("Keep mine"), Qt::LeftButton);
+        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         m_dialog->setConflict({});
         EntryConflict other = edited();
         other.id = SyntheticEntries::entry(2).id;
         m_dialog->setConflict(other);
-        QVERIFY(!button("Save")->isEnabled());
+        QVERIFY(!button("saveButton")->isEnabled());
         m_dialog->setConflict(m_conflict);
         QVERIFY(m_dialog->findChild<MessageLine *>()->text().isEmpty());
         QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.mine, {}}));
@@ -134,8 +158,8 @@ private Q_SLOTS:
     {
         open(edited());
         QSignalSpy decided(m_dialog.get(), &ConflictDialog::decisionRequested);
-        QTest::keyClick(m_dialog.get(), Qt::Key_M, Qt::AltModifier);
-        WAIT_VERIFY(button("Keep mine")->isChecked());
+        QTest::keySequence(m_dialog.get(), QKeySequence::mnemonic(button("keepMineButton")->text()));
+        WAIT_VERIFY(button("keepMineButton")->isChecked());
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
         QCOMPARE(decided.size(), 1);
         choice("72.4")->setFocus();
@@ -196,7 +220,7 @@ private:
     ConflictDecision save()
     {
         QSignalSpy decided(m_dialog.get(), &ConflictDialog::decisionRequested);
-        QTest::mouseClick(button("Save"), Qt::LeftButton);
+        QTest::mouseClick(button("saveButton"), Qt::LeftButton);
         return decided.isEmpty() ? ConflictDecision() : decided.first().first().value<ConflictDecision>();
     }
 
@@ -236,13 +260,7 @@ private:
                 texts << each->text();
         return texts;
     }
-    QPushButton *button(const char *text) const
-    {
-        for (QPushButton *each : m_dialog->findChildren<QPushButton *>())
-            if (each->text().remove(QLatin1Char('&')) == QString::fromUtf8(text))
-                return each;
-        qFatal("no button %s", text);
-    }
+    QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }
 
     EntryConflict m_conflict;
     std::unique_ptr<ConflictDialog> m_dialog;

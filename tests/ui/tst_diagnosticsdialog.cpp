@@ -1,10 +1,13 @@
 #include "ui/diagnosticsdialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/messageline.h"
 
 #include <QAccessible>
 #include <QClipboard>
+#include <QDir>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -35,7 +38,7 @@ private Q_SLOTS:
     void asksWhenItOpensAndByRefresh()
     {
         QCOMPARE(m_asked->size(), 1);
-        click("Refresh");
+        click("refreshButton");
         QCOMPARE(m_asked->size(), 2);
         m_dialog->close();
         m_dialog->show();
@@ -58,7 +61,9 @@ private Q_SLOTS:
         QCOMPARE(queue->child(1)->text(0), QStringLiteral("Sending"));
         QCOMPARE(queue->child(0)->text(1), QStringLiteral("3"));
         QCOMPARE(queue->child(0)->text(2), QStringLiteral("depth{state=\"pending\"}"));
-        QCOMPARE(figures()->topLevelItem(1)->child(0)->text(1), QStringLiteral("not known"));
+        const QString unknown = figures()->topLevelItem(1)->child(0)->text(1);
+        QVERIFY(!unknown.isEmpty());
+        QCOMPARE(numbersIn(unknown), QString());
     }
 
     void aRefreshLeavesSelectionScrollAndWhatIsFolded()
@@ -97,45 +102,47 @@ private Q_SLOTS:
         const auto *busy = m_dialog->findChild<QProgressBar *>();
         const auto *findings = m_dialog->findChild<QPlainTextEdit *>();
         QVERIFY(!busy->isVisible());
-        click("Verify");
-        click("Verify"); // nothing: it runs
+        const QString idleText = visibleText(*m_dialog, "outcomeLabel");
+        click("verifyButton");
+        click("verifyButton"); // nothing: it runs
         QCOMPARE(verify.size(), 1);
         QVERIFY(busy->isVisible());
-        QVERIFY(isSaid(QStringLiteral("Verifying…")));
+        QVERIFY(areDistinct({idleText, visibleText(*m_dialog, "outcomeLabel")}));
         m_dialog->setVerified({false,
                                QStringLiteral("Two findings."),
                                {QStringLiteral("Rule 1: a"), QStringLiteral("Rule 2: b")}});
         QVERIFY(!busy->isVisible());
-        QVERIFY(isSaid(QStringLiteral("Two findings.")));
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("Two findings."));
         QVERIFY(findings->isVisible());
         QCOMPARE(findings->toPlainText(), QStringLiteral("Rule 1: a\nRule 2: b"));
-        click("Verify");
+        click("verifyButton");
         QVERIFY(!findings->isVisible());
         m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
-        QVERIFY(isSaid(QStringLiteral("All is well.")));
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
         QVERIFY(!findings->isVisible());
     }
 
     void anErrorEndsTheWaitAndIsSaid()
     {
         const auto *line = m_dialog->findChild<MessageLine *>();
-        click("Verify");
+        const QString idleText = visibleText(*m_dialog, "outcomeLabel");
+        click("verifyButton");
         m_dialog->showError(QStringLiteral("It cannot be read."));
         QVERIFY(!m_dialog->findChild<QProgressBar *>()->isVisible());
-        QVERIFY(!isSaid(QStringLiteral("Verifying…")));
-        QVERIFY(button("Verify")->isEnabled());
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), idleText);
+        QVERIFY(button("verifyButton")->isEnabled());
         QVERIFY(line->isVisible());
-        click("Refresh");
+        click("refreshButton");
         QVERIFY(!line->isVisible());
     }
 
     void anErrorOfARefreshLeavesTheOutcome()
     {
-        click("Verify");
+        click("verifyButton");
         m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
-        click("Refresh");
+        click("refreshButton");
         m_dialog->showError(QStringLiteral("It cannot be read."));
-        QVERIFY(isSaid(QStringLiteral("All is well.")));
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
     }
 
     void theReportGoesWhereThePersonSays()
@@ -143,7 +150,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("mine.txt"));
         QSignalSpy save(m_dialog.get(), &DiagnosticsDialog::saveReportRequested);
-        click("Save report…");
+        click("saveReportButton");
         auto *choice = m_dialog->findChild<QFileDialog *>();
         WAIT_VERIFY(choice && choice->isVisible());
         const QString suggested = choice->selectedFiles().value(0);
@@ -156,7 +163,7 @@ private Q_SLOTS:
         WAIT_COMPARE(save.size(), 1);
         QCOMPARE(save.first().first().toString(), path);
         m_dialog->reportSaved(path);
-        QVERIFY(isSaid(QStringLiteral("The report is saved in ") + path));
+        VERIFY_CONTAINS(visibleText(*m_dialog, "savedLabel"), QDir::toNativeSeparators(path));
     }
 
     void everyControlHasANameAndAKeyOfItsOwn()
@@ -187,21 +194,8 @@ private:
         return figures;
     }
     QTreeWidget *figures() const { return m_dialog->findChild<QTreeWidget *>(); }
-    QPushButton *button(const char *words) const
-    {
-        for (QPushButton *candidate : m_dialog->findChildren<QPushButton *>()) {
-            if (candidate->text().remove(QLatin1Char('&')) == QString::fromUtf8(words))
-                return candidate;
-        }
-        return nullptr;
-    }
-    void click(const char *words) const { QTest::mouseClick(button(words), Qt::LeftButton); }
-    bool isSaid(const QString &text) const
-    {
-        const auto labels = m_dialog->findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(),
-                           [&](const QLabel *label) { return label->isVisible() && label->text() == text; });
-    }
+    QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }
+    void click(const char *name) const { QTest::mouseClick(button(name), Qt::LeftButton); }
 
     std::unique_ptr<DiagnosticsDialog> m_dialog;
     std::unique_ptr<QSignalSpy> m_asked;

@@ -2,6 +2,9 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/fieldreader.h"
 #include "ui/messageline.h"
 #include "ui/timeedit.h"
 
@@ -100,7 +103,10 @@ private Q_SLOTS:
         QVERIFY(m_editor->findChild<TimeEdit *>()->findChild<QLabel *>()->isVisible()); // before it is saved
         save();
         QCOMPARE(m_saved->size(), 0);
-        QVERIFY(error()->text().contains(QStringLiteral("no such time")));
+        const auto expected =
+            readFields({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}, {}}, QLocale());
+        QVERIFY(error()->isVisible());
+        QCOMPARE(error()->text(), std::get<FieldError>(expected).text);
     }
 
     void theHourThatComesAgainIsChosen()
@@ -121,7 +127,10 @@ private Q_SLOTS:
     {
         m_entry.fields.recordedAt = *RecordedAt::fromRfc3339("2026-10-25T01:30:20.500Z");
         open();
-        QCOMPARE(which()->currentText(), QStringLiteral("UTC (again)"));
+        QCOMPARE(which()->currentIndex(), 1);
+        VERIFY_CONTAINS(which()->itemText(0), "UTC+01:00");
+        VERIFY_CONTAINS(which()->itemText(1), "UTC");
+        QCOMPARE(numbersIn(which()->itemText(1)), QString());
         save();
         QVERIFY(edit().fields.recordedAt == m_entry.fields.recordedAt);
         QTest::keyClick(which(), Qt::Key_Up);
@@ -131,7 +140,7 @@ private Q_SLOTS:
 
     void whatWasTypedStaysWhenItCannotBeSaved()
     {
-        auto *value = m_editor->findChild<QLineEdit *>();
+        auto *value = childNamed<QLineEdit>(*m_editor, "valueEdit");
         value->setText(QStringLiteral("1.23456"));
         save();
         QCOMPARE(m_saved->size(), 0);

@@ -2,6 +2,11 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/problemtext.h"
+#include "ui/syncbadge.h"
+#include "ui/timetext.h"
 
 #include <QAccessible>
 #include <QLabel>
@@ -33,10 +38,12 @@ private Q_SLOTS:
 
     void saysWhoAndWhere()
     {
-        QCOMPARE(shown(), (QStringList{QStringLiteral("demo at 127.0.0.1:8640"), QStringLiteral("Online")}));
+        QCOMPARE(shown(), (QStringList{QStringLiteral("accountLabel"), QStringLiteral("connectionLabel")}));
+        VERIFY_CONTAINS(labelText("accountLabel"), "demo", "127.0.0.1:8640");
         m_facts.account = {};
         m_facts.connection = WindowFacts::Connection::NoAccount;
-        QCOMPARE(shown(), QStringList{QStringLiteral("On this computer only")});
+        QCOMPARE(shown(), QStringList{QStringLiteral("accountLabel")});
+        QCOMPARE(labelText("accountLabel"), accountText({}));
     }
 
     void saysEveryConnectionInWords()
@@ -46,7 +53,8 @@ private Q_SLOTS:
         const auto end = static_cast<int>(WindowFacts::Connection::NoAccount);
         for (int state = first; state < end; ++state) {
             m_facts.connection = static_cast<WindowFacts::Connection>(state);
-            words.insert(shown().value(1));
+            shown();
+            words.insert(labelText("connectionLabel"));
         }
         QCOMPARE(words.size(), end - first);
         QVERIFY(!words.contains(QString()));
@@ -56,7 +64,7 @@ private Q_SLOTS:
     void saysNothingOfAConnectionNobodyTried()
     {
         m_facts.connection = WindowFacts::Connection::Unknown;
-        QCOMPARE(shown(), QStringList{QStringLiteral("demo at 127.0.0.1:8640")});
+        QCOMPARE(shown(), QStringList{QStringLiteral("accountLabel")});
     }
 
     /// Screen readers are told of the first one, and then how many there are once all are through.
@@ -70,11 +78,11 @@ private Q_SLOTS:
         for (int refused = 1; refused <= 500; refused += 100) {
             m_facts.queue.permanentFailed = m_facts.entries.needAttention = refused;
             shown();
-            QCOMPARE(said(), QStringLiteral("Attention: 1"));
+            QCOMPARE(numbersIn(said()), QStringLiteral("1"));
         }
         m_facts.busy = false;
         shown();
-        QCOMPARE(said(), QStringLiteral("Attention: 401"));
+        QCOMPARE(numbersIn(said()), QStringLiteral("401"));
     }
 
     void saysHowMuchWaitsAndSinceWhen()
@@ -83,16 +91,20 @@ private Q_SLOTS:
         m_facts.queue.sending = 1;
         m_facts.queue.oldestWaitingAt = m_clock.now() - 5min;
         m_facts.queue.permanentFailed = 1;
-        m_facts.queue.conflict = 1;
-        m_facts.entries = {5, 1, 1};
-        QCOMPARE(shown().mid(2), (QStringList{QStringLiteral("3 changes wait, oldest 5 min"),
-                                              QStringLiteral("Attention: 1, Conflicts: 1")}));
+        m_facts.queue.conflict = 2;
+        m_facts.entries = {6, 1, 2};
+        QCOMPARE(shown().mid(2),
+                 (QStringList{QStringLiteral("queueLabel"), QStringLiteral("attentionLabel")}));
+        VERIFY_CONTAINS(labelText("queueLabel"), "3", "5", durationText(5min));
+        QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("1 2"));
         m_facts.queue = {};
         m_facts.entries = {};
         m_facts.queue.pending = 1;
-        QCOMPARE(shown().last(), QStringLiteral("1 change waits"));
+        QCOMPARE(shown().last(), QStringLiteral("queueLabel"));
+        QCOMPARE(numbersIn(labelText("queueLabel")), QStringLiteral("1"));
         m_facts.queue.oldestWaitingAt = m_clock.now() - 59s;
-        QCOMPARE(shown().last(), QStringLiteral("1 change waits"));
+        QCOMPARE(shown().last(), QStringLiteral("queueLabel"));
+        QCOMPARE(numbersIn(labelText("queueLabel")), QStringLiteral("1"));
         m_facts.queue = {};
         QCOMPARE(shown().size(), 2);
     }
@@ -100,11 +112,12 @@ private Q_SLOTS:
     void countsDownToTheNextTryAndThenStops()
     {
         m_facts.nextAttemptAt = m_clock.now() + 2min;
-        QCOMPARE(shown().value(2), QStringLiteral("next try 08:02"));
+        QCOMPARE(shown().value(2), QStringLiteral("nextAttemptLabel"));
+        QCOMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("08:02"));
         m_clock.advance(80s);
-        WAIT_COMPARE(texts().value(2), QStringLiteral("next try in 40 s")); // by its own timer
+        WAIT_COMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("40")); // by its own timer
         m_clock.advance(41s);
-        WAIT_COMPARE(texts().size(), 2);
+        WAIT_COMPARE(visibleLabelNames().size(), 2);
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
@@ -112,13 +125,14 @@ private Q_SLOTS:
     {
         m_facts.nextAttemptAt = m_clock.now() + 30s;
         m_facts.busy = true;
-        QCOMPARE(shown().mid(2), QStringList{QStringLiteral("Syncing…")});
+        QCOMPARE(shown().mid(2), QStringList{QStringLiteral("activityLabel")});
     }
 
     void rests()
     {
         m_facts.lastSyncedAt = m_clock.now() - 1min;
-        QVERIFY(shown().last().startsWith(QStringLiteral("last synced ")));
+        shown();
+        VERIFY_CONTAINS(labelText("lastSyncedLabel"), momentText(*m_facts.lastSyncedAt, m_clock.now()));
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
@@ -126,35 +140,44 @@ private Q_SLOTS:
     {
         m_facts.problem = QStringLiteral("NOT_REACHABLE");
         shown();
-        QVERIFY(label(1)->toolTip().startsWith(QStringLiteral("The server cannot be reached. ")));
+        const ProblemText problem = problemText(m_facts.problem);
+        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), problem.what.toLower(),
+                        problem.whatToDo.toLower());
         m_facts.problem.clear();
         shown();
-        QCOMPARE(label(1)->toolTip(), QStringLiteral("Online"));
+        QCOMPARE(label("connectionLabel")->toolTip(), labelText("connectionLabel"));
     }
 
     void saysWhyNothingIsSent()
     {
         m_facts.connection = WindowFacts::Connection::WorkingOffline;
         shown();
-        QCOMPARE(label(1)->toolTip(),
-                 QStringLiteral("Nothing is sent while you work offline. Switch off Work offline to sync."));
+        const SendingHold offline = holdOf(m_facts);
+        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), offline.reason.toLower(),
+                        offline.whatToDo.toLower());
         m_facts.connection = WindowFacts::Connection::Online;
         m_facts.queue.blockedUntil = m_clock.now() + 1min;
         shown();
-        QCOMPARE(label(1)->toolTip(), QStringLiteral("The server needs a pause."));
+        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), holdOf(m_facts).reason.toLower());
     }
 
     void tellsApartWhatNeedsAttention()
     {
         m_facts.queue.quarantined = m_facts.entries.needAttention = 2;
-        QCOMPARE(shown().last(), QStringLiteral("Attention: 2"));
-        QVERIFY2(!label(4)->toolTip().contains(QStringLiteral("Refused")), qPrintable(label(4)->toolTip()));
+        shown();
+        QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("2"));
+        const QString quarantinedHint = label("attentionLabel")->toolTip();
+        QCOMPARE(numbersIn(quarantinedHint), QStringLiteral("2"));
         m_facts.queue.permanentFailed = 3;
         m_facts.entries.needAttention = 6;
-        QCOMPARE(shown().last(), QStringLiteral("Attention: 6"));
-        QCOMPARE(label(4)->toolTip(),
-                 QStringLiteral("Refused by the server: 3. Made by a newer version: 2. Tried for a day or "
-                                "longer: 1. Their entries say what to do."));
+        shown();
+        QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("6"));
+        // Rejected, quarantined, failing for a long time.
+        QCOMPARE(numbersIn(label("attentionLabel")->toolTip()), QStringLiteral("3 2 1"));
+        m_facts.queue.quarantined = 0;
+        m_facts.queue.permanentFailed = m_facts.entries.needAttention = 2;
+        shown();
+        QVERIFY(areDistinct({quarantinedHint, label("attentionLabel")->toolTip()}));
     }
 
     void inLittleRoomTheCountsStayWhole()
@@ -170,7 +193,7 @@ private Q_SLOTS:
         m_bar->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_bar.get()));
         QCOMPARE(m_bar->width(), 640);
-        for (const int fact : {1, 3, 4, 5})
+        for (const char *fact : {"connectionLabel", "queueLabel", "attentionLabel", "nextAttemptLabel"})
             QVERIFY2(label(fact)->width() >= label(fact)->sizeHint().width(),
                      qPrintable(label(fact)->text()));
     }
@@ -181,9 +204,10 @@ private Q_SLOTS:
         m_facts.lastSyncedAt = m_clock.now();
         m_facts.nextAttemptAt = m_clock.now() + 1h;
         QCOMPARE(shown().size(), 6);
-        for (const QLabel *fact : m_bar->findChildren<QLabel *>())
-            QVERIFY(fact->text().isEmpty() ||
-                    fact->accessibleName().endsWith(QStringLiteral(": ") + fact->text()));
+        for (const QLabel *fact : visibleChildren<QLabel>(*m_bar)) {
+            VERIFY_CONTAINS(fact->accessibleName(), fact->text());
+            QVERIFY(fact->accessibleName() != fact->text());
+        }
     }
 
     /// Once, and nothing else.
@@ -197,31 +221,33 @@ private Q_SLOTS:
         QCOMPARE(said(), QString());
         m_facts.queue.permanentFailed = m_facts.entries.needAttention = 1;
         shown();
-        QCOMPARE(said(), QStringLiteral("Attention: 1"));
+        QVERIFY(label("attentionLabel")->isVisible());
+        QCOMPARE(said(), labelText("attentionLabel"));
         shown();
         QCOMPARE(said(), QString());
         m_facts.connection = WindowFacts::Connection::SignInAgain;
         shown();
-        QCOMPARE(said(), QStringLiteral("Sign in again"));
+        QVERIFY(label("connectionLabel")->isVisible());
+        QCOMPARE(said(), labelText("connectionLabel"));
         m_facts = {};
         shown();
-        QCOMPARE(said(), QStringLiteral("On this computer only"));
+        QVERIFY(label("accountLabel")->isVisible());
+        QCOMPARE(said(), labelText("accountLabel"));
     }
 
 private:
+    /// Applies m_facts and returns the object names of the visible labels.
     QStringList shown()
     {
         m_bar->setFacts(m_facts);
-        return texts();
+        return visibleLabelNames();
     }
-    QStringList texts() const
+    QStringList visibleLabelNames() const
     {
-        QStringList texts;
-        for (const QLabel *fact : m_bar->findChildren<QLabel *>()) {
-            if (fact->isVisibleTo(m_bar.get()))
-                texts << fact->text();
-        }
-        return texts;
+        QStringList names;
+        for (const QLabel *fact : visibleChildren<QLabel>(*m_bar))
+            names << fact->objectName();
+        return names;
     }
     /// Since the last time, by a notification that was shown.
     QString said() const
@@ -234,7 +260,8 @@ private:
         voice->setAccessibleName({});
         return text;
     }
-    QLabel *label(int index) const { return m_bar->findChildren<QLabel *>().value(index); }
+    QLabel *label(const char *name) const { return childNamed<QLabel>(*m_bar, name); }
+    QString labelText(const char *name) const { return visibleText(*m_bar, name); }
 
     FakeClock m_clock;
     WindowFacts m_facts;

@@ -1,6 +1,8 @@
 #include "ui/filterbar.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/chip.h"
 
 #include <QAccessible>
@@ -32,38 +34,40 @@ private Q_SLOTS:
 
     void chipsAreExclusiveAndSayHowMany()
     {
+        QVERIFY(areDistinct({chip("allChip")->text(), chip("notSyncedChip")->text(),
+                             chip("needsAttentionChip")->text(), chip("conflictsChip")->text()}));
         m_bar->setCounts({1234, 2, 0});
-        QCOMPARE(chip(0)->text(), QStringLiteral("All"));
-        QCOMPARE(chip(1)->text(), QStringLiteral("Not synced (1,234)"));
-        QCOMPARE(chip(2)->text(), QStringLiteral("Needs attention (2)"));
-        QCOMPARE(chip(3)->text(), QStringLiteral("Conflicts (0)"));
-        QTest::mouseClick(chip(1), Qt::LeftButton);
+        QCOMPARE(numbersIn(chip("allChip")->text()), QString());
+        QCOMPARE(numbersIn(chip("notSyncedChip")->text()), QStringLiteral("1,234"));
+        QCOMPARE(numbersIn(chip("needsAttentionChip")->text()), QStringLiteral("2"));
+        QCOMPARE(numbersIn(chip("conflictsChip")->text()), QStringLiteral("0"));
+        QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton);
         QCOMPARE(m_filters->size(), 1);
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::NotSynced);
-        QVERIFY(chip(1)->isChecked() && !chip(0)->isChecked());
-        QTest::mouseClick(chip(1), Qt::LeftButton); // one is always chosen
-        QVERIFY(chip(1)->isChecked());
+        QVERIFY(chip("notSyncedChip")->isChecked() && !chip("allChip")->isChecked());
+        QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton); // one is always chosen
+        QVERIFY(chip("notSyncedChip")->isChecked());
         QCOMPARE(m_filters->size(), 1);
     }
 
     void chipsGoByKeyboard()
     {
-        chip(0)->setFocus();
-        QTest::keyClick(chip(0), Qt::Key_Right);
-        QVERIFY(chip(1)->hasFocus());
+        chip("allChip")->setFocus();
+        QTest::keyClick(chip("allChip"), Qt::Key_Right);
+        QVERIFY(chip("notSyncedChip")->hasFocus());
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::NotSynced);
-        QTest::keyClick(chip(1), Qt::Key_Left);
+        QTest::keyClick(chip("notSyncedChip"), Qt::Key_Left);
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::All);
     }
 
     void whatStandsBesideAChipStaysWhenNumbersFall()
     {
         m_bar->setCounts({10'000, 10'000, 10'000});
-        WAIT_VERIFY(chip(3)->width() >= chip(3)->sizeHint().width());
-        const int place = chip(3)->x();
+        WAIT_VERIFY(chip("conflictsChip")->width() >= chip("conflictsChip")->sizeHint().width());
+        const int place = chip("conflictsChip")->x();
         m_bar->setCounts({});
         QCoreApplication::sendPostedEvents();
-        QCOMPARE(chip(3)->x(), place);
+        QCOMPARE(chip("conflictsChip")->x(), place);
     }
 
     /// The last syllable of a Korean word is composed until the next one begins.
@@ -156,7 +160,7 @@ private Q_SLOTS:
     {
         m_bar->setSync(EntryFilter::Sync::NotSynced);
         m_bar->setSyncs(false);
-        QVERIFY(!chip(0)->isVisible());
+        QVERIFY(!chip("allChip")->isVisible());
         QVERIFY(m_bar->filter() == EntryFilter());
     }
 
@@ -167,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(!hasTwoRows());
         m_bar->resize(m_bar->minimumSizeHint().width(), 200);
         WAIT_VERIFY(hasTwoRows());
-        QVERIFY(chip(3)->geometry().right() <= m_bar->width());
+        QVERIFY(chip("conflictsChip")->geometry().right() <= m_bar->width());
     }
 
     void chipsThatAppearOrGrowGetTheirOwnRow()
@@ -179,7 +183,7 @@ private Q_SLOTS:
         m_bar->resize(oneRow - 1, 200);
         m_bar->setSyncs(true); // somebody signed in; the window stays as wide as it was
         WAIT_VERIFY(hasTwoRows());
-        QVERIFY(chip(3)->geometry().right() <= m_bar->width());
+        QVERIFY(chip("conflictsChip")->geometry().right() <= m_bar->width());
         m_bar->resize(oneRow, 200);
         WAIT_VERIFY(!hasTwoRows());
         m_bar->setCounts({10'000, 10'000, 10'000});
@@ -189,22 +193,23 @@ private Q_SLOTS:
     void chipsAreReadOutAsChoices()
     {
         m_bar->setCounts({3, 0, 0});
-        auto *face = QAccessible::queryAccessibleInterface(chip(1));
+        auto *face = QAccessible::queryAccessibleInterface(chip("notSyncedChip"));
         QCOMPARE(face->role(), QAccessible::RadioButton);
-        QCOMPARE(face->text(QAccessible::Name), QStringLiteral("Not synced (3)"));
+        QCOMPARE(face->text(QAccessible::Name), chip("notSyncedChip")->text());
+        VERIFY_CONTAINS(face->text(QAccessible::Name), "3");
         QVERIFY(!face->state().checked);
-        chip(1)->click();
+        chip("notSyncedChip")->click();
         QVERIFY(face->state().checked);
     }
 
 private:
-    Chip *chip(int number) const { return m_bar->findChildren<Chip *>().at(number); }
+    Chip *chip(const char *name) const { return childNamed<Chip>(*m_bar, name); }
     QLineEdit *search() const { return m_bar->findChild<QLineEdit *>(); }
     QComboBox *category() const { return m_bar->findChild<QComboBox *>(); }
     bool hasTwoRows() const
     {
         return search()->mapTo(m_bar.get(), QPoint()).y() >=
-               chip(0)->mapTo(m_bar.get(), chip(0)->rect().bottomLeft()).y();
+               chip("allChip")->mapTo(m_bar.get(), chip("allChip")->rect().bottomLeft()).y();
     }
 
     std::unique_ptr<FilterBar> m_bar;

@@ -1,8 +1,11 @@
 #include "ui/importdialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/filedialogs.h"
 #include "ui/messageline.h"
+#include "ui/problemtext.h"
 #include "ui/savefile.h"
 
 #include <QAbstractButton>
@@ -51,25 +54,28 @@ private Q_SLOTS:
     {
         QCOMPARE(m_asked.size(), 1);
         QVERIFY(!m_asked.first().writes && m_asked.first().skipsKnown);
-        QVERIFY(!button("Import")->isEnabled());
+        QVERIFY(!button("import")->isEnabled());
         m_dialog->setReport(report(812, 3));
-        QVERIFY(says("812 entries can be added. 3 rows cannot be read."));
-        QCOMPARE(choice("Dates")->currentText(), QStringLiteral("day, month, year"));
-        QCOMPARE(choice("Value")->currentText(), QStringLiteral("2: Amount"));
+        const QString preview = summary();
+        QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
+        QCOMPARE(choice("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
+        VERIFY_CONTAINS(choice("valueColumnCombo")->currentText(), "2", "Amount");
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
-        QTest::mouseClick(button("Import"), Qt::LeftButton);
+        QTest::mouseClick(button("import"), Qt::LeftButton);
         QVERIFY(m_asked.last().writes);
         QCOMPARE(m_asked.last().rules, report(0, 0).rules); // just as it was shown
-        QVERIFY(says("added so far: 0"));
+        QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
         m_dialog->setReport(report(7, 0)); // of the last look, which was on its way
-        QVERIFY(says("added so far: 0"));
+        QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
         m_dialog->setProgress(400, 0.5);
-        QVERIFY(says("added so far: 400"));
+        QCOMPARE(numbersIn(summary()), QStringLiteral("400"));
         QCOMPARE(m_dialog->findChild<QProgressBar *>()->value() * 2,
                  m_dialog->findChild<QProgressBar *>()->maximum());
         m_dialog->setReport(written(report(812, 3)));
-        QVERIFY(says("812 entries were added. 3 rows cannot be read."));
-        QVERIFY(!button("Import")->isVisible());
+        QVERIFY(m_dialog->isDone());
+        QCOMPARE(numbersIn(summary()), QStringLiteral("812 3"));
+        QVERIFY(summary() != preview);
+        QVERIFY(!button("import")->isVisible());
         QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Return);
         QVERIFY(!m_dialog->isVisible());
         QCOMPARE(m_stops->size(), 0); // an export may be under way by now
@@ -78,22 +84,22 @@ private Q_SLOTS:
     void aRuleThatIsChangedHolds()
     {
         m_dialog->setReport(report(2, 0));
-        pick("Dates", "month, day, year");
+        pick("dateOrderCombo", int(DateOrder::MonthFirst));
         QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
         QVERIFY(!m_asked.last().rules.decimalPoint); // is for the file to tell
-        pick("Note", "1: Date");
+        pick("noteColumnCombo", 0);
         QCOMPARE(m_asked.last().rules.columnOf(CsvPurpose::Note), 0);
         QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
         QTest::keyClicks(m_dialog->findChild<QLineEdit *>(), QStringLiteral("Rent"));
         QCOMPARE(m_asked.last().rules.category, QStringLiteral("Rent"));
-        button("Skip entries that are here already")->click();
+        button("skipKnownCheckBox")->click();
         QVERIFY(!m_asked.last().skipsKnown);
-        pick("Separator", "tab"); // then all columns are others
+        pick("separatorCombo", QChar(u'\t')); // then all columns are others
         QCOMPARE(m_asked.last().rules.separator, QLatin1Char('\t'));
         QVERIFY(!m_asked.last().rules.column(CsvPurpose::Note));
         m_dialog->setReport(report(2, 0));
-        pick("Dates", "month, day, year");
-        QTest::mouseClick(button("Import"), Qt::LeftButton); // before the answer is there
+        pick("dateOrderCombo", int(DateOrder::MonthFirst));
+        QTest::mouseClick(button("import"), Qt::LeftButton); // before the answer is there
         QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
         QVERIFY(m_asked.last().writes);
     }
@@ -104,37 +110,42 @@ private Q_SLOTS:
         open.rules.dateOrder.reset();
         open.doubtfulDate = QStringLiteral("03/04/2026");
         m_dialog->setReport(open);
-        QVERIFY(m_dialog->findChild<MessageLine *>()->text().contains(
-            QStringLiteral("“03/04/2026” can be two days")));
-        QCOMPARE(choice("Dates")->currentIndex(), -1);
-        QVERIFY(!button("Import")->isEnabled());
+        VERIFY_CONTAINS(m_dialog->findChild<MessageLine *>()->text(), open.doubtfulDate);
+        QCOMPARE(choice("dateOrderCombo")->currentIndex(), -1);
+        QVERIFY(!button("import")->isEnabled());
         m_dialog->setReport(report(2, 0));
-        QVERIFY(button("Import")->isEnabled());
+        QVERIFY(button("import")->isEnabled());
         QVERIFY(!m_dialog->findChild<MessageLine *>()->isVisible());
     }
 
     void badRowsCanBeCopied()
     {
         m_dialog->setReport(report(0, 1));
-        QCOMPARE(m_dialog->findChild<QTabWidget *>()->tabText(1), QStringLiteral("Cannot be read: 1"));
+        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(1)), QStringLiteral("1"));
         QCOMPARE(list(1)->topLevelItem(0)->text(0), QStringLiteral("5"));
-        button("Copy list")->click();
-        QCOMPARE(QGuiApplication::clipboard()->text(),
-                 QStringLiteral("5\tno such date or time\t31/02/2026\n"));
+        button("copyButton")->click();
+        const QString reason = list(1)->topLevelItem(0)->text(1);
+        QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("5\t%1\t31/02/2026\n").arg(reason));
+        ImportReport invalidValue = report(0, 1);
+        invalidValue.badRows.first().why = ErrorKind::InvalidValue;
+        m_dialog->setReport(invalidValue);
+        QVERIFY(areDistinct({reason, list(1)->topLevelItem(0)->text(1)}));
     }
 
     void stoppingKeepsWhatIsThere()
     {
         m_dialog->setReport(report(812, 0));
-        button("Import")->click();
+        button("import")->click();
         QTest::keyClick(m_dialog.get(), Qt::Key_Escape);
         QCOMPARE(m_stops->size(), 1);
         QVERIFY(m_dialog->isVisible());
         ImportReport partly = written(report(300, 0));
         partly.error = Error{ErrorKind::DiskFull, {}};
         m_dialog->setReport(partly);
-        QVERIFY(says("300 entries were added."));
-        QVERIFY(m_dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("adds the rest")));
+        QVERIFY(m_dialog->isDone());
+        QCOMPARE(numbersIn(summary()), QStringLiteral("300"));
+        // The generic message would claim that nothing was saved.
+        QVERIFY(areDistinct({m_dialog->findChild<MessageLine *>()->text(), errorText(*partly.error)}));
     }
 
     void fitsASmallScreen()
@@ -162,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(chosen.size(), 1);
         auto *question = m_dialog->findChild<QMessageBox *>();
         QVERIFY(question->text().contains(QStringLiteral("daybook-ana.csv")));
-        button("Replace")->click();
+        button("replaceButton")->click();
         QCOMPARE(chosen.size(), 2);
     }
 
@@ -178,8 +189,7 @@ private Q_SLOTS:
         Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
         QCOMPARE(requested.size(), 1);
         dialogs.exported(1200, QStringLiteral("/no/such/a.csv"));
-        QCOMPARE(done.first().first().toString(),
-                 QStringLiteral("1,200 entries were exported to /no/such/a.csv."));
+        VERIFY_CONTAINS(done.first().first().toString(), "1,200", "/no/such/a.csv");
         dialogs.exportFailed({ErrorKind::Stale, {}});
         QCOMPARE(failed.size(), 0);
         dialogs.exportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
@@ -248,29 +258,15 @@ private:
         report.isWritten = true;
         return report;
     }
-    bool says(const char *words) const
-    {
-        const auto labels = m_dialog->findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [words](const QLabel *label) {
-            return label->isVisible() && label->text().contains(QString::fromLatin1(words));
-        });
-    }
-    template<typename Widget>
-    Widget *named(const char *name) const
-    {
-        for (Widget *candidate : m_dialog->findChildren<Widget *>())
-            if (candidate->accessibleName() == QString::fromLatin1(name))
-                return candidate;
-        qFatal("nothing is called %s", name);
-    }
-    QComboBox *choice(const char *name) const { return named<QComboBox>(name); }
+    QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }
+    QComboBox *choice(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
     /// By keys, as somebody does without a mouse.
-    void pick(const char *name, const char *text) const
+    void pick(const char *name, const QVariant &data) const
     {
         QComboBox *box = choice(name);
         box->setFocus();
-        const int wanted = box->findText(QString::fromLatin1(text));
-        QVERIFY2(wanted >= 0, text);
+        const int wanted = box->findData(data);
+        QVERIFY2(wanted >= 0, name);
         while (box->currentIndex() != wanted)
             QTest::keyClick(box, box->currentIndex() < wanted ? Qt::Key_Down : Qt::Key_Up);
     }
@@ -278,13 +274,7 @@ private:
     {
         return qobject_cast<QTreeWidget *>(m_dialog->findChild<QTabWidget *>()->widget(tab));
     }
-    QAbstractButton *button(const char *text) const
-    {
-        for (QAbstractButton *candidate : m_dialog->findChildren<QAbstractButton *>())
-            if (candidate->text().remove(QLatin1Char('&')) == QString::fromLatin1(text))
-                return candidate;
-        qFatal("no button %s", text);
-    }
+    QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_dialog, name); }
 
     std::unique_ptr<ImportDialog> m_dialog;
     QList<ImportRequest> m_asked;

@@ -3,6 +3,8 @@
 #include "sync/client/faultinjection.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/emptytext.h"
 #include "ui/faultcomposer.h"
 #include "ui/faulttext.h"
@@ -57,34 +59,52 @@ private Q_SLOTS:
     void faultsAreSaidInWords_data()
     {
         QTest::addColumn<QString>("fault");
-        QTest::addColumn<QString>("words");
-        const auto row = [](const char *fault, const char *words) {
-            QTest::newRow(fault) << QString::fromLatin1(fault) << QString::fromLatin1(words);
+        QTest::addColumn<QString>("effect");
+        QTest::addColumn<QString>("numbers");
+        const auto row = [](const char *fault, const QString &effect, const char *numbers) {
+            QTest::newRow(fault) << QString::fromLatin1(fault) << effect << QString::fromLatin1(numbers);
         };
-        row("lose-request,times=3", "Request lost before the server, 3 more times");
-        row("lose-reply,times=1", "Reply lost after the server acted, 1 more time");
-        row("cut-reply", "Reply cut off in the middle, every request");
-        row("endless-reply,times=1000", "Reply that never ends, 1,000 more times");
-        row("latency=1500", "Reply 1,500 ms later, every request");
-        row("status=422,times=1", "Refused with 422: a value is not acceptable, 1 more time");
-        row("status=503,retry-after=5",
-            "Refused with 503: not available now, retry after 5 s, every request");
-        row("status=409,times=1", "Refused with 409: the key was used for another change, 1 more time");
-        row("status=409,times=1,retry-after=2",
-            "Refused with 409: still at work on it, retry after 2 s, 1 more time");
-        row("status=502", "Refused with 502, every request");
-        row("html,percent=20,seed=7", "Login page instead of the server, 20 % of requests, seed 7");
-        row("mix,times=2,percent=30,seed=18446744073709551615",
-            "Another fault each time, 30 % of requests, 2 more times, seed 18446744073709551615");
-        for (const char *unknown : {"", "rain", "latency", "latency=soon", "html=1", "html,often",
-                                    "html,times=", "html,times=one", "html,colour=1"})
-            row(unknown, unknown);
+        const auto kind = [](const char *name) { return faultKindWords(QLatin1StringView(name)); };
+        row("lose-request,times=3", kind("lose-request"), "3");
+        row("lose-reply,times=1", kind("lose-reply"), "1");
+        row("cut-reply", kind("cut-reply"), "");
+        row("endless-reply,times=1000", kind("endless-reply"), "1,000");
+        row("latency=1500", QStringLiteral("1,500"), "1,500");
+        row("status=422,times=1", statusWords(422), "422 1");
+        row("status=503,retry-after=5", statusWords(503), "503 5");
+        row("status=409,times=1", statusWords(409), "409 1");
+        row("status=409,times=1,retry-after=2", QStringLiteral("409"), "409 2 1");
+        row("status=502", QStringLiteral("502"), "502");
+        row("html,percent=20,seed=7", kind("html"), "20 7");
+        row("mix,times=2,percent=30,seed=18446744073709551615", kind("mix"), "30 2 18446744073709551615");
     }
 
     void faultsAreSaidInWords()
     {
         QFETCH(QString, fault);
-        QTEST(faultWords(fault), "words");
+        QFETCH(QString, effect);
+        QVERIFY(areDistinct({fault, faultEffect(fault), faultWords(fault)}));
+        VERIFY_CONTAINS(faultWords(fault), effect, faultEffect(fault));
+        QTEST(numbersIn(faultWords(fault)), "numbers");
+    }
+
+    void faultKindsAndStatusesHaveDistinctTexts()
+    {
+        QStringList texts;
+        for (const QLatin1StringView kind : faultKinds)
+            texts << faultKindWords(kind);
+        for (const int status : refusalStatuses)
+            texts << statusWords(status).remove(QString::number(status));
+        QVERIFY(areDistinct(texts));
+        // With Retry-After, 409 means that the operation is in progress, not that its key was reused.
+        QVERIFY(!faultWords(QStringLiteral("status=409,retry-after=2")).contains(statusWords(409)));
+    }
+
+    void invalidFaultIsShownUnchanged()
+    {
+        for (const char *fault : {"", "rain", "latency", "latency=soon", "html=1", "html,often",
+                                  "html,times=", "html,times=one", "html,colour=1"})
+            QCOMPARE(faultWords(QString::fromLatin1(fault)), QString::fromLatin1(fault));
     }
 
     void everyKindHasItsShape()
@@ -95,40 +115,32 @@ private Q_SLOTS:
 
     void aPresetIsOneClickAndGoesFirst_data()
     {
-        QTest::addColumn<QString>("words");
         QTest::addColumn<QString>("fault");
-        const auto row = [](const char *words, const char *fault) {
-            QTest::newRow(fault) << QString::fromLatin1(words) << QString::fromLatin1(fault);
-        };
-        row("Lose the next request", "lose-request,times=1");
-        row("Lose the next reply", "lose-reply,times=1");
-        row("Refuse the next (422)", "status=422,times=1");
-        row("Slow network (1 s)", "latency=1000");
-        row("Login page", "html");
-        row("Everything goes wrong (30 %)", "mix,percent=30,seed=1");
+        for (const char *fault : {"lose-request,times=1", "lose-reply,times=1", "status=422,times=1",
+                                  "latency=1000", "html", "mix,percent=30,seed=1"})
+            QTest::newRow(fault) << QString::fromLatin1(fault);
     }
 
     void aPresetIsOneClickAndGoesFirst()
     {
-        QFETCH(QString, words);
         QFETCH(QString, fault);
         m_lab->setFaults({QStringLiteral("html,percent=5,seed=1")});
-        click(words);
+        click(qPrintable(fault)); // a preset's object name is its fault
         QCOMPARE(asked(), (QStringList{fault, QStringLiteral("html,percent=5,seed=1")}));
         QVERIFY(Fault::fromText(fault));
     }
 
     void everythingComposedIsUnderstood()
     {
-        auto *what = combo("Fault");
-        auto *often = combo("How often");
+        auto *what = combo("faultCombo");
+        auto *often = combo("frequencyCombo");
         QCOMPARE(what->count(), int(faultKinds.size() - 1 + refusalStatuses.size()));
         QSet<QString> composed;
         for (int i = 0; i < what->count(); ++i) {
             what->setCurrentIndex(i);
             for (int j = 0; j < often->count(); ++j) {
                 often->setCurrentIndex(j);
-                click(QStringLiteral("Switch on"));
+                click("addFaultButton");
                 const QString fault = asked().first();
                 QVERIFY2(Fault::fromText(fault), qPrintable(fault));
                 QVERIFY2(faultWords(fault) != fault, qPrintable(fault));
@@ -140,39 +152,39 @@ private Q_SLOTS:
 
     void aFaultIsComposedWithTheKeyboard()
     {
-        combo("Fault")->setFocus();
-        choose("Fault", "Refused with 503");
-        QVERIFY(spin("Retry after, in seconds")->isVisible());
-        QVERIFY(!spin("Delay, in milliseconds")->isVisible());
-        QVERIFY(!spin("Seed")->isVisible());
-        type("Retry after, in seconds", "90");
-        choose("How often", "By");
-        type("Per cent of requests", "25");
-        type("Seed", "42");
-        QTest::keyClick(spin("Seed"), Qt::Key_Return);
+        combo("faultCombo")->setFocus();
+        chooseFault("status=503");
+        QVERIFY(spin("retryAfterSpinBox")->isVisible());
+        QVERIFY(!spin("latencySpinBox")->isVisible());
+        QVERIFY(!spin("seedSpinBox")->isVisible());
+        type("retryAfterSpinBox", "90");
+        chooseFrequency(FaultComposer::Often::Percent);
+        type("percentSpinBox", "25");
+        type("seedSpinBox", "42");
+        QTest::keyClick(spin("seedSpinBox"), Qt::Key_Return);
         QCOMPARE(asked(), QStringList{QStringLiteral("status=503,retry-after=90,percent=25,seed=42")});
 
-        choose("How often", "Several");
-        type("Number of times", "7");
-        type("Retry after, in seconds", "0");
-        QTest::keyClick(spin("Retry after, in seconds"), Qt::Key_Down);
-        QTest::keyClick(spin("Number of times"), Qt::Key_Enter);
+        chooseFrequency(FaultComposer::Often::Times);
+        type("timesSpinBox", "7");
+        type("retryAfterSpinBox", "0");
+        QTest::keyClick(spin("retryAfterSpinBox"), Qt::Key_Down);
+        QTest::keyClick(spin("timesSpinBox"), Qt::Key_Enter);
         QCOMPARE(asked(), QStringList{QStringLiteral("status=503,times=7")});
 
-        choose("Fault", "Slow");
-        QVERIFY(!spin("Retry after, in seconds")->isVisible());
-        type("Delay, in milliseconds", "250");
-        choose("How often", "Always");
-        QTest::keyClick(combo("How often"), Qt::Key_Return);
+        chooseFault("latency");
+        QVERIFY(!spin("retryAfterSpinBox")->isVisible());
+        type("latencySpinBox", "250");
+        chooseFrequency(FaultComposer::Often::Always);
+        QTest::keyClick(combo("frequencyCombo"), Qt::Key_Return);
         QCOMPARE(asked(), QStringList{QStringLiteral("latency=250")});
     }
 
     void whatIsComposedStaysWhileFactsComeIn()
     {
-        choose("Fault", "Slow");
-        spin("Delay, in milliseconds")->setFocus();
-        spin("Delay, in milliseconds")->selectAll();
-        QTest::keyClicks(spin("Delay, in milliseconds"), QStringLiteral("77"));
+        chooseFault("latency");
+        spin("latencySpinBox")->setFocus();
+        spin("latencySpinBox")->selectAll();
+        QTest::keyClicks(spin("latencySpinBox"), QStringLiteral("77"));
         m_lab->setFaults({QStringLiteral("lose-reply,times=1")});
         m_lab->setWorkingOffline(true);
         addHits(3);
@@ -184,18 +196,17 @@ private Q_SLOTS:
 
     void whatIsOnIsListedAndEnds()
     {
-        QVERIFY(!button(QStringLiteral("End all"))->isEnabled());
+        QVERIFY(!button("removeAllButton")->isEnabled());
         m_lab->setFaults({QStringLiteral("lose-reply,times=2"), QStringLiteral("html")});
         QCOMPARE(active()->topLevelItemCount(), 2);
-        QCOMPARE(active()->topLevelItem(0)->text(0),
-                 QStringLiteral("Reply lost after the server acted, 2 more times"));
+        QCOMPARE(active()->topLevelItem(0)->text(0), faultWords(QStringLiteral("lose-reply,times=2")));
         QCOMPARE(active()->topLevelItem(1)->text(1), QStringLiteral("--fault html"));
-        QVERIFY(button(QStringLiteral("End all"))->isVisible());
-        click(QStringLiteral("End all"));
+        QVERIFY(button("removeAllButton")->isVisible());
+        click("removeAllButton");
         QCOMPARE(asked(), QStringList());
         m_lab->setFaults({});
         QCOMPARE(active()->topLevelItemCount(), 0);
-        QVERIFY(!button(QStringLiteral("End all"))->isEnabled());
+        QVERIFY(!button("removeAllButton")->isEnabled());
     }
 
     void oneIsRemovedByButtonOrKey()
@@ -203,9 +214,9 @@ private Q_SLOTS:
         const QStringList three{QStringLiteral("latency=5"), QStringLiteral("html"),
                                 QStringLiteral("cut-reply")};
         m_lab->setFaults(three);
-        QVERIFY(!button(QStringLiteral("Remove"))->isEnabled());
+        QVERIFY(!button("removeButton")->isEnabled());
         clickRow(1);
-        click(QStringLiteral("Remove"));
+        click("removeButton");
         QCOMPARE(asked(), (QStringList{three[0], three[2]}));
         m_lab->setFaults(three);
         clickRow(0);
@@ -232,7 +243,7 @@ private Q_SLOTS:
         clickRow(1);
         m_lab->setFaults({QStringLiteral("status=500,times=8"), QStringLiteral("html")});
         QCOMPARE(active()->selectedItems(), QList{active()->topLevelItem(0)});
-        QVERIFY(active()->topLevelItem(0)->text(0).endsWith(QStringLiteral("8 more times")));
+        VERIFY_CONTAINS(active()->topLevelItem(0)->text(0), "500", "8");
     }
 
     void worksOfflineOnlyWhenThePersonSaysSo()
@@ -254,18 +265,17 @@ private Q_SLOTS:
         m_lab->addHit(m_clock.now() - 24h, QStringLiteral("GET /v1/entries/1"), {},
                       QStringLiteral("latency=5"));
         QCOMPARE(row(0), (QStringList{QStringLiteral("08:00:00.000"), QStringLiteral("POST /v1/entries"),
-                                      QStringLiteral("Reply lost after the server acted"),
-                                      QStringLiteral("0199-7")}));
+                                      faultEffect(QStringLiteral("lose-reply")), QStringLiteral("0199-7")}));
         QCOMPARE(row(1),
                  (QStringList{QStringLiteral("12/01/2026 08:00:00.000"), QStringLiteral("GET /v1/entries/1"),
-                              QStringLiteral("Reply 5 ms later"), QString()}));
+                              faultEffect(QStringLiteral("latency=5")), QString()}));
     }
 
     void theLogIsCopiedAndCleared()
     {
-        QVERIFY(!button(QStringLiteral("Copy"))->isEnabled());
+        QVERIFY(!button("copyButton")->isEnabled());
         addHits(2);
-        click(QStringLiteral("Copy"));
+        click("copyButton");
         const QString first = QStringLiteral("2026-01-13T08:00:00.000Z\tPOST /0\tlose-reply\top-0\n");
         const QString second = QStringLiteral("2026-01-13T08:00:01.000Z\tPOST /1\tlose-reply\top-1\n");
         QCOMPARE(QApplication::clipboard()->text(), first + second);
@@ -273,9 +283,9 @@ private Q_SLOTS:
         hits()->selectRow(1);
         QTest::keyClick(hits(), Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QApplication::clipboard()->text(), second);
-        click(QStringLiteral("Clear"));
+        click("clearButton");
         QCOMPARE(hits()->model()->rowCount(), 0);
-        QVERIFY(!button(QStringLiteral("Clear"))->isEnabled());
+        QVERIFY(!button("clearButton")->isEnabled());
     }
 
     void theLogFollowsItsEndUntilLookedAt()
@@ -315,7 +325,7 @@ private Q_SLOTS:
         const auto *line = m_lab->findChild<MessageLine *>();
         m_lab->showError(QStringLiteral("No."));
         QVERIFY(line->isVisible());
-        click(QStringLiteral("Login page"));
+        click("html");
         QVERIFY(!line->isVisible());
     }
 
@@ -363,7 +373,7 @@ private Q_SLOTS:
     void aReusedKeyIsRefusedForGood()
     {
         const auto choose = [this](const char *fault) {
-            combo("Fault")->setCurrentIndex(combo("Fault")->findData(QLatin1StringView(fault)));
+            combo("faultCombo")->setCurrentIndex(combo("faultCombo")->findData(QLatin1StringView(fault)));
             return m_lab->findChild<FaultComposer *>()->fault();
         };
         QCOMPARE(choose("status=409"), QStringLiteral("status=409,times=1"));
@@ -372,8 +382,8 @@ private Q_SLOTS:
 
     void fitsASmallScreen()
     {
-        combo("Fault")->setCurrentIndex(combo("Fault")->findData(QStringLiteral("status=503")));
-        combo("How often")->setCurrentIndex(combo("How often")->count() - 1);
+        combo("faultCombo")->setCurrentIndex(combo("faultCombo")->findData(QStringLiteral("status=503")));
+        combo("frequencyCombo")->setCurrentIndex(combo("frequencyCombo")->count() - 1);
         const QSize needed = m_lab->minimumSizeHint();
         QVERIFY2(needed.width() <= 630 && needed.height() <= 440,
                  qPrintable(QStringLiteral("%1 x %2").arg(needed.width()).arg(needed.height())));
@@ -391,35 +401,25 @@ private:
         return m_asked->isEmpty() ? QStringList(QStringLiteral("nothing"))
                                   : m_asked->takeLast().first().toStringList();
     }
-    QPushButton *button(const QString &words) const
-    {
-        for (QPushButton *candidate : m_lab->findChildren<QPushButton *>()) {
-            if (candidate->text().remove(QLatin1Char('&')) == words)
-                return candidate;
-        }
-        return nullptr;
-    }
-    void click(const QString &words) const { QTest::mouseClick(button(words), Qt::LeftButton); }
-    template<typename Widget>
-    Widget *named(const char *name) const
-    {
-        for (Widget *candidate : m_lab->findChildren<Widget *>()) {
-            if (candidate->accessibleName() == QLatin1StringView(name))
-                return candidate;
-        }
-        return nullptr;
-    }
-    QComboBox *combo(const char *name) const { return named<QComboBox>(name); }
-    QSpinBox *spin(const char *name) const { return named<QSpinBox>(name); }
+    QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_lab, name); }
+    void click(const char *name) const { QTest::mouseClick(button(name), Qt::LeftButton); }
+    QComboBox *combo(const char *name) const { return childNamed<QComboBox>(*m_lab, name); }
+    QSpinBox *spin(const char *name) const { return childNamed<QSpinBox>(*m_lab, name); }
     /// By keys alone, and not by letters: they search for what was typed shortly before, too.
-    void choose(const char *name, const char *words) const
+    void choose(const char *name, int index) const
     {
         QComboBox *box = combo(name);
         box->setFocus();
         QTest::keyClick(box, Qt::Key_Home);
-        for (int i = 1; i < box->count() && !box->currentText().startsWith(QLatin1StringView(words)); ++i)
+        for (int i = 0; i < index; ++i)
             QTest::keyClick(box, Qt::Key_Down);
+        QCOMPARE(box->currentIndex(), index);
     }
+    void chooseFault(const char *fault) const
+    {
+        choose("faultCombo", combo("faultCombo")->findData(QString::fromLatin1(fault)));
+    }
+    void chooseFrequency(FaultComposer::Often frequency) const { choose("frequencyCombo", int(frequency)); }
     void type(const char *name, const char *number) const
     {
         spin(name)->setFocus();

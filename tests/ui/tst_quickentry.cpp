@@ -2,6 +2,8 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/messageline.h"
 #include "ui/timeedit.h"
 
@@ -10,6 +12,7 @@
 #include <QCompleter>
 #include <QDateTimeEdit>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSignalSpy>
 
 namespace daybook::tst_quickentry {
@@ -95,19 +98,25 @@ private Q_SLOTS:
         QTest::addColumn<QString>("typedValue");
         QTest::addColumn<QString>("typedCategory");
         QTest::addColumn<QString>("typedNote");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("focusedField");
+        QTest::addColumn<QStringList>("parts");
         const QString one = QStringLiteral("1");
-        QTest::newRow("nothing") << QString() << QString() << QString() << QStringLiteral("Type a value");
+        QTest::newRow("nothing") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
+                                 << QStringList{};
         QTest::newRow("no number") << QStringLiteral("abc") << QString() << QString()
-                                   << QStringLiteral("“abc”");
+                                   << QStringLiteral("quickEntryValue") << QStringList{QStringLiteral("abc")};
         QTest::newRow("four decimals")
-            << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("at most 3 decimals");
+            << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringList{QStringLiteral("1.2345"), QStringLiteral("3")};
         QTest::newRow("too large") << QStringLiteral("1000000000000") << QString() << QString()
-                                   << QStringLiteral("up to 999,999,999,999.999");
+                                   << QStringLiteral("quickEntryValue")
+                                   << QStringList{QStringLiteral("999,999,999,999.999")};
         QTest::newRow("long category")
-            << one << QString(65, u'c') << QString() << QStringLiteral("65 characters; at most 64");
+            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryCategory")
+            << QStringList{QStringLiteral("65"), QStringLiteral("64")};
         QTest::newRow("long note") << one << QString() << QString(2001, u'n')
-                                   << QStringLiteral("2001 characters; at most 2000");
+                                   << QStringLiteral("quickEntryNote")
+                                   << QStringList{QStringLiteral("2001"), QStringLiteral("2000")};
     }
 
     void whatCannotBeKeptIsToldInWords()
@@ -115,14 +124,19 @@ private Q_SLOTS:
         QFETCH(QString, typedValue);
         QFETCH(QString, typedCategory);
         QFETCH(QString, typedNote);
-        QFETCH(QString, said);
+        QFETCH(QStringList, parts);
         value()->setText(typedValue);
         category()->setText(typedCategory);
         note()->setText(typedNote);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0);
         QVERIFY(error()->isVisible());
-        QVERIFY2(error()->text().contains(said), qPrintable(error()->text()));
+        QTEST(focused()->objectName(), "focusedField");
+        QVERIFY(!error()->text().isEmpty());
+        for (const QString &part : parts)
+            VERIFY_CONTAINS(error()->text(), part);
+        if (typedValue.isEmpty()) // no limit was exceeded
+            QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
         QCOMPARE(category()->text(), typedCategory);
         QCOMPARE(note()->text(), typedNote);
@@ -236,8 +250,8 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         press(Qt::Key_Return); // in a hurry
         QCOMPARE(m_saved->size(), 0);
-        QCOMPARE(error()->text(),
-                 QStringLiteral("“1.234” can be read as 1234 and as 1,234. Which one is it?"));
+        VERIFY_CONTAINS(error()->text(), "1.234", "1234", "1,234");
+        QCOMPARE(suggestions(), (QStringList{QStringLiteral("1234"), QStringLiteral("1,234")}));
         QVERIFY(value()->hasFocus());
         for (int i = 0; i < tabs; ++i)
             press(Qt::Key_Tab);
@@ -252,7 +266,8 @@ private Q_SLOTS:
         QTest::keyClicks(value(), QStringLiteral("72,4"));
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0);
-        QCOMPARE(error()->text(), QStringLiteral("Decimals begin with “.” here. Do you mean 72.4?"));
+        VERIFY_CONTAINS(error()->text(), "72.4");
+        QCOMPARE(suggestions(), QStringList{QStringLiteral("72.4")});
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
@@ -278,11 +293,12 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0);
         if (meant.isEmpty()) {
-            QVERIFY(error()->text().contains(QStringLiteral("is not a value that can be kept")));
+            VERIFY_CONTAINS(error()->text(), typed);
+            QCOMPARE(suggestions(), QStringList());
             return;
         }
-        QCOMPARE(error()->text(),
-                 QStringLiteral("A value is a number without a unit. Do you mean %1?").arg(meant));
+        VERIFY_CONTAINS(error()->text(), meant);
+        QCOMPARE(suggestions(), QStringList{meant});
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
@@ -324,6 +340,13 @@ private:
     QLineEdit *category() const { return line("Category"); }
     QLineEdit *note() const { return line("Note"); }
     MessageLine *error() const { return m_row->findChild<MessageLine *>(); }
+    QStringList suggestions() const
+    {
+        QStringList values;
+        for (const QPushButton *button : visibleChildren<QPushButton>(*error()))
+            values << button->text();
+        return values;
+    }
     QWidget *focused() const { return m_row->window()->focusWidget(); }
     void press(Qt::Key key) { QTest::keyClick(focused(), key); }
     EntryFields saved() const { return m_saved->last().first().value<EntryFields>(); }

@@ -1,6 +1,8 @@
 #include "ui/signindialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/messageline.h"
 
 #include <QCheckBox>
@@ -65,11 +67,11 @@ private Q_SLOTS:
         QSignalSpy asked(&dialog, &SignInDialog::signUpRequested);
         fill(dialog, QStringLiteral("example.org"), QStringLiteral("ann"), QStringLiteral("a secret"));
         const auto boxes = dialog.findChildren<QCheckBox *>();
-        QVERIFY(!field(dialog, "Display name")->isVisibleTo(&dialog));
+        QVERIFY(!field(dialog, "displayNameEdit")->isVisibleTo(&dialog));
         for (QCheckBox *box : boxes)
             box->setChecked(true);
-        QVERIFY(field(dialog, "Display name")->isVisibleTo(&dialog));
-        field(dialog, "Display name")->setText(QStringLiteral("Ann Example"));
+        QVERIFY(field(dialog, "displayNameEdit")->isVisibleTo(&dialog));
+        field(dialog, "displayNameEdit")->setText(QStringLiteral("Ann Example"));
         submit(dialog);
         const QVariantList expected{QStringLiteral("https://example.org"), QStringLiteral("ann"),
                                     QStringLiteral("a secret"), QStringLiteral("Ann Example"), true};
@@ -81,14 +83,15 @@ private Q_SLOTS:
         SignInDialog dialog({});
         QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
         dialog.show();
-        submit(dialog);
-        QVERIFY(error(dialog)->text().contains(QStringLiteral("address")));
-        field(dialog, "Server address")->setText(QStringLiteral("localhost"));
-        submit(dialog);
-        QVERIFY(error(dialog)->text().contains(QStringLiteral("user name")));
-        field(dialog, "User name")->setText(QStringLiteral("ann"));
-        submit(dialog);
-        QVERIFY(error(dialog)->text().contains(QStringLiteral("password")));
+        field(dialog, "passwordEdit")->setFocus();
+        QStringList messages;
+        for (const char *name : {"serverEdit", "usernameEdit", "passwordEdit"}) {
+            submit(dialog);
+            QCOMPARE(dialog.focusWidget(), field(dialog, name));
+            messages << error(dialog)->text();
+            field(dialog, name)->setText(QStringLiteral("localhost")); // valid in all three fields
+        }
+        QVERIFY(areDistinct(messages));
         QCOMPARE(asked.size(), 0);
     }
 
@@ -103,14 +106,12 @@ private Q_SLOTS:
         SignInDialog dialog({});
         dialog.setKeptWork({work("ana", "https://one.example", 1), work("ana", "https://two.example", 2),
                             work("bob", "https://two.example", 3)});
-        QStringList texts;
-        for (const QPushButton *button : dialog.findChildren<QPushButton *>())
-            if (button->text().contains(QStringLiteral(" of ")))
-                texts += button->text();
-        const QStringList expected{QStringLiteral("1 entry of ana at https://one.example"),
-                                   QStringLiteral("2 entries of ana at https://two.example"),
-                                   QStringLiteral("3 entries of bob")};
-        QCOMPARE(texts, expected);
+        const auto buttons = visibleChildren<QPushButton>(dialog, "keptWorkButton");
+        QCOMPARE(buttons.size(), 3);
+        VERIFY_CONTAINS(buttons[0]->text(), "1", "ana", "https://one.example");
+        VERIFY_CONTAINS(buttons[1]->text(), "2", "ana", "https://two.example");
+        VERIFY_CONTAINS(buttons[2]->text(), "3", "bob");
+        QVERIFY(!buttons[2]->text().contains(QStringLiteral("two.example")));
     }
 
     void whoCannotSignInAnyMoreIsTold()
@@ -118,6 +119,7 @@ private Q_SLOTS:
         Account account;
         account.username = QStringLiteral("ana");
         const QString command = QStringLiteral("daybook-cli export entries.csv --account-id 1");
+        QStringList buttonTexts;
         for (const bool isReplaced : {false, true}) {
             SignInDialog dialog({});
             dialog.setKeptWork({{account, 2, isReplaced, command}});
@@ -130,14 +132,13 @@ private Q_SLOTS:
                 });
             };
             QVERIFY(!isTold());
-            const QString text = isReplaced ? QStringLiteral("2 entries of ana, an account that is no more")
-                                            : QStringLiteral("Cannot sign in any more?");
-            for (QPushButton *button : dialog.findChildren<QPushButton *>())
-                if (button->text() == text)
-                    button->click();
+            buttonTexts << childNamed<QPushButton>(dialog, "keptWorkButton")->text();
+            VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
+            childNamed<QPushButton>(dialog, isReplaced ? "keptWorkButton" : "cannotSignInButton")->click();
             QVERIFY(isTold());
-            QCOMPARE(field(dialog, "User name")->text(), QString()); // it leads nowhere
+            QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // it leads nowhere
         }
+        QVERIFY(areDistinct(buttonTexts));
     }
 
     void theLatestAccountIsFilledIn()
@@ -145,8 +146,8 @@ private Q_SLOTS:
         const auto filledIn = [](const Account &known, const Account &latest) {
             SignInDialog dialog(known);
             dialog.setLatestAccount(latest);
-            return field(dialog, "User name")->text() + QLatin1Char('@') +
-                   field(dialog, "Server address")->text();
+            return field(dialog, "usernameEdit")->text() + QLatin1Char('@') +
+                   field(dialog, "serverEdit")->text();
         };
         Account ana;
         ana.username = QStringLiteral("ana");
@@ -187,7 +188,9 @@ private Q_SLOTS:
             box->setChecked(signUp);
         submit(dialog);
         QCOMPARE(signUps.size() + signIns.size(), sent ? 1 : 0);
-        QCOMPARE(error(dialog)->text().contains(QStringLiteral("8 to 256 characters")), !sent);
+        QCOMPARE(error(dialog)->text().isEmpty(), sent);
+        if (!sent)
+            VERIFY_CONTAINS(error(dialog)->text(), "8", "256");
     }
 
     void cancelWorksWhileSigningIn()
@@ -209,7 +212,7 @@ private Q_SLOTS:
         submit(dialog);
         dialog.showError(QStringLiteral("No."));
         QVERIFY(error(dialog)->isVisible());
-        QCOMPARE(field(dialog, "Password")->text(), QStringLiteral("secret"));
+        QCOMPARE(field(dialog, "passwordEdit")->text(), QStringLiteral("secret"));
         submit(dialog);
         QCOMPARE(asked.size(), 2);
     }
@@ -220,9 +223,9 @@ private Q_SLOTS:
         known.serverOrigin = QStringLiteral("https://example.org");
         known.username = QStringLiteral("ann");
         SignInDialog dialog(known);
-        QCOMPARE(field(dialog, "Server address")->text(), known.serverOrigin);
-        QCOMPARE(field(dialog, "User name")->text(), known.username);
-        QCOMPARE(field(dialog, "Password")->echoMode(), QLineEdit::Password);
+        QCOMPARE(field(dialog, "serverEdit")->text(), known.serverOrigin);
+        QCOMPARE(field(dialog, "usernameEdit")->text(), known.username);
+        QCOMPARE(field(dialog, "passwordEdit")->echoMode(), QLineEdit::Password);
     }
 
     void hintsStayWhateverComesAndGoes()
@@ -242,11 +245,11 @@ private Q_SLOTS:
         submit(dialog);
         dialog.showError(QStringLiteral("The server does not answer. Check its address. ").repeated(3));
         QVERIFY(isAllShown());
-        QTest::keyClicks(field(dialog, "Server address"), QStringLiteral(" two words"));
+        QTest::keyClicks(field(dialog, "serverEdit"), QStringLiteral(" two words"));
         QVERIFY(isAllShown());
         submit(dialog);
         QVERIFY(isAllShown());
-        QTest::keyClick(field(dialog, "Server address"), Qt::Key_Backspace);
+        QTest::keyClick(field(dialog, "serverEdit"), Qt::Key_Backspace);
         QVERIFY(isAllShown());
         for (int i = 0; i < 2; ++i) {
             dialog.findChild<QCheckBox *>()->toggle();
@@ -257,27 +260,18 @@ private Q_SLOTS:
 private:
     static QLineEdit *field(const SignInDialog &dialog, const char *name)
     {
-        for (QLineEdit *line : dialog.findChildren<QLineEdit *>()) {
-            if (line->accessibleName() == QLatin1StringView(name))
-                return line;
-        }
-        return nullptr;
+        return childNamed<QLineEdit>(dialog, name);
     }
     static void fill(const SignInDialog &dialog, const QString &server, const QString &username,
                      const QString &password)
     {
-        field(dialog, "Server address")->setText(server);
-        field(dialog, "User name")->setText(username);
-        field(dialog, "Password")->setText(password);
+        field(dialog, "serverEdit")->setText(server);
+        field(dialog, "usernameEdit")->setText(username);
+        field(dialog, "passwordEdit")->setText(password);
     }
     static QAbstractButton *button(const SignInDialog &dialog)
     {
-        const auto *box = dialog.findChild<QDialogButtonBox *>();
-        for (QAbstractButton *candidate : box->buttons()) {
-            if (box->buttonRole(candidate) == QDialogButtonBox::AcceptRole)
-                return candidate;
-        }
-        return nullptr;
+        return childNamed<QAbstractButton>(dialog, "signInButton");
     }
     static void submit(const SignInDialog &dialog) { button(dialog)->click(); }
     static MessageLine *error(const SignInDialog &dialog) { return dialog.findChild<MessageLine *>(); }

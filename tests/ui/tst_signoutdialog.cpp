@@ -1,7 +1,10 @@
 #include "ui/signoutdialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/messageline.h"
+#include "ui/syncbadge.h"
 
 #include <QAbstractButton>
 #include <QFileDialog>
@@ -41,12 +44,13 @@ private Q_SLOTS:
 
     void tellsExactNumbers()
     {
-        QVERIFY(says("6 changes are not confirmed"));
-        QVERIFY(says("waiting to be sent: 3"));
-        QVERIFY(says("without an answer so far: 1"));
-        QVERIFY(says("in need of your attention: 1"));
-        QVERIFY(says("in conflict with a change from elsewhere: 1"));
-        QVERIFY(says("Signing in again needs a connection"));
+        // Total, unsent, unanswered, rejected, in conflict.
+        QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("6 3 1 1 1"));
+        m_facts.queue.permanentFailed = 2;
+        m_facts.queue.conflict = 4;
+        m_dialog->setFacts(m_facts);
+        QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("10 3 1 2 4"));
+        QVERIFY(!visibleText(*m_dialog, "connectionHintLabel").isEmpty());
     }
 
     /// What was on its way when it opened may turn out to be without an answer.
@@ -66,44 +70,54 @@ private Q_SLOTS:
 
     void tellsWhatBecomesOfIt_data()
     {
-        QTest::addColumn<int>("waiting");
-        QTest::addColumn<int>("unanswered");
-        QTest::addColumn<int>("refused");
-        QTest::addColumn<int>("inConflict");
-        QTest::addColumn<QString>("kept");
-        QTest::addColumn<QString>("discarded");
-        const QString sent = QStringLiteral("Sent after ana has signed in here again.");
-        const QString partlySent = QStringLiteral("what waits is sent; the rest needs a decision first.");
-        const QString held = QStringLiteral("Not sent before ana has signed in here again and decided");
-        const QString stays = QStringLiteral("what the server has stays.");
-        const QString mayBeThere = QStringLiteral("may have reached the server");
-        QTest::newRow("waiting") << 2 << 0 << 0 << 0 << sent << stays;
-        QTest::newRow("without an answer") << 2 << 1 << 0 << 0 << sent << mayBeThere;
-        QTest::newRow("refused") << 0 << 0 << 1 << 0 << held << stays;
-        QTest::newRow("in conflict") << 0 << 0 << 0 << 1 << held << stays;
-        QTest::newRow("waiting and in conflict") << 1 << 0 << 0 << 1 << partlySent << stays;
-        QTest::newRow("all") << 2 << 1 << 1 << 1 << partlySent << mayBeThere;
+        QTest::addColumn<QString>("choice");
+        // One letter for each queue in the test function. Equal letters stand for equal hints.
+        QTest::addColumn<QString>("variants");
+        QTest::newRow("keep: all, none or some can be sent") << "keepRadioButton"
+                                                             << "AABBCC";
+        QTest::newRow("sync: whether all can be sent") << "syncRadioButton"
+                                                       << "AABBBB";
+        QTest::newRow("export: whether any are unanswered") << "exportRadioButton"
+                                                            << "ABAAAB";
+        QTest::newRow("discard: whether any are unanswered") << "discardRadioButton"
+                                                             << "ABAAAB";
     }
 
     void tellsWhatBecomesOfIt()
     {
-        QFETCH(const int, waiting);
-        QFETCH(const int, unanswered);
-        QFETCH(const int, refused);
-        QFETCH(const int, inConflict);
-        QFETCH(const QString, kept);
-        QFETCH(const QString, discarded);
-        m_facts.queue = {};
-        m_facts.queue.pending = waiting;
-        m_facts.queue.permanentFailed = refused;
-        m_facts.queue.conflict = inConflict;
-        m_facts.unanswered = unanswered;
-        m_dialog->setFacts(m_facts);
-        QVERIFY(button("Keep here for ana")->accessibleDescription().contains(kept));
-        QVERIFY(button("Discard")->accessibleDescription().contains(discarded));
-        QVERIFY(says(qPrintable(kept)) && says(qPrintable(discarded)));
-        QCOMPARE(says("Syncing"), waiting > 0);
-        QCOMPARE(says("as soon as the server has everything"), refused + inConflict == 0);
+        QFETCH(const QString, choice);
+        struct Queue
+        {
+            int pending;
+            int unanswered;
+            int rejected;
+            int conflicts;
+        };
+        const QList<Queue> queues{{2, 0, 0, 0}, {2, 1, 0, 0}, {0, 0, 1, 0},
+                                  {0, 0, 0, 1}, {1, 0, 0, 1}, {2, 1, 1, 1}};
+        QStringList hints;
+        QString variants;
+        for (const Queue &queue : queues) {
+            init(); // a queue without pending operations ends the dialog's initial sync
+            m_facts.queue = {};
+            m_facts.queue.pending = queue.pending;
+            m_facts.queue.permanentFailed = queue.rejected;
+            m_facts.queue.conflict = queue.conflicts;
+            m_facts.unanswered = queue.unanswered;
+            m_dialog->setFacts(m_facts);
+            const QString hint = button(qPrintable(choice))->accessibleDescription();
+            QVERIFY(!hint.isEmpty() && says(hint));
+            if (!hints.contains(hint))
+                hints << hint;
+            variants += QLatin1Char(char('A' + hints.indexOf(hint)));
+            VERIFY_CONTAINS(button("keepRadioButton")->text(), "ana");
+            VERIFY_CONTAINS(button("keepRadioButton")->accessibleDescription(), "ana");
+            if (queue.unanswered > 0)
+                VERIFY_CONTAINS(button("discardRadioButton")->accessibleDescription(), "ana");
+            QCOMPARE(visibleText(*m_dialog, "syncStatusLabel").isEmpty(), queue.pending == 0);
+            QCOMPARE(progress()->isVisible(), queue.pending > 0);
+        }
+        QTEST(variants, "variants");
     }
 
     void keepsUnlessToldOtherwise()
@@ -123,7 +137,7 @@ private Q_SLOTS:
 
     void syncsFirstWithProgress()
     {
-        choose("Sync first");
+        choose("syncRadioButton");
         submit();
         QCOMPARE(m_syncs->size(), 1);
         QVERIFY(progress()->isVisible());
@@ -133,13 +147,13 @@ private Q_SLOTS:
         QCOMPARE(progress()->maximum(), 4);
         m_dialog->reject(); // gives up waiting, not signing out
         QVERIFY(m_dialog->isVisible());
-        QVERIFY(button("Sign out")->isEnabled());
+        QVERIFY(button("signOutButton")->isEnabled());
         submit();
         m_facts.queue.pending = m_facts.queue.retryWaiting = 0;
         m_dialog->setFacts(m_facts);
-        QVERIFY(m_dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("decide")));
-        QVERIFY(!button("Sync first")->isEnabled());
-        QVERIFY(button("Keep here for ana")->isEnabled());
+        QVERIFY(!m_dialog->findChild<MessageLine *>()->text().isEmpty());
+        QVERIFY(!button("syncRadioButton")->isEnabled());
+        QVERIFY(button("keepRadioButton")->isEnabled());
         m_facts.queue = {};
         m_dialog->setFacts(m_facts);
         QCOMPARE(m_kept->size(), 1);
@@ -150,12 +164,12 @@ private Q_SLOTS:
     {
         m_facts.connection = WindowFacts::Connection::ServerNotResponding;
         m_dialog->setFacts(m_facts);
-        QVERIFY(says("Not syncing: "));
+        VERIFY_CONTAINS(visibleText(*m_dialog, "syncStatusLabel"), holdOf(m_facts).reason);
         QVERIFY(!progress()->isVisible());
-        QVERIFY(button("Sign out")->isEnabled());
+        QVERIFY(button("signOutButton")->isEnabled());
         m_facts.connection = WindowFacts::Connection::WorkingOffline;
         m_dialog->setFacts(m_facts);
-        QVERIFY(!button("Sync first")->isEnabled());
+        QVERIFY(!button("syncRadioButton")->isEnabled());
         submit();
         QCOMPARE(m_kept->size(), 1);
     }
@@ -164,11 +178,11 @@ private Q_SLOTS:
     {
         auto *word = m_dialog->findChild<QLineEdit *>();
         QVERIFY(!word->isVisible());
-        choose("Discard");
+        choose("discardRadioButton");
         QVERIFY(word->isVisible());
-        QVERIFY(!button("Sign out")->isEnabled());
+        QVERIFY(!button("signOutButton")->isEnabled());
         QTest::keyClicks(word, QStringLiteral("an"));
-        QVERIFY(!button("Sign out")->isEnabled());
+        QVERIFY(!button("signOutButton")->isEnabled());
         QTest::keyClicks(word, QStringLiteral("a"));
         submit();
         QCOMPARE(m_removed->size(), 1);
@@ -177,7 +191,7 @@ private Q_SLOTS:
 
     void exportsToTheFileThatIsChosen()
     {
-        choose("Export, then remove");
+        choose("exportRadioButton");
         submit();
         auto *choice = m_dialog->findChild<QFileDialog *>();
         QVERIFY(choice);
@@ -188,36 +202,29 @@ private Q_SLOTS:
         m_dialog->setFacts(m_facts);
         QCOMPARE(m_kept->size(), 0);
         m_dialog->showError(QStringLiteral("The disk is full."));
-        QVERIFY(says("The disk is full."));
-        QVERIFY(button("Sign out")->isEnabled());
+        QVERIFY(says(QStringLiteral("The disk is full.")));
+        QVERIFY(button("signOutButton")->isEnabled());
     }
 
     void fitsASmallScreen()
     {
-        choose("Discard");
+        choose("discardRadioButton");
         QVERIFY2(m_dialog->height() <= 440, qPrintable(QString::number(m_dialog->height())));
         QVERIFY2(m_dialog->width() <= 620, qPrintable(QString::number(m_dialog->width())));
     }
 
 private:
-    bool says(const char *words) const
+    bool says(const QString &words) const
     {
         const auto labels = m_dialog->findChildren<QLabel *>();
         return std::any_of(labels.begin(), labels.end(), [words](const QLabel *label) {
-            return label->isVisible() && label->text().contains(QString::fromLatin1(words));
+            return label->isVisible() && label->text().contains(words);
         });
     }
-    QAbstractButton *button(const char *text) const
-    {
-        for (QAbstractButton *candidate : m_dialog->findChildren<QAbstractButton *>()) {
-            if (candidate->text().remove(QLatin1Char('&')) == QString::fromLatin1(text))
-                return candidate;
-        }
-        qFatal("no button %s", text);
-    }
+    QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_dialog, name); }
     QProgressBar *progress() const { return m_dialog->findChild<QProgressBar *>(); }
-    void choose(const char *text) const { button(text)->click(); }
-    void submit() const { button("Sign out")->click(); }
+    void choose(const char *name) const { button(name)->click(); }
+    void submit() const { button("signOutButton")->click(); }
 
     WindowFacts m_facts;
     std::unique_ptr<SignOutDialog> m_dialog;

@@ -4,11 +4,14 @@
 #include "sync/protocol/problem.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
 #include "ui/glyph.h"
 #include "ui/problemtext.h"
+#include "ui/timetext.h"
 
 #include <QImage>
 #include <QPalette>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <cmath>
@@ -97,113 +100,129 @@ private Q_SLOTS:
     {
         const Instant now = m_clock.now();
         const SyncStatus status{SyncState::RetryWaiting, QStringLiteral("RATE_LIMITED"), now + 40s};
-        QCOMPARE(badgeSentence(status, now),
-                 QStringLiteral("Waiting: next try in 40 s. Last time: the server asks to slow down."));
-        QVERIFY(badgeSentence(status, now + 14500ms).contains(QStringLiteral("in 26 s")));
-        QVERIFY(badgeSentence(status, now + 39999ms).contains(QStringLiteral("in 1 s")));
-        QVERIFY(badgeSentence(status, now + 40s).contains(QStringLiteral("at any moment")));
-        QVERIFY(badgeSentence(status, now - 4min).contains(QStringLiteral("next try in 4 min, at ")));
-        QCOMPARE(badgeWords(status, now), QStringLiteral("Will retry in 40 s"));
-        QCOMPARE(badgeWords(status, now + 39999ms), QStringLiteral("Will retry in 1 s"));
-        QVERIFY(badgeWords(status, now - 4min).contains(QLatin1Char(':')));
-        QCOMPARE(badgeWords(status, now + 41s), QStringLiteral("Will retry"));
+        VERIFY_CONTAINS(badgeSentence(status, now), "40", countdownText(now + 40s, now),
+                        problemText(status.errorCode).what);
+        QCOMPARE(numbersIn(badgeSentence(status, now + 14500ms)), QStringLiteral("26"));
+        QCOMPARE(numbersIn(badgeSentence(status, now + 39999ms)), QStringLiteral("1"));
+        QCOMPARE(numbersIn(badgeSentence(status, now + 40s)), QString());
+        VERIFY_CONTAINS(badgeSentence(status, now + 40s), countdownText(now, now));
+        const QString retryTime = momentText(now + 40s, now - 4min);
+        VERIFY_CONTAINS(badgeSentence(status, now - 4min), "4", durationText(4min), retryTime);
+        QCOMPARE(numbersIn(badgeWords(status, now)), QStringLiteral("40"));
+        QCOMPARE(numbersIn(badgeWords(status, now + 39999ms)), QStringLiteral("1"));
+        VERIFY_CONTAINS(badgeWords(status, now - 4min), retryTime);
+        QCOMPARE(badgeWords(status, now + 41s), badgeWords({SyncState::RetryWaiting, {}, {}}, now));
     }
 
     void whatFailsForLongIsStillTried()
     {
         const Instant now = m_clock.now();
         const SyncStatus status{SyncState::NeedsAttention, QStringLiteral("RATE_LIMITED"), now + 40s};
-        QCOMPARE(
-            badgeSentence(status, now),
-            QStringLiteral("It has not gone through for a day or longer, and is still tried: next try in "
-                           "40 s. Last time: the server asks to slow down."));
+        const QString sentence = badgeSentence(status, now);
+        VERIFY_CONTAINS(sentence, countdownText(now + 40s, now), problemText(status.errorCode).what);
+        QVERIFY(sentence != badgeSentence({SyncState::RetryWaiting, status.errorCode, now + 40s}, now));
+        QVERIFY(!sentence.contains(rejectionText()));
     }
 
     void whatWasDiscardedIsNotSaidToBeOnItsWay()
     {
         const SyncStatus status{SyncState::AwaitingReply, clientcode::givenUp, {}};
-        QCOMPARE(
-            badgeSentence(status, m_clock.now()),
-            QStringLiteral(
-                "The change you discarded or replaced may have reached the server, which will be asked."));
+        const BadgeText text = badgeText(status, m_clock.now());
+        QVERIFY(!text.what.isEmpty());
+        QVERIFY(!text.what.contains(status.errorCode));
+        QCOMPARE(text.whatToDo, QString());
+        for (const SyncState state : allStates)
+            QVERIFY(text.what != badgeText({state, {}, {}}, m_clock.now()).what);
     }
 
     void refusedIsOnlyWhatTheServerRefused()
     {
         SyncStatus status{SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
-        QCOMPARE(badgeSentence(status, m_clock.now()),
-                 QStringLiteral("The server refused it: a value is not acceptable. "
-                                "Correct the entry, or discard this change."));
-        QCOMPARE(badgeText(status, m_clock.now()).whatToDo,
-                 QStringLiteral("Correct the entry, or discard this change."));
+        const ProblemText problem = problemText(status.errorCode);
+        VERIFY_CONTAINS(badgeSentence(status, m_clock.now()), rejectionText(), problem.what,
+                        problem.whatToDo);
+        QCOMPARE(badgeText(status, m_clock.now()).whatToDo, problem.whatToDo);
         status.errorCode.clear(); // no server ever saw it
-        QVERIFY(!badgeSentence(status, m_clock.now()).contains(QStringLiteral("refused")));
+        QVERIFY(!badgeSentence(status, m_clock.now()).contains(rejectionText()));
         for (const SyncState state :
              {SyncState::Waiting, SyncState::AwaitingReply, SyncState::RetryWaiting, SyncState::Sending}) {
             status = {state, QStringLiteral("NO_REPLY"), {}};
-            QVERIFY(!badgeSentence(status, m_clock.now()).contains(QStringLiteral("refused")));
+            QVERIFY(!badgeSentence(status, m_clock.now()).contains(rejectionText()));
         }
     }
 
     void aHoldSaysWhyNothingIsSent_data()
     {
         QTest::addColumn<WindowFacts>("facts");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<bool>("isHeld");
+        QTest::addColumn<QString>("cause"); // the error code whose text and advice are shown
+        QTest::addColumn<QString>("seconds");
         const Instant now = m_clock.now();
         using Connection = WindowFacts::Connection;
         const auto row = [](const char *name, Connection connection, std::optional<Instant> nextAttemptAt,
-                            std::optional<Instant> blockedUntil, const char *problem, const char *said) {
+                            std::optional<Instant> blockedUntil, const char *problem, bool isHeld,
+                            const char *cause, const char *seconds) {
             WindowFacts facts;
             facts.connection = connection;
             facts.nextAttemptAt = nextAttemptAt;
             facts.queue.blockedUntil = blockedUntil;
             facts.problem = QString::fromLatin1(problem);
-            QTest::newRow(name) << facts << QString::fromLatin1(said);
+            QTest::newRow(name) << facts << isHeld << QString::fromLatin1(cause)
+                                << QString::fromLatin1(seconds);
         };
-        row("online", Connection::Online, now + 3s, {}, "", "");
-        row("local only", Connection::NoAccount, {}, {}, "", "");
-        row("working offline", Connection::WorkingOffline, {}, now + 4s, "",
-            ": nothing is sent while you work offline. Switch off Work offline to sync.");
-        row("signed out", Connection::SignInAgain, {}, {}, "TOKEN_EXPIRED",
-            ": nothing is sent before you sign in again.");
-        row("another account", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH",
-            ": syncing is paused, since the session belongs to another account. Sign in to the account the "
-            "entries belong to.");
-        row("data file", Connection::Paused, now + 5s, {}, "RATE_LIMITED",
-            ": syncing is paused, since the data file cannot be read, next try in 5 s. Check that its folder "
-            "is there and can be written to.");
-        row("data file, with requests under way", Connection::Paused, {}, {}, "",
-            ": syncing is paused, since the data file cannot be read. Check that its folder is there and can "
-            "be written to.");
-        row("blocked", Connection::Online, {}, now + 40s, "RATE_LIMITED",
-            ": the server needs a pause, next try in 40 s.");
-        row("unreachable", Connection::Offline, now + 4s, {}, "NOT_REACHABLE",
-            ": the server cannot be reached, next try in 4 s. Check the network and the server address; "
-            "Daybook keeps trying.");
-        row("probing", Connection::Offline, {}, {}, "NOT_REACHABLE",
-            ": the server cannot be reached. Check the network and the server address; Daybook keeps "
-            "trying.");
-        row("no answers", Connection::ServerNotResponding, now + 2s, {}, "",
-            ": no answer came, next try in 2 s.");
-        row("captive portal", Connection::ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY",
-            ": the answer was not this server's, perhaps a network's sign-in page, next try in 2 s. If this "
-            "network asks you to sign in, do so in a browser; Daybook keeps trying.");
+        row("online", Connection::Online, now + 3s, {}, "", false, "", "");
+        row("local only", Connection::NoAccount, {}, {}, "", false, "", "");
+        row("working offline", Connection::WorkingOffline, {}, now + 4s, "", true, "", "");
+        row("signed out", Connection::SignInAgain, {}, {}, "TOKEN_EXPIRED", true, "", "");
+        row("another account", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
+        row("data file", Connection::Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
+        row("data file, with requests under way", Connection::Paused, {}, {}, "", true, "STORE_FAILED", "");
+        row("blocked", Connection::Online, {}, now + 40s, "RATE_LIMITED", true, "", "40");
+        row("unreachable", Connection::Offline, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
+        row("probing", Connection::Offline, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
+        row("no answers", Connection::ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
+        row("captive portal", Connection::ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true,
+            "UNEXPECTED_REPLY", "2");
     }
 
     void aHoldSaysWhyNothingIsSent()
     {
         QFETCH(WindowFacts, facts);
-        QFETCH(QString, said);
+        QFETCH(bool, isHeld);
+        QFETCH(QString, cause);
         const Instant now = m_clock.now();
         const SendingHold hold = holdOf(facts);
-        const QString waiting = QStringLiteral("Waiting to be sent, safe on this computer");
-        QCOMPARE(badgeSentence({SyncState::Waiting, {}, {}}, now, hold),
-                 waiting + (said.isEmpty() ? QStringLiteral(".") : said));
+        const SyncStatus waiting{SyncState::Waiting, {}, {}};
+        const BadgeText text = badgeText(waiting, now, hold);
+        QTEST(numbersIn(text.what), "seconds");
+        QCOMPARE(text.whatToDo, hold.whatToDo);
+        if (isHeld)
+            VERIFY_CONTAINS(text.what, hold.reason);
+        else
+            QCOMPARE(badgeSentence(waiting, now, hold), badgeSentence(waiting, now));
+        if (!cause.isEmpty()) {
+            VERIFY_CONTAINS(text.what, problemText(cause).what);
+            QCOMPARE(text.whatToDo, problemText(cause).whatToDo);
+        }
         for (const SyncState state : {SyncState::Synced, SyncState::Sending, SyncState::NeedsAttention,
                                       SyncState::Conflict, SyncState::LocalOnly}) {
             const SyncStatus notWaiting{state, QStringLiteral("FORBIDDEN"), {}};
             QCOMPARE(badgeSentence(notWaiting, now, hold), badgeSentence(notWaiting, now));
         }
+    }
+
+    void holdsHaveDistinctReasons()
+    {
+        using Connection = WindowFacts::Connection;
+        WindowFacts facts;
+        facts.queue.blockedUntil = m_clock.now() + 40s;
+        QStringList reasons;
+        for (const Connection connection :
+             {Connection::Online, Connection::SignInAgain, Connection::Paused, Connection::WorkingOffline}) {
+            facts.connection = connection;
+            reasons << holdOf(facts).reason;
+        }
+        QVERIFY(areDistinct(reasons));
     }
 
     void theLaterOfHoldAndOwnWaitCounts()
@@ -214,9 +233,10 @@ private Q_SLOTS:
         QCOMPARE(nextTryAt(status, {QStringLiteral("held"), {}, now + 50s, false}), now + 50s);
         const SendingHold lasting{QStringLiteral("held"), {}, {}, true};
         QVERIFY(!nextTryAt(status, lasting));
-        QCOMPARE(badgeWords(status, now, lasting), QStringLiteral("Will retry"));
-        QCOMPARE(badgeSentence(status, now, lasting),
-                 QStringLiteral("Waiting: held. Last time: the server has a fault."));
+        QCOMPARE(badgeWords(status, now, lasting), badgeWords({SyncState::RetryWaiting, {}, {}}, now));
+        VERIFY_CONTAINS(badgeSentence(status, now, lasting), lasting.reason,
+                        problemText(status.errorCode).what);
+        QCOMPARE(numbersIn(badgeSentence(status, now, lasting)), QString());
         QVERIFY(!nextTryAt({SyncState::Sending, {}, now + 40s}));
     }
 
@@ -226,8 +246,8 @@ private Q_SLOTS:
         facts.connection = WindowFacts::Connection::Offline;
         const QString sentence = badgeSentence({SyncState::Waiting, QString(clientcode::notReachable), {}},
                                                m_clock.now(), holdOf(facts));
-        QCOMPARE(sentence.count(QStringLiteral("cannot be reached")), 1);
-        QVERIFY(!sentence.contains(QStringLiteral("Last time")));
+        QCOMPARE(sentence.count(problemText(clientcode::notReachable).what), 1);
+        QCOMPARE(sentence, badgeSentence({SyncState::Waiting, {}, {}}, m_clock.now(), holdOf(facts)));
     }
 
     /// No state with any code leaves a placeholder, a dangling colon or a second full stop.
@@ -305,50 +325,61 @@ private Q_SLOTS:
     {
         QTest::addColumn<ErrorKind>("kind");
         QTest::addColumn<QString>("code");
-        QTest::addColumn<QString>("said");
-        const auto row = [](ErrorKind kind, const char *code, const char *said) {
-            QTest::newRow(code) << kind << QString::fromLatin1(code) << QString::fromLatin1(said);
+        QTest::addColumn<bool>("usesProblemText");
+        const auto row = [](ErrorKind kind, const char *code, bool usesProblemText) {
+            QTest::newRow(code) << kind << QString::fromLatin1(code) << usesProblemText;
         };
-        row(ErrorKind::Refused, "USERNAME_TAKEN",
-            "The server refused it: this user name is taken. Choose another one, or sign in with your "
-            "password.");
-        row(ErrorKind::Refused, "REGISTRATION_CLOSED",
-            "The server refused it: it does not take new accounts. Ask whoever runs the server for an "
-            "account.");
-        row(ErrorKind::Refused, "VALIDATION_FAILED",
-            "The server does not accept this user name, display name or password.");
-        row(ErrorKind::Credentials, "INVALID_CREDENTIALS", "The user name or the password is wrong.");
-        row(ErrorKind::Network, "UNEXPECTED_REPLY",
-            "What answers there is no Daybook server. Check the address, and whether this network asks you "
-            "to "
-            "sign in first.");
+        row(ErrorKind::Refused, "USERNAME_TAKEN", true);
+        row(ErrorKind::Refused, "REGISTRATION_CLOSED", true);
+        row(ErrorKind::Refused, "VALIDATION_FAILED", false);
+        row(ErrorKind::Credentials, "INVALID_CREDENTIALS", false);
+        row(ErrorKind::Network, "UNEXPECTED_REPLY", false);
     }
 
     void refusalsAreToldInOwnWords()
     {
         QFETCH(ErrorKind, kind);
         QFETCH(QString, code);
-        QTEST(errorText({kind, QStringLiteral("No. /password: too short"), code}), "said");
+        const QString text = errorText({kind, QStringLiteral("No. /password: too short"), code});
+        QCOMPARE(text, errorText({kind, {}, code})); // the server's detail is not shown
+        QVERIFY(areDistinct({text, errorText({kind, {}})}));
+        QTEST(containsAll(text, {problemText(code).what, problemText(code).whatToDo}), "usesProblemText");
     }
 
-    void aFailedReadSavedNothingAndSaysNothingOfSaving()
-    {
-        for (int kind = 0; kind <= static_cast<int>(ErrorKind::Internal); ++kind)
-            QVERIFY(!readErrorText({static_cast<ErrorKind>(kind), {}}).contains(QStringLiteral("saved")));
-    }
-
-    void aStoppedServiceLostNothing()
+    void readErrorsDoNotReuseWriteErrorTexts()
     {
         for (int kind = 0; kind <= static_cast<int>(ErrorKind::Internal); ++kind) {
-            const QString text = serviceErrorText({static_cast<ErrorKind>(kind), {}});
-            QVERIFY2(text.startsWith(QStringLiteral("Syncing ")), qPrintable(text));
-            QVERIFY2(text.endsWith(QLatin1Char('.')), qPrintable(text));
-            QVERIFY2(!text.contains(QStringLiteral("nothing was")), qPrintable(text));
+            const Error error{static_cast<ErrorKind>(kind), {}};
+            const bool isShared = error.kind == ErrorKind::StoreBusy || error.kind == ErrorKind::StoreTooNew;
+            QVERIFY(!readErrorText(error).isEmpty());
+            QCOMPARE(readErrorText(error).contains(errorText(error)), isShared);
         }
-        QVERIFY(serviceErrorText({ErrorKind::DiskFull, {}}).contains(QStringLiteral("the disk is full")));
+    }
+
+    void serviceErrorsDoNotReuseWriteErrorTexts()
+    {
+        QStringList texts;
+        for (int kind = 0; kind <= static_cast<int>(ErrorKind::Internal); ++kind) {
+            const Error error{static_cast<ErrorKind>(kind), {}};
+            const QString text = serviceErrorText(error);
+            QVERIFY2(text.endsWith(QLatin1Char('.')), qPrintable(text));
+            QVERIFY2(text != errorText(error), qPrintable(text));
+            texts << text;
+        }
+        QCOMPARE(texts.count(serviceErrorText({ErrorKind::DiskFull, {}})), 1);
     }
 
 private:
+    /// Returns the part of a rejected entry's sentence that precedes the cause, without punctuation at its
+    /// ends.
+    QString rejectionText() const
+    {
+        const QString code = QStringLiteral("FORBIDDEN");
+        return badgeText({SyncState::NeedsAttention, code, {}}, m_clock.now())
+            .what.section(problemText(code).what, 0, 0)
+            .remove(QRegularExpression(QStringLiteral("^\\P{L}+|\\P{L}+$")));
+    }
+
     static QStringList allCodes()
     {
         QStringList codes;

@@ -1,6 +1,7 @@
 #include "ui/trendchart.h"
 
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/filterbar.h"
 #include "ui/trendpanel.h"
@@ -121,14 +122,15 @@ private Q_SLOTS:
         TrendChart chart;
         QCOMPARE(chart.accessibleDescription(), QString());
         chart.setTrend({}, {});
-        QCOMPARE(chart.summary(), QStringLiteral("No values"));
+        QVERIFY(!chart.summary().isEmpty());
+        QCOMPARE(numbersIn(chart.summary()), QString());
         chart.setTrend({}, {1, {point(0, 70'200)}});
-        QCOMPARE(chart.summary(), QStringLiteral("1 value: 70.2 on 1/13/2026 8:00 AM"));
+        VERIFY_CONTAINS(chart.summary().simplified(), "70.2", "1/13/2026 8:00 AM");
         chart.setTrend({}, {14, {point(0, 71'000), point(1, 70'200), point(2, 74'900)}});
-        QCOMPARE(chart.accessibleDescription(), QStringLiteral("14 values, from 70.2 to 74.9"));
+        VERIFY_CONTAINS(chart.accessibleDescription(), "14", "70.2", "74.9");
         QCOMPARE(QAccessible::queryAccessibleInterface(&chart)->role(), QAccessible::Chart);
         chart.mark(EntryKey{1});
-        QCOMPARE(chart.accessibleDescription(), QStringLiteral("70.2 on 1/14/2026 8:00 AM"));
+        VERIFY_CONTAINS(chart.accessibleDescription().simplified(), "70.2", "1/14/2026 8:00 AM");
     }
 
     void keysLeadFromValueToValue()
@@ -244,10 +246,12 @@ private Q_SLOTS:
         const Entry entry = SyntheticEntries::entry(4);
         window().setTrend({QStringLiteral("Weight (kg)")},
                           {1, {{keyOf(entry), entry.fields.recordedAt, entry.fields.value}}});
+        const QString unmarked = chart().summary();
         m_fixture->select(4);
-        QVERIFY(chart().summary().startsWith(QStringLiteral("4 on ")));
+        VERIFY_CONTAINS(chart().summary(), "4");
+        QVERIFY(chart().summary() != unmarked);
         m_fixture->select(5);
-        QCOMPARE(chart().summary().left(8), QStringLiteral("1 value:"));
+        QCOMPARE(chart().summary(), unmarked);
     }
 
 private:

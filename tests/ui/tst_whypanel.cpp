@@ -2,6 +2,11 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/attempttext.h"
+#include "ui/syncbadge.h"
+#include "ui/timetext.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -66,34 +71,38 @@ private Q_SLOTS:
         const auto shown = [this](const QString &note) {
             m_details.entry.fields.note = note;
             m_panel->setDetails(m_details);
-            return texts().value(3);
+            return labelText("noteLabel");
         };
-        QCOMPARE(shown(QStringLiteral("one\ntwo")), QStringLiteral("Note: one\ntwo"));
-        QCOMPARE(shown(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")), QStringLiteral("Note: 1\n2\n3\n4\n5\n6…"));
+        const QString format = shown(QStringLiteral("%1"));
+        VERIFY_CONTAINS(format, "%1");
+        QCOMPARE(shown(QStringLiteral("one\ntwo")), format.arg(QStringLiteral("one\ntwo")));
+        QCOMPARE(shown(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")),
+                 format.arg(QStringLiteral("1\n2\n3\n4\n5\n6…")));
         QCOMPARE(shown(u'x' + QStringLiteral("😀").repeated(999)), // never half a character
-                 QStringLiteral("Note: x") + QStringLiteral("😀").repeated(149) + QStringLiteral("…"));
+                 format.arg(u'x' + QStringLiteral("😀").repeated(149) + QStringLiteral("…")));
     }
 
     void saysWhatToSelect()
     {
-        QVERIFY(texts().contains(QStringLiteral("Select an entry to see why it is, or is not, synced.")));
+        QVERIFY(!labelText("selectionHintLabel").isEmpty());
+        QCOMPARE(numbersIn(labelText("selectionHintLabel")), QString());
         m_panel->setSelectedCount(3);
-        QVERIFY(texts().first().startsWith(QStringLiteral("3 entries are selected.")));
+        VERIFY_CONTAINS(labelText("selectionHintLabel"), "3");
         QVERIFY(m_panel->detailsText().isEmpty());
         m_panel->setDetails(m_details);
-        QVERIFY(!texts().first().contains(QStringLiteral("selected")));
+        QCOMPARE(labelText("selectionHintLabel"), QString());
         m_panel->setDetails({});
-        QCOMPARE(texts().size(), 1);
+        QCOMPARE(visibleChildren<QLabel>(*m_panel).size(), 1);
         QVERIFY(offered().isEmpty());
     }
 
     void saysWhichEntryAndHowItStands()
     {
         m_panel->setDetails(m_details);
-        QCOMPARE(texts().first(), QStringLiteral("72.5 Weight (kg)"));
-        QVERIFY(texts().contains(QStringLiteral("Synced: the server has it.")));
-        QVERIFY(texts().last().startsWith(QStringLiteral("No operation of it is on record here.")));
-        QCOMPARE(offered(), QStringList{QStringLiteral("Copy details")});
+        QCOMPARE(labelText("headlineLabel"), QStringLiteral("72.5 Weight (kg)"));
+        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
+        QVERIFY(!labelText("noOperationsLabel").isEmpty());
+        QCOMPARE(offered(), QStringList{QStringLiteral("copyDetailsButton")});
     }
 
     void offersOnlyWhatIsPossible_data()
@@ -102,9 +111,9 @@ private Q_SLOTS:
         QTest::addColumn<QList<AttemptResult>>("results");
         QTest::addColumn<SyncStatus>("status");
         QTest::addColumn<QStringList>("choices");
-        const QString retry = QStringLiteral("Retry now");
-        const QStringList decide{QStringLiteral("Edit and resend…"), QStringLiteral("Send as new")};
-        const QString discard = QStringLiteral("Discard this change…");
+        const QString retry = QStringLiteral("retryButton");
+        const QStringList decide{QStringLiteral("editButton"), QStringLiteral("sendAsNewButton")};
+        const QString discard = QStringLiteral("discardButton");
         const QString code = QStringLiteral("VALIDATION_FAILED");
         const Instant later = FakeClock().now() + 40s;
         using Results = QList<AttemptResult>;
@@ -135,7 +144,7 @@ private Q_SLOTS:
             << QStringList{retry, decide[0], decide[1], discard};
         QTest::newRow("conflict") << State::Conflict << Results{AttemptResult::Conflict}
                                   << SyncStatus{SyncState::Conflict, code, {}}
-                                  << QStringList{QStringLiteral("Decide…")};
+                                  << QStringList{QStringLiteral("resolveButton")};
         QTest::newRow("quarantined") << State::Quarantined << Results{}
                                      << SyncStatus{SyncState::NeedsAttention, {}, {}} << QStringList{};
         QTest::newRow("done") << State::Done << Results{AttemptResult::Confirmed}
@@ -155,7 +164,7 @@ private Q_SLOTS:
             addAttempt({});
         m_details.entry.sync = status;
         m_panel->setDetails(m_details);
-        QCOMPARE(offered(), choices << QStringLiteral("Copy details"));
+        QCOMPARE(offered(), choices << QStringLiteral("copyDetailsButton"));
     }
 
     void aRefusedDeletionHasNothingToEdit()
@@ -166,8 +175,8 @@ private Q_SLOTS:
         m_details.entry.deleted = true;
         m_panel->setDetails(m_details);
         QCOMPARE(offered(),
-                 (QStringList{QStringLiteral("Retry now"), QStringLiteral("Send as new"),
-                              QStringLiteral("Discard this change…"), QStringLiteral("Copy details")}));
+                 (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
+                              QStringLiteral("discardButton"), QStringLiteral("copyDetailsButton")}));
     }
 
     void asksForWhatIsPressed()
@@ -183,10 +192,10 @@ private Q_SLOTS:
             QTest::keyClick(button(name), Qt::Key_Space);
             QCOMPARE(spy.size(), 2);
         };
-        check("Retry now", &WhyPanel::retryRequested);
-        check("Edit and resend…", &WhyPanel::editRequested);
-        check("Send as new", &WhyPanel::sendAsNewRequested);
-        check("Discard this change…", &WhyPanel::discardRequested);
+        check("retryButton", &WhyPanel::retryRequested);
+        check("editButton", &WhyPanel::editRequested);
+        check("sendAsNewButton", &WhyPanel::sendAsNewRequested);
+        check("discardButton", &WhyPanel::discardRequested);
     }
 
     void putsBackWhatWas()
@@ -202,8 +211,8 @@ private Q_SLOTS:
         m_panel->setDetails(m_details);
         QVERIFY(tabs->isVisible());
         tabs->setCurrentIndex(1);
-        QVERIFY(!button("Put this back")->isEnabled());
-        QTreeView *past = list("Earlier values");
+        QVERIFY(!button("restoreButton")->isEnabled());
+        QTreeView *past = list("revisionView");
         QTest::keyClick(past, Qt::Key_Down);
         QVERIFY(text(past->currentIndex()).contains(QStringLiteral("as it was")));
         // While it grows, what is selected stays so; what is shown anyway cannot be put back.
@@ -211,15 +220,15 @@ private Q_SLOTS:
         m_panel->setDetails(m_details);
         QCOMPARE(past->currentIndex().row(), 1);
         QSignalSpy asked(m_panel.get(), &WhyPanel::putBackRequested);
-        QTest::mouseClick(button("Put this back"), Qt::LeftButton);
+        QTest::mouseClick(button("restoreButton"), Qt::LeftButton);
         QCOMPARE(asked.size(), 1);
         const auto edit = asked.first().first().value<EntryEdit>();
         QCOMPARE(edit.base, entry.fields);
         QCOMPARE(edit.fields, former);
-        QTest::mouseClick(button("Copy text"), Qt::LeftButton);
+        QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
         QVERIFY(QGuiApplication::clipboard()->text().endsWith(QStringLiteral("\nas it was")));
         QTest::keyClick(past, Qt::Key_Up);
-        QVERIFY(!button("Put this back")->isEnabled());
+        QVERIFY(!button("restoreButton")->isEnabled());
         m_details.past.clear();
         m_panel->setDetails(m_details);
         QVERIFY(tree()->isVisible());
@@ -229,7 +238,7 @@ private Q_SLOTS:
     {
         refuse();
         m_panel->setDetails(m_details);
-        QTest::mouseClick(button("Copy details"), Qt::LeftButton);
+        QTest::mouseClick(button("copyDetailsButton"), Qt::LeftButton);
         const QString copied = QGuiApplication::clipboard()->text();
         QCOMPARE(copied, m_panel->detailsText());
         QVERIFY(copied.contains(operationId(1).toString()));
@@ -242,18 +251,18 @@ private Q_SLOTS:
         addAttempt(AttemptResult::NotNow);
         m_details.entry.sync = {SyncState::RetryWaiting, {}, m_clock->now() + 3s};
         m_panel->setDetails(m_details);
-        QVERIFY(texts().contains(QStringLiteral("Waiting: next try in 3 s.")));
+        QCOMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("3"));
         QVERIFY(ticks()->isActive());
         m_clock->advance(1s);
-        WAIT_VERIFY(texts().contains(QStringLiteral("Waiting: next try in 2 s.")));
+        WAIT_COMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("2"));
         m_panel->hide();
         QVERIFY(!ticks()->isActive());
         m_panel->show();
         QVERIFY(ticks()->isActive());
         m_clock->advance(2s);
-        WAIT_VERIFY(texts().contains(QStringLiteral("Waiting: next try at any moment.")));
+        WAIT_COMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
         QVERIFY(!ticks()->isActive());
-        QVERIFY(offered().contains(QStringLiteral("Retry now"))); // it stays under the pointer
+        QVERIFY(offered().contains(QStringLiteral("retryButton"))); // it stays under the pointer
     }
 
     void aHoldIsSaidAndCountsToo()
@@ -264,15 +273,14 @@ private Q_SLOTS:
         QVERIFY(!ticks()->isActive());
         m_panel->setHold({QStringLiteral("the server cannot be reached"), QStringLiteral("Check it."),
                           m_clock->now() + 4s, false});
-        QVERIFY(
-            texts().contains(QStringLiteral("Waiting to be sent, safe on this computer: the server cannot "
-                                            "be reached, next try in 4 s.")));
-        QVERIFY(texts().contains(QStringLiteral("Check it.")));
+        VERIFY_CONTAINS(labelText("syncStateLabel"), "the server cannot be reached",
+                        countdownText(m_clock->now() + 4s, m_clock->now()));
+        QCOMPARE(labelText("adviceLabel"), QStringLiteral("Check it."));
         QVERIFY(ticks()->isActive());
-        QVERIFY(offered().contains(QStringLiteral("Retry now")));
+        QVERIFY(offered().contains(QStringLiteral("retryButton")));
         m_panel->setHold({QStringLiteral("nothing is sent while you work offline"), {}, {}, true});
         QVERIFY(!ticks()->isActive());
-        QVERIFY(!offered().contains(QStringLiteral("Retry now")));
+        QVERIFY(!offered().contains(QStringLiteral("retryButton")));
     }
 
     void listsOperationsAndAttempts()
@@ -288,14 +296,13 @@ private Q_SLOTS:
 
         const QAbstractItemModel &model = *tree()->model();
         QCOMPARE(model.rowCount(), 2);
-        QVERIFY(text(index(0)).endsWith(QStringLiteral("a later one took its place")));
-        QVERIFY(text(index(1)).endsWith(QStringLiteral("done")));
+        VERIFY_CONTAINS(text(index(0)), stateWords(OperationState::Superseded));
+        VERIFY_CONTAINS(text(index(1)), stateWords(OperationState::Done));
         QVERIFY(tree()->isExpanded(index(1)));
         QCOMPARE(model.rowCount(index(1)), 2);
-        const QString newest = text(index(1, 0));
-        QVERIFY(newest.startsWith(QStringLiteral("2 · ")));
-        QVERIFY(
-            newest.endsWith(QStringLiteral("\nConfirmed; the server replayed its stored answer (HTTP 201)")));
+        const Attempt &newest = m_details.operations.first().attempts.last();
+        QCOMPARE(text(index(1, 0)),
+                 attemptLine(newest, m_clock->now()) + QLatin1Char('\n') + resultWords(newest));
         for (const QModelIndex &each : {index(0), index(1), index(1, 0), index(1, 1)}) {
             QVERIFY(!each.data(Qt::AccessibleTextRole).toString().isEmpty());
             QVERIFY(!each.data(Qt::DecorationRole).value<QIcon>().isNull());
@@ -363,16 +370,16 @@ private Q_SLOTS:
         refuse();
         m_panel->setDetails(m_details);
         m_panel->activateWindow();
-        button("Retry now")->setFocus();
-        WAIT_VERIFY(button("Retry now")->hasFocus());
+        button("retryButton")->setFocus();
+        WAIT_VERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Pending;
         m_details.entry.sync = {SyncState::Waiting, {}, {}};
         m_panel->setDetails(m_details);
-        QVERIFY(button("Retry now")->hasFocus());
+        QVERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Done;
         m_details.entry.sync = {SyncState::Synced, {}, {}};
         m_panel->setDetails(m_details);
-        QVERIFY(button("Copy details")->hasFocus());
+        QVERIFY(button("copyDetailsButton")->hasFocus());
     }
 
     void everythingHasAnAccessibleName()
@@ -394,7 +401,7 @@ private Q_SLOTS:
         QStringList names;
         for (int i = 0; i < rows->childCount(); ++i)
             names << rows->child(i)->text(QAccessible::Name);
-        QVERIFY2(names.value(1).endsWith(QStringLiteral("refused")),
+        QVERIFY2(names.value(1).contains(stateWords(OperationState::PermanentFailed)),
                  qPrintable(names.join(QLatin1Char('|'))));
     }
 
@@ -431,43 +438,22 @@ private:
         m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
     }
 
-    QStringList texts() const
-    {
-        QStringList texts;
-        for (const QLabel *label : m_panel->findChildren<QLabel *>()) {
-            if (label->isVisible())
-                texts << label->text();
-        }
-        return texts;
-    }
+    QString labelText(const char *name) const { return visibleText(*m_panel, name); }
 
     QStringList offered() const
     {
         QStringList names;
         for (const QAbstractButton *each : m_panel->findChildren<QAbstractButton *>()) {
             if (each->isVisible())
-                names << each->text();
+                names << each->objectName();
         }
         return names;
     }
 
-    QAbstractButton *button(const char *name) const
-    {
-        for (QAbstractButton *each : m_panel->findChildren<QAbstractButton *>()) {
-            if (each->text() == QString::fromUtf8(name))
-                return each;
-        }
-        return nullptr;
-    }
+    QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_panel, name); }
 
-    QTreeView *tree() const { return list("Operations and attempts"); }
-    QTreeView *list(const char *name) const
-    {
-        for (QTreeView *each : m_panel->findChildren<QTreeView *>())
-            if (each->accessibleName() == QString::fromUtf8(name))
-                return each;
-        return nullptr;
-    }
+    QTreeView *tree() const { return list("attemptView"); }
+    QTreeView *list(const char *name) const { return childNamed<QTreeView>(*m_panel, name); }
     QTimer *ticks() const { return m_panel->findChild<QTimer *>(); }
     QModelIndex index(int operation) const { return tree()->model()->index(operation, 0); }
     QModelIndex index(int operation, int attempt) const

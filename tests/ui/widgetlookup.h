@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QLabel>
 #include <QList>
 #include <QString>
 #include <QWidget>
@@ -29,6 +30,13 @@ QList<T *> visibleChildren(const QWidget &parent, const char *name = nullptr)
         name ? parent.findChildren<T *>(QString::fromLatin1(name)) : parent.findChildren<T *>();
     children.removeIf([&parent](const T *child) { return !child->isVisibleTo(&parent); });
     return children;
+}
+
+/// Returns the text of the label \p name in \p parent, or an empty string if the label is hidden.
+inline QString visibleText(const QWidget &parent, const char *name)
+{
+    const auto *label = childNamed<QLabel>(parent, name);
+    return label->isVisibleTo(&parent) ? label->text() : QString();
 }
 
 } // namespace daybook
