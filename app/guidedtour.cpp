@@ -96,7 +96,7 @@ void GuidedTour::say(const QString &line) { m_out << line << Qt::endl; }
 void GuidedTour::goOffline()
 {
     say(QStringLiteral("Network off. Three entries are typed and saved:"));
-    m_application.window().findChild<QAction *>(QStringLiteral("workOffline"))->trigger();
+    m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
     saveNext();
 }
 
@@ -123,7 +123,7 @@ void GuidedTour::goOnline()
     say(QStringLiteral("Network on. The network lab loses the reply to the first request on its way back:"));
     m_online = true;
     m_application.window().networkLab().findChild<QAbstractButton *>(lostReply)->click();
-    m_application.window().findChild<QAction *>(QStringLiteral("workOffline"))->trigger();
+    m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
 }
 
 void GuidedTour::printStates(const QList<ClientEntryId> &ids)

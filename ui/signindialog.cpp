@@ -117,9 +117,12 @@ void SignInDialog::layOut(bool leavesEntries)
     addAlone(m_keepInFile);
     addAlone(hint(tr("The session is then kept in a file only you can read. Otherwise you sign in again at "
                      "the next start.")));
-    if (leavesEntries)
-        addAlone(hint(tr("What you recorded without an account is not lost: it can move into this one "
-                         "afterwards.")));
+    if (leavesEntries) {
+        QLabel *label = hint(tr("What you recorded without an account is not lost: it can move into this one "
+                                "afterwards."));
+        label->setObjectName(QStringLiteral("localEntriesHintLabel"));
+        addAlone(label);
+    }
     grid->addWidget(m_error, grid->rowCount(), 0, 1, 2);
     grid->setRowStretch(grid->rowCount(), 1); // the buttons stay below
     auto *buttons = new QDialogButtonBox;

@@ -63,6 +63,7 @@ TableColumns::TableColumns(QTableView *table)
 QMenu *TableColumns::makeMoves(const QString &title, int by)
 {
     auto *menu = new QMenu(title, m_table);
+    menu->setObjectName(by < 0 ? QStringLiteral("moveLeftMenu") : QStringLiteral("moveRightMenu"));
     connect(menu, &QMenu::aboutToShow, this, [this, menu, by] {
         menu->clear();
         for (const int column : m_order) {

@@ -53,6 +53,8 @@ constexpr std::array themeTexts = {QT_TRANSLATE_NOOP("Menus", "As the &system"),
 /// Each calls itself by its own name.
 constexpr std::array languageTexts = {QT_TRANSLATE_NOOP("Menus", "As the &system"), "&English", "한국어(&K)"};
 
+} // namespace
+
 QString undoText(const std::optional<IntentKind> &kind)
 {
     if (!kind)
@@ -78,8 +80,6 @@ QString redoText(const std::optional<IntentKind> &kind)
     }
     return Menus::tr("&Redo deleting");
 }
-
-} // namespace
 
 WindowActions::WindowActions(QMainWindow *window)
     : newEntry(action(window, "add", Menus::tr("&New entry"), Menus::tr("Go to the line for a new entry"),
@@ -157,7 +157,6 @@ WindowActions::WindowActions(QMainWindow *window)
     notify->setCheckable(true);
     notify->setChecked(true);
     workOffline->setCheckable(true);
-    workOffline->setObjectName(QStringLiteral("workOffline"));
     why->setCheckable(true);
     chart->setCheckable(true);
     quit->setMenuRole(QAction::QuitRole);
@@ -175,8 +174,54 @@ WindowActions::WindowActions(QMainWindow *window)
     signIn->setIconText(Menus::tr("Sign in"));
     signOut->setIconText(Menus::tr("Sign out"));
 
+    setObjectNames();
     addMenus(window);
     addToolBar(window);
+}
+
+void WindowActions::setObjectNames() const
+{
+    newEntry->setObjectName(QStringLiteral("newEntryAction"));
+    importEntries->setObjectName(QStringLiteral("importEntriesAction"));
+    exportEntries->setObjectName(QStringLiteral("exportEntriesAction"));
+    quit->setObjectName(QStringLiteral("quitAction"));
+    keepRunning->setObjectName(QStringLiteral("keepRunningAction"));
+    undo->setObjectName(QStringLiteral("undoAction"));
+    redo->setObjectName(QStringLiteral("redoAction"));
+    copyEntries->setObjectName(QStringLiteral("copyEntriesAction"));
+    pasteEntries->setObjectName(QStringLiteral("pasteEntriesAction"));
+    find->setObjectName(QStringLiteral("findAction"));
+    edit->setObjectName(QStringLiteral("editAction"));
+    remove->setObjectName(QStringLiteral("removeAction"));
+    decide->setObjectName(QStringLiteral("decideAction"));
+    retry->setObjectName(QStringLiteral("retryAction"));
+    sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));
+    discard->setObjectName(QStringLiteral("discardAction"));
+    copyDetails->setObjectName(QStringLiteral("copyDetailsAction"));
+    why->setObjectName(QStringLiteral("whyAction"));
+    chart->setObjectName(QStringLiteral("chartAction"));
+    syncNow->setObjectName(QStringLiteral("syncNowAction"));
+    workOffline->setObjectName(QStringLiteral("workOfflineAction"));
+    notify->setObjectName(QStringLiteral("notifyAction"));
+    networkLab->setObjectName(QStringLiteral("networkLabAction"));
+    diagnostics->setObjectName(QStringLiteral("diagnosticsAction"));
+    signIn->setObjectName(QStringLiteral("signInAction"));
+    signOut->setObjectName(QStringLiteral("signOutAction"));
+    switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
+    adoptEntries->setObjectName(QStringLiteral("adoptEntriesAction"));
+    certificate->setObjectName(QStringLiteral("certificateAction"));
+    about->setObjectName(QStringLiteral("aboutAction"));
+    columns->setObjectName(QStringLiteral("columnsMenu"));
+    ofFilter(EntryFilter::Sync::All)->setObjectName(QStringLiteral("allFilterAction"));
+    ofFilter(EntryFilter::Sync::NotSynced)->setObjectName(QStringLiteral("notSyncedFilterAction"));
+    ofFilter(EntryFilter::Sync::NeedsAttention)->setObjectName(QStringLiteral("needsAttentionFilterAction"));
+    ofFilter(EntryFilter::Sync::Conflicts)->setObjectName(QStringLiteral("conflictsFilterAction"));
+    ofTheme(Theme::System)->setObjectName(QStringLiteral("systemThemeAction"));
+    ofTheme(Theme::Light)->setObjectName(QStringLiteral("lightThemeAction"));
+    ofTheme(Theme::Dark)->setObjectName(QStringLiteral("darkThemeAction"));
+    ofLanguage(Language::System)->setObjectName(QStringLiteral("systemLanguageAction"));
+    ofLanguage(Language::English)->setObjectName(QStringLiteral("englishLanguageAction"));
+    ofLanguage(Language::Korean)->setObjectName(QStringLiteral("koreanLanguageAction"));
 }
 
 void WindowActions::addMenus(QMainWindow *window) const
@@ -194,6 +239,7 @@ void WindowActions::addMenus(QMainWindow *window) const
     menu(Menus::tr("&Edit"), {{undo, redo}, {copyEntries, pasteEntries}, {find}});
     menu(Menus::tr("Ent&ry"), {{edit, remove}, {decide, retry, sendAsNew, discard}, {copyDetails}});
     QMenu *view = menu(Menus::tr("Vie&w"), {{why, chart}, QList<QAction *>(filters.begin(), filters.end())});
+    view->setObjectName(QStringLiteral("viewMenu"));
     view->addSeparator();
     view->addMenu(columns);
     view->addMenu(Menus::tr("&Theme"))->addActions(QList<QAction *>(themes.begin(), themes.end()));

@@ -67,10 +67,16 @@ struct WindowActions
     std::array<QAction *, 3> languages;
 
 private:
+    void setObjectNames() const;
     void addMenus(QMainWindow *window) const;
     void addToolBar(QMainWindow *window);
 
     QToolBar *m_bar = nullptr;
 };
+
+/// Returns the menu text for undoing a change of this \p kind, or the generic text if \p kind is empty.
+QString undoText(const std::optional<IntentKind> &kind);
+/// Returns the menu text for redoing a change of this \p kind, or the generic text if \p kind is empty.
+QString redoText(const std::optional<IntentKind> &kind);
 
 } // namespace daybook

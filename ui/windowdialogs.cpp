@@ -149,6 +149,7 @@ void WindowDialogs::askAboutLocalEntries(const Account &account, qint64 count, b
     connect(keep, &QPushButton::clicked, this, &WindowDialogs::keepLocalEntriesApartRequested);
     box->setDefaultButton(isWished ? move : later);
     box->setEscapeButton(later);
+    box->setObjectName(QStringLiteral("localEntriesMessageBox"));
     openQuestion(box);
 }
 
