@@ -1,12 +1,16 @@
+#include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/diagnosticsdialog.h"
+#include "ui/entrytext.h"
+#include "ui/factsbar.h"
 #include "ui/filedialogs.h"
 #include "ui/trayicon.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
 
@@ -30,12 +34,15 @@ private Q_SLOTS:
         QHeaderView *header = table().horizontalHeader();
         header->moveSection(header->visualIndex(Columns::Note), 0);
         header->resizeSection(Columns::Category, 77);
-        m_fixture->action("Day").trigger();
-        m_fixture->action("Why? panel").trigger();
+        for (QAction *action : childNamed<QMenu>(window(), "columnsMenu")->actions()) {
+            if (action->isCheckable() && action->data().toInt() == Columns::Day)
+                action->trigger();
+        }
+        m_fixture->action("whyAction").trigger();
         window().resize(770, 500);
         const QVariantMap arrangement = window().arrangement();
         open();
-        QVERIFY(m_fixture->action("Why? panel").isChecked());
+        QVERIFY(m_fixture->action("whyAction").isChecked());
         window().setArrangement(arrangement);
         window().setEntryModel(nullptr); // another account, with columns of its own
         window().setEntryModel(&m_fixture->model);
@@ -44,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(header->visualIndex(Columns::Note), 0);
         QCOMPARE(header->sectionSize(Columns::Category), 77);
         QVERIFY(table().isColumnHidden(Columns::Day) && !table().isColumnHidden(Columns::Time));
-        QVERIFY(!m_fixture->action("Why? panel").isChecked());
+        QVERIFY(!m_fixture->action("whyAction").isChecked());
         QCOMPARE(window().arrangement().value(QStringLiteral("columns")),
                  arrangement.value(QStringLiteral("columns")));
     }
@@ -53,14 +60,17 @@ private Q_SLOTS:
     {
         const QHeaderView *header = table().horizontalHeader();
         const int place = header->visualIndex(Columns::Note);
-        QTest::keyClick(&window(), Qt::Key_W, Qt::AltModifier);
-        for (const Qt::Key key : {Qt::Key_O, Qt::Key_L}) { // View, Columns, Move left
+        const auto mnemonicOf = [this](const char *menu) {
+            return QKeySequence::mnemonic(childNamed<QMenu>(window(), menu)->title())[0].key();
+        };
+        QTest::keyClick(&window(), mnemonicOf("viewMenu"), Qt::AltModifier);
+        for (const Qt::Key key : {mnemonicOf("columnsMenu"), mnemonicOf("moveLeftMenu")}) {
             QVERIFY(QApplication::activePopupWidget());
             QTest::keyClick(QApplication::activePopupWidget(), key);
         }
         auto *columns = qobject_cast<QMenu *>(QApplication::activePopupWidget());
         QVERIFY(columns);
-        while (columns->activeAction()->text() != QStringLiteral("Note"))
+        while (columns->activeAction()->text() != columnTitle(Columns::Note))
             QTest::keyClick(columns, Qt::Key_Down);
         QTest::keyClick(columns, Qt::Key_Return);
         QCOMPARE(header->visualIndex(Columns::Note), place - 1);
@@ -134,7 +144,7 @@ private Q_SLOTS:
         window().diagnostics().activateWindow();
         WAIT_COMPARE(told.size(), 4);
         QVERIFY(told.last().first().value<Notice>() == Notice::SignInAgain && told.last()[1] == QString());
-        m_fixture->action("Notify me").trigger();
+        m_fixture->action("notifyAction").trigger();
         lookAway();
         facts.queue.conflict = 1;
         window().setFacts(facts);
@@ -147,15 +157,24 @@ private Q_SLOTS:
         const auto *icon = window().findChild<TrayIcon *>();
         const auto says = [&] {
             window().setFacts(facts);
-            return icon->text().section(QLatin1Char('\n'), 1);
+            return icon->text().split(QLatin1Char('\n')).mid(1);
         };
-        QCOMPARE(says(), QStringLiteral("Online\nEverything is synced"));
+        const auto status = [this](const char *name) {
+            return childNamed<QLabel>(*window().findChild<FactsBar *>(), name)->text();
+        };
+        const QStringList synced = says();
+        QCOMPARE(synced.size(), 2);
+        QCOMPARE(synced.first(), status("connectionLabel"));
         facts.queue.pending = 2;
-        QCOMPARE(says(), QStringLiteral("Online\n2 changes wait"));
+        const QStringList pending = says();
+        QCOMPARE(pending, (QStringList{synced.first(), status("queueLabel")}));
+        QVERIFY(pending.last().contains(u'2') && pending.last() != synced.last());
         facts.connection = WindowFacts::Connection::SignInAgain;
         facts.queue = {};
         facts.queue.conflict = facts.entries.conflicts = 1;
-        QCOMPARE(says(), QStringLiteral("Sign in again\nConflicts: 1"));
+        const QStringList expired = says();
+        QCOMPARE(expired, (QStringList{status("connectionLabel"), status("attentionLabel")}));
+        QVERIFY(expired.first() != synced.first() && expired.last().contains(u'1'));
     }
 
     /// There is no tray here: keeping on in it would leave no way back.
@@ -163,7 +182,7 @@ private Q_SLOTS:
     {
         QSignalSpy closed(&window(), &MainWindow::closed);
         QSignalSpy arranged(&window(), &MainWindow::arranged);
-        m_fixture->action("Keep running in the tray").setChecked(true);
+        m_fixture->action("keepRunningAction").setChecked(true);
         window().close();
         QVERIFY(closed.size() == 1 && arranged.size() == 1 && !window().isVisible());
     }
@@ -186,7 +205,9 @@ private Q_SLOTS:
         QTest::keyClick(&table(), Qt::Key_C, Qt::ControlModifier);
         const QStringList rows = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
         QCOMPARE(rows.size(), 4);
-        QCOMPARE(rows[0], QStringLiteral("Time\tValue\tCategory\tNote"));
+        QCOMPARE(rows[0].split(u'\t'),
+                 (QStringList{fieldName(EntryField::RecordedAt), fieldName(EntryField::Value),
+                              fieldName(EntryField::Category), fieldName(EntryField::Note)}));
         QVERIFY(
             rows.contains(QStringLiteral("2026-05-28 20:27\t72.5\tWeight\t\"two\nlines, \"\"quoted\"\"\"")));
         QVERIFY(rows.contains(QStringLiteral("2026-05-29T05:27:00+09:00\t72.5\tWeight\t'=1+1")));

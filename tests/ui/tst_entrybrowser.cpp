@@ -6,6 +6,8 @@
 #include "ui/chip.h"
 #include "ui/filterbar.h"
 #include "ui/messageline.h"
+#include "ui/syncbadge.h"
+#include "ui/timetext.h"
 #include "ui/whypanel.h"
 
 #include <QClipboard>
@@ -45,13 +47,12 @@ private Q_SLOTS:
         QVERIFY(window().findChild<AttentionView *>()->isVisible());
         search()->setFocus();
         QTest::keyClick(search(), Qt::Key_Tab); // leads where the eye goes
-        QCOMPARE(qobject_cast<QAbstractButton *>(QApplication::focusWidget())->text(),
-                 QStringLiteral("Show these"));
-        QVERIFY(m_fixture->action("Needs attention").isChecked());
-        window().findChildren<Chip *>().at(3)->click();
+        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("showCauseButton"));
+        QVERIFY(m_fixture->action("needsAttentionFilterAction").isChecked());
+        childNamed<Chip>(window(), "conflictsChip")->click();
         QCOMPARE(rows(), 1);
         QVERIFY(!window().findChild<AttentionView *>()->isVisible());
-        QVERIFY(m_fixture->action("Conflicts").isChecked());
+        QVERIFY(m_fixture->action("conflictsFilterAction").isChecked());
         QTest::keyClick(&window(), Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(rows(), 20);
     }
@@ -96,8 +97,9 @@ private Q_SLOTS:
 
         search()->setText(QStringLiteral("note 7"));
         WAIT_COMPARE(rows(), 1);
+        QVERIFY(messages().isEmpty());
         save(entry(31));
-        QVERIFY(messages().contains(QStringLiteral("Saved. The search or a filter hides it")));
+        QVERIFY(!messages().isEmpty()); // The search hides the new entry.
         QCOMPARE(rows(), 1);
     }
 
@@ -202,52 +204,67 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("sync");
         QTest::addColumn<QString>("search");
-        QTest::addColumn<QString>("words");
         QTest::addColumn<bool>("hasWayBack");
-        const auto row = [](const char *name, EntryFilter::Sync sync, const char *search, const char *words,
-                            bool hasWayBack) {
-            QTest::newRow(name) << static_cast<int>(sync) << QString::fromLatin1(search)
-                                << QString::fromLatin1(words) << hasWayBack;
+        const auto row = [](const char *name, EntryFilter::Sync sync, const char *search, bool hasWayBack) {
+            QTest::newRow(name) << static_cast<int>(sync) << QString::fromLatin1(search) << hasWayBack;
         };
         using Sync = EntryFilter::Sync;
-        row("first start", Sync::All, "", "press Enter", false);
-        row("all synced", Sync::NotSynced, "", "No entry waits to be synced", true);
-        row("nothing to decide", Sync::NeedsAttention, "", "Nothing needs you.", true);
-        row("no conflicts", Sync::Conflicts, "", "No conflicts.", true);
-        row("search", Sync::All, "zzz", "Nothing matches.", true);
-        row("search among few", Sync::NotSynced, "zzz", "Nothing matches.", true);
+        row("first start", Sync::All, "", false);
+        row("all synced", Sync::NotSynced, "", true);
+        row("nothing to decide", Sync::NeedsAttention, "", true);
+        row("no conflicts", Sync::Conflicts, "", true);
+        row("search", Sync::All, "zzz", true);
+        row("search among few", Sync::NotSynced, "zzz", true);
     }
 
     void anEmptyListSaysWhatItMeans()
     {
         QFETCH(int, sync);
         QFETCH(QString, search);
-        QFETCH(QString, words);
         QFETCH(bool, hasWayBack);
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListedEntries>());
-        window().findChild<FilterBar *>()->setSync(static_cast<EntryFilter::Sync>(sync));
-        this->search()->setText(search);
         auto *text = m_fixture->table().viewport()->findChild<QLabel *>();
         auto *wayBack = m_fixture->table().viewport()->findChild<QPushButton *>();
-        QTRY_VERIFY2(text->text().contains(words), qPrintable(text->text()));
+        const QString unfilteredText = text->text();
+        window().findChild<FilterBar *>()->setSync(static_cast<EntryFilter::Sync>(sync));
+        this->search()->setText(search);
+        WAIT_COMPARE(m_fixture->model.filter().search, search);
+        QCOMPARE(text->text() != unfilteredText, hasWayBack);
         QVERIFY(text->isVisible());
         QCOMPARE(wayBack->isVisible(), hasWayBack);
         if (hasWayBack) {
             QTest::keyClick(wayBack, Qt::Key_Space);
-            QVERIFY(text->text().contains(QStringLiteral("press Enter")));
+            QCOMPARE(text->text(), unfilteredText);
         }
         window().setFacts({});
-        QVERIFY(text->text().contains(QStringLiteral("Sign in to have your entries synced")));
+        QVERIFY(!text->text().isEmpty() && text->text() != unfilteredText);
         WindowFacts unread = WindowFixture::signedIn();
         unread.hasReadServer = false;
         unread.connection = WindowFacts::Connection::WorkingOffline;
         window().setFacts(unread);
-        QCOMPARE(
-            text->text(),
-            QStringLiteral("The entries of this account have not been fetched from the server yet.\nSwitch "
-                           "off Work offline to sync."));
+        QVERIFY(!holdOf(unread).whatToDo.isEmpty());
+        QVERIFY(text->text().endsWith(u'\n' + holdOf(unread).whatToDo));
         m_fixture->change(list(), entry(0));
         QVERIFY(!text->isVisible());
+    }
+
+    void emptyListTextDependsOnFilter()
+    {
+        using Sync = EntryFilter::Sync;
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListedEntries>());
+        const auto textFor = [this](Sync sync) {
+            window().findChild<FilterBar *>()->setSync(sync);
+            return m_fixture->table().viewport()->findChild<QLabel *>()->text();
+        };
+        QStringList texts;
+        for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
+            texts << textFor(sync);
+        search()->setText(QStringLiteral("zzz"));
+        WAIT_COMPARE(m_fixture->model.filter().search, QStringLiteral("zzz"));
+        texts << textFor(Sync::All);
+        QCOMPARE(textFor(Sync::NotSynced), texts.last());
+        QVERIFY(!texts.contains(QString()));
+        QCOMPARE(texts.removeDuplicates(), 0);
     }
 
     void detailsAreAskedForOneEntryAlone()
@@ -274,7 +291,7 @@ private Q_SLOTS:
         QSignalSpy sentAnew(&window(), &MainWindow::sendAsNewRequested);
         QSignalSpy discarded(&window(), &MainWindow::discardRequested);
         m_fixture->select(5);
-        for (const char *each : {"Retry now", "Send as new", "Discard this change…"})
+        for (const char *each : {"retryAction", "sendAsNewAction", "discardAction"})
             QVERIFY(!m_fixture->action(each).isEnabled());
         m_fixture->select(1);
         QTest::keyClick(&window(), Qt::Key_R, Qt::ControlModifier);
@@ -284,21 +301,28 @@ private Q_SLOTS:
         QVERIFY(retried.value(0).value(0).value<ClientEntryId>() == entry(1).id);
         QVERIFY(sentAnew.value(0).value(0).value<ClientEntryId>() == entry(1).id);
         QCOMPARE(discarded.size(), 0); // asked first
-        QVERIFY(m_fixture->question()->text().endsWith(
-            QStringLiteral("The entry disappears, also from the server if it arrived there.")));
+        const QString removalWarning = m_fixture->question()->text();
+        QVERIFY(removalWarning.contains(entry(1).fields.category));
         m_fixture->answer(QDialogButtonBox::AcceptRole);
         QVERIFY(discarded.value(0).value(0).value<ClientEntryId>() == entry(1).id);
+
+        // An entry that exists on the server is reverted instead of removed.
+        Entry edited = entry(1);
+        edited.server = ServerState{QStringLiteral("s"), 1, edited.fields, false};
+        m_fixture->change(list(), edited);
+        m_fixture->action("discardAction").trigger();
+        QVERIFY(m_fixture->question()->text() != removalWarning);
     }
 
     void whatANewerVersionMadeOffersNothing()
     {
         m_fixture->select(1);
-        QVERIFY(m_fixture->action("Retry now").isEnabled());
+        QVERIFY(m_fixture->action("retryAction").isEnabled());
         Entry unreadable = entry(1);
         unreadable.sync = {SyncState::NeedsAttention, {}, {}};
         m_fixture->change(list(), unreadable);
-        QVERIFY(!m_fixture->action("Retry now").isEnabled());
-        QVERIFY(!m_fixture->action("Discard this change…").isEnabled());
+        QVERIFY(!m_fixture->action("retryAction").isEnabled());
+        QVERIFY(!m_fixture->action("discardAction").isEnabled());
     }
 
     void thePanelAsksForTheSame()
@@ -308,15 +332,15 @@ private Q_SLOTS:
         QSignalSpy discarded(&window(), &MainWindow::discardRequested);
         m_fixture->select(1);
         auto *panel = window().findChild<WhyPanel *>();
-        Q_EMIT panel->retryRequested(entry(1).id);
-        Q_EMIT panel->sendAsNewRequested(entry(1).id);
+        childNamed<QPushButton>(*panel, "retryButton")->click();
+        childNamed<QPushButton>(*panel, "sendAsNewButton")->click();
         QCOMPARE(retried.size(), 1);
         QCOMPARE(sentAnew.size(), 1);
-        Q_EMIT panel->discardRequested(entry(1).id);
+        childNamed<QPushButton>(*panel, "discardButton")->click();
         QCOMPARE(discarded.size(), 0);
         m_fixture->answer(QDialogButtonBox::RejectRole);
         QCOMPARE(discarded.size(), 0);
-        Q_EMIT panel->editRequested(entry(1).id);
+        childNamed<QPushButton>(*panel, "editButton")->click();
         QVERIFY(window().findChild<QDialog *>());
     }
 
@@ -394,13 +418,16 @@ private Q_SLOTS:
                         m_fixture->clock.now() + 40s};
         m_fixture->change(list(), waiting);
         const QModelIndex badge = m_fixture->table().model()->index(0, EntryTableModel::Badge);
-        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(QStringLiteral("next try in 40 s")));
+        const QString countdown = countdownText(*waiting.sync.nextAttemptAt, m_fixture->clock.now());
+        QVERIFY(countdown.contains(QStringLiteral("40")));
+        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(countdown));
         WindowFacts facts = WindowFixture::signedIn();
         facts.connection = WindowFacts::Connection::WorkingOffline;
         window().setFacts(facts);
-        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(QStringLiteral("while you work offline")));
+        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(holdOf(facts).reason));
+        QVERIFY(!badge.data(Qt::ToolTipRole).toString().contains(countdown));
         window().setFacts(WindowFixture::signedIn());
-        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(QStringLiteral("next try in 40 s")));
+        QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(countdown));
     }
 
 private:

@@ -40,15 +40,13 @@ private Q_SLOTS:
         QTest::newRow("Enter") << press(Qt::Key_Return);
         QTest::newRow("F2") << press(Qt::Key_F2);
         QTest::newRow("its own keys") << press(Qt::Key_J, Qt::ControlModifier);
-        QTest::newRow("menu") << Way([](WindowFixture &f) { f.action("Decide conflict…").trigger(); });
+        QTest::newRow("menu") << Way([](WindowFixture &f) { f.action("decideAction").trigger(); });
         QTest::newRow("badge") << Way([](WindowFixture &f) {
             const QModelIndex badge = f.table().model()->index(0, EntryTableModel::Badge);
             QTest::mouseClick(f.table().viewport(), Qt::LeftButton, {}, f.table().visualRect(badge).center());
         });
         QTest::newRow("Why? panel") << Way([](WindowFixture &f) {
-            for (QAbstractButton *each : f.window.findChild<WhyPanel *>()->findChildren<QAbstractButton *>())
-                if (each->text() == QStringLiteral("Decide…"))
-                    each->click();
+            childNamed<QAbstractButton>(*f.window.findChild<WhyPanel *>(), "resolveButton")->click();
         });
     }
 
@@ -70,28 +68,33 @@ private Q_SLOTS:
 
     void whatCannotBeDecidedStaysOpen()
     {
-        m_fixture->action("Decide conflict…").trigger();
+        m_fixture->action("decideAction").trigger();
         const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
         Q_EMIT dialog->decisionRequested({SyntheticEntries::idOf(1), 4, {}, {}});
         window().requestFailed({ErrorKind::DiskFull, {}});
         auto *message = dialog->findChild<MessageLine *>();
         QVERIFY(message->isVisible());
+        QStringList texts{message->text()};
         // What others do meanwhile is shown at once.
         Entry entry = SyntheticEntries::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         entry.server = ServerState{QStringLiteral("s"), 5, entry.fields, false};
         put(entry);
-        QVERIFY(message->text().contains(QStringLiteral("changed again")));
+        texts << message->text();
+        QVERIFY(childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
         put(SyntheticEntries::entry(1));
-        QVERIFY(message->text().contains(QStringLiteral("nothing to decide")));
+        texts << message->text();
+        QVERIFY(!childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
+        QVERIFY(!texts.contains(QString()));
+        QCOMPARE(texts.removeDuplicates(), 0);
         QVERIFY(dialog && dialog->isVisible());
     }
 
     void whatIsNotInConflictIsEdited()
     {
-        QVERIFY(m_fixture->action("Decide conflict…").isEnabled());
+        QVERIFY(m_fixture->action("decideAction").isEnabled());
         put(SyntheticEntries::entry(1));
-        QVERIFY(!m_fixture->action("Decide conflict…").isEnabled());
+        QVERIFY(!m_fixture->action("decideAction").isEnabled());
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
         QVERIFY(!window().findChild<ConflictDialog *>());
     }

@@ -6,6 +6,7 @@
 #include "tests/support/syntheticentries.h"
 #include "tests/support/testing.h"
 #include "ui/badgemodel.h"
+#include "ui/syncbadge.h"
 
 #include <QAccessible>
 #include <QHeaderView>
@@ -133,9 +134,8 @@ private Q_SLOTS:
         waiting.sync.state = SyncState::Waiting;
         change(waiting);
         auto *cells = QAccessible::queryAccessibleInterface(m_table.get())->tableInterface();
-        QVERIFY(cells->cellAt(3, Columns::Badge)
-                    ->text(QAccessible::Name)
-                    .startsWith(QStringLiteral("Waiting to be sent")));
+        QCOMPARE(cells->cellAt(3, Columns::Badge)->text(QAccessible::Name),
+                 badgeSentence(waiting.sync, m_clock.now()));
     }
 
     void countsDownOnlyWhileThatIsSeen()

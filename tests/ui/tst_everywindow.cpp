@@ -3,9 +3,12 @@
 #include "ui/conflictdialog.h"
 #include "ui/diagnosticsdialog.h"
 #include "ui/elidedlabel.h"
+#include "ui/entryeditor.h"
 #include "ui/filedialogs.h"
+#include "ui/importdialog.h"
 #include "ui/networklab.h"
 #include "ui/signindialog.h"
+#include "ui/signoutdialog.h"
 #include "ui/storeproblem.h"
 #include "ui/windowdialogs.h"
 
@@ -159,13 +162,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<Open>("open");
         QTest::addColumn<Language>("language");
-        const auto add = [](const char *name, const Open &open) {
-            QTest::addRow("%s", name) << open << Language::English;
-            QTest::addRow("%s in Korean", name) << open << Language::Korean;
+        QTest::addColumn<QByteArray>("className");
+        const auto add = [](const char *name, const QMetaObject &type, const Open &open) {
+            const QByteArray className = type.className();
+            QTest::addRow("%s", name) << open << Language::English << className;
+            QTest::addRow("%s in Korean", name) << open << Language::Korean << className;
         };
-        add("main window", [](WindowFixture &) {});
-        add("chart", [](WindowFixture &f) { f.window.setChart(true, TrendSpan::Month); });
-        add("import", [](WindowFixture &f) {
+        add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
+        add("chart", MainWindow::staticMetaObject,
+            [](WindowFixture &f) { f.window.setChart(true, TrendSpan::Month); });
+        add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
             report.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
             report.doubtfulNumber = QStringLiteral("1.234");
@@ -173,41 +179,43 @@ private Q_SLOTS:
             f.window.files().importFrom(QStringLiteral("bank.csv"));
             f.window.files().setImportReport(report);
         });
-        add("editor",
+        add("editor", EntryEditor::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntries::entry(1), {}, f.clock); });
-        add("conflict", [](WindowFixture &f) {
+        add("conflict", ConflictDialog::staticMetaObject, [](WindowFixture &f) {
             EntryFields mine = SyntheticEntries::entry(1).fields;
             mine.note = QStringLiteral("mine");
             dialogs(f).openConflict({SyntheticEntries::idOf(1), SyntheticEntries::entry(2).fields, mine,
                                      SyntheticEntries::entry(1).fields, 4});
         });
-        add("sign in", [](WindowFixture &f) { openSignIn(f); });
-        add("sign in to an account that is no more", [](WindowFixture &f) {
+        add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
+        add("sign in to an account that is no more", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
             dialogs(f).signIn()->setKeptWork({{WindowFixture::signedIn().account, 3, true,
                                                QStringLiteral("daybook-cli export entries.csv --account-id "
                                                               "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
-            dialogs(f).signIn()->findChild<QPushButton *>()->click();
+            childNamed<QPushButton>(*dialogs(f).signIn(), "keptWorkButton")->click();
         });
-        add("sign up", [](WindowFixture &f) {
+        add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
-            dialogs(f).signIn()->findChild<QCheckBox *>()->setChecked(true);
+            childNamed<QCheckBox>(*dialogs(f).signIn(), "signUpCheckBox")->setChecked(true);
         });
-        add("sign out", [](WindowFixture &f) { dialogs(f).openSignOut(f.everythingAtOnce()); });
-        add("entries without an account", [](WindowFixture &f) {
+        add("sign out", SignOutDialog::staticMetaObject,
+            [](WindowFixture &f) { dialogs(f).openSignOut(f.everythingAtOnce()); });
+        add("entries without an account", QMessageBox::staticMetaObject, [](WindowFixture &f) {
             dialogs(f).askAboutLocalEntries(WindowFixture::signedIn().account, 3, false);
         });
-        add("about",
+        add("about", QMessageBox::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).tell(QStringLiteral("Daybook"), QStringLiteral("Text")); });
-        add("certificate", [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
-        add("damaged data file", [](WindowFixture &f) {
+        add("certificate", QMessageBox::staticMetaObject,
+            [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
+        add("damaged data file", StoreProblem::staticMetaObject, [](WindowFixture &f) {
             (new StoreProblem({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))->open();
         });
-        add("network lab", [](WindowFixture &f) {
+        add("network lab", NetworkLab::staticMetaObject, [](WindowFixture &f) {
             f.window.networkLab().addHit(f.clock.now(), QStringLiteral("POST"), {}, QStringLiteral("html"));
             f.window.networkLab().show();
         });
-        add("diagnostics", [](WindowFixture &f) {
+        add("diagnostics", DiagnosticsDialog::staticMetaObject, [](WindowFixture &f) {
             f.window.diagnostics().show();
             f.window.diagnostics().setFigures({{QStringLiteral("Group"), QStringLiteral("Words"), {}, {}}});
             f.window.diagnostics().setVerified({false, QStringLiteral("Found"), {QStringLiteral("Rule 1")}});
@@ -227,6 +235,7 @@ private Q_SLOTS:
         open(fixture);
         const QList<QDialog *> opened = visibleDialogs(fixture.window);
         QWidget &window = opened.isEmpty() ? static_cast<QWidget &>(fixture.window) : *opened.first();
+        QTEST(QByteArray(window.metaObject()->className()), "className");
         window.activateWindow();
         WAIT_COMPARE(QApplication::activeWindow(), &window);
 

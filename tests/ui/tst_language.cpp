@@ -43,6 +43,15 @@ QList<Message> koreanMessages()
     return messages;
 }
 
+Message firstMessageIn(const char *context)
+{
+    for (const Message &message : koreanMessages()) {
+        if (message.context == QLatin1StringView(context))
+            return message;
+    }
+    qFatal("The translation context %s has no messages", context);
+}
+
 /// Sorted: another language has another order.
 QStringList found(const QString &pattern, const QString &text)
 {
@@ -91,24 +100,31 @@ private Q_SLOTS:
 
     void theWindowIsInTheChosenLanguage()
     {
+        const Message message = firstMessageIn("Menus");
+        const auto text = [&message] {
+            return QCoreApplication::translate("Menus", qUtf8Printable(message.source));
+        };
+        const QString english = text();
+        QVERIFY(english != message.translation);
         applyLanguage(Language::Korean);
-        QCOMPARE(QCoreApplication::translate("Menus", "&File"), QStringLiteral("파일(&F)"));
+        QCOMPARE(text(), message.translation);
         QCOMPARE(QLocale().dayName(1), QStringLiteral("월요일"));
         const QDialogButtonBox buttons(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
         QCOMPARE(buttons.button(QDialogButtonBox::Save)->text(), QStringLiteral("저장"));
         QCOMPARE(buttons.button(QDialogButtonBox::Cancel)->text(), QStringLiteral("취소"));
 
         applyLanguage(Language::English);
-        QCOMPARE(QCoreApplication::translate("Menus", "&File"), QStringLiteral("&File"));
+        QCOMPARE(text(), english);
         QCOMPARE(QLocale().dayName(1), QStringLiteral("Monday"));
     }
 
     /// Somebody chooses another language because this one says little to them.
     void theNextLanguageSpeaksForItself()
     {
-        QVERIFY(nextStartText(Language::Korean).contains(QStringLiteral("이 언어로")));
+        const Message message = firstMessageIn("Language");
+        QCOMPARE(nextStartText(Language::Korean), message.translation);
         applyLanguage(Language::Korean);
-        QVERIFY(nextStartText(Language::English).contains(QStringLiteral("this language")));
+        QCOMPARE(nextStartText(Language::English), message.source);
     }
 
     void theFirstKnownLanguageOfTheSystemIsTaken()

@@ -5,12 +5,15 @@
 #include "ui/diagnosticsdialog.h"
 #include "ui/entryeditor.h"
 #include "ui/faultmark.h"
+#include "ui/faulttext.h"
 #include "ui/filterbar.h"
 #include "ui/messageline.h"
 #include "ui/networklab.h"
+#include "ui/problemtext.h"
 #include "ui/quickentry.h"
 #include "ui/signindialog.h"
 #include "ui/whypanel.h"
+#include "ui/windowactions.h"
 
 #include <QLabel>
 #include <QPointer>
@@ -99,7 +102,7 @@ private Q_SLOTS:
         m_fixture->answer(QDialogButtonBox::RejectRole);
         QCOMPARE(deleted.size(), 0);
         QTest::keyClick(&table(), Qt::Key_Delete);
-        QVERIFY(m_fixture->question()->text().contains(QStringLiteral("2 entries")));
+        QVERIFY(m_fixture->question()->text().contains(u'2'));
         m_fixture->answer(QDialogButtonBox::AcceptRole);
         QCOMPARE(deleted.size(), 1);
         const auto ids = deleted.first().first().value<QList<ClientEntryId>>();
@@ -150,13 +153,17 @@ private Q_SLOTS:
     {
         QSignalSpy undone(&window(), &MainWindow::undoRequested);
         QSignalSpy redone(&window(), &MainWindow::redoRequested);
-        QVERIFY(!m_fixture->action("Undo").isEnabled());
-        QVERIFY(!m_fixture->action("Redo").isEnabled());
+        const QAction &undo = m_fixture->action("undoAction");
+        const QAction &redo = m_fixture->action("redoAction");
+        QVERIFY(!undo.isEnabled() && !redo.isEnabled());
+        QCOMPARE(undo.text(), undoText({}));
+        QCOMPARE(redo.text(), redoText({}));
         WindowFacts facts = WindowFixture::signedIn();
         facts.undo = {IntentKind::Delete, IntentKind::Edit};
         window().setFacts(facts);
-        QVERIFY(m_fixture->action("Undo deleting").isEnabled());
-        QVERIFY(m_fixture->action("Redo editing").isEnabled());
+        QVERIFY(undo.isEnabled() && redo.isEnabled());
+        QCOMPARE(undo.text(), undoText(IntentKind::Delete));
+        QCOMPARE(redo.text(), redoText(IntentKind::Edit));
         table().setFocus();
         QTest::keyClick(&table(), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(undone.size(), 1);
@@ -164,8 +171,17 @@ private Q_SLOTS:
         QCOMPARE(redone.size(), 1);
         facts.undo = {IntentKind::Add, {}};
         window().setFacts(facts);
-        QVERIFY(m_fixture->action("Undo adding").isEnabled());
-        QVERIFY(!m_fixture->action("Redo").isEnabled());
+        QVERIFY(undo.isEnabled() && !redo.isEnabled());
+        QCOMPARE(undo.text(), undoText(IntentKind::Add));
+        QCOMPARE(redo.text(), redoText({}));
+    }
+
+    void undoAndRedoTextsAreDistinct()
+    {
+        QStringList texts{undoText({}), redoText({})};
+        for (const auto kind : {IntentKind::Add, IntentKind::Edit, IntentKind::Delete, IntentKind::Import})
+            texts << undoText(kind) << redoText(kind);
+        QCOMPARE(texts.removeDuplicates(), 0);
     }
 
     void aFieldUndoesItsOwnTypingFirst()
@@ -226,8 +242,8 @@ private Q_SLOTS:
         facts.faults = {QStringLiteral("lose-reply,times=1"), QStringLiteral("latency=500")};
         window().setFacts(facts);
         QVERIFY(mark->isVisible());
-        QVERIFY(mark->findChild<QLabel *>()->text().startsWith(
-            QStringLiteral("Network faults are on: Reply lost after the server acted")));
+        for (const QString &fault : std::as_const(facts.faults))
+            QVERIFY(mark->findChild<QLabel *>()->text().contains(faultWords(fault)));
         mark->findChild<QToolButton *>()->click();
         QCOMPARE(asked.size(), 1);
         QCOMPARE(asked.first().first().toStringList(), QStringList());
@@ -258,22 +274,22 @@ private Q_SLOTS:
     void aThemeIsAskedForAndMarked()
     {
         QSignalSpy chosen(&window(), &MainWindow::themeChosen);
-        QVERIFY(m_fixture->action("As the system").isChecked());
-        m_fixture->action("Dark").trigger();
+        QVERIFY(m_fixture->action("systemThemeAction").isChecked());
+        m_fixture->action("darkThemeAction").trigger();
         QCOMPARE(chosen.value(0).value(0).value<Theme>(), Theme::Dark);
         window().setTheme(Theme::Light);
-        QVERIFY(m_fixture->action("Light").isChecked());
+        QVERIFY(m_fixture->action("lightThemeAction").isChecked());
         QCOMPARE(chosen.size(), 1); // being told is not asking
     }
 
     void aLanguageIsAskedForAndPromised()
     {
         QSignalSpy chosen(&window(), &MainWindow::languageChosen);
-        m_fixture->action("한국어(K)").trigger();
+        m_fixture->action("koreanLanguageAction").trigger();
         QCOMPARE(chosen.value(0).value(0).value<Language>(), Language::Korean);
         QCOMPARE(m_fixture->question()->text(), nextStartText(Language::Korean));
         window().setLanguage(Language::English);
-        QVERIFY(m_fixture->action("English").isChecked());
+        QVERIFY(m_fixture->action("englishLanguageAction").isChecked());
     }
 
     void anotherAccountDropsWhatBelongsToTheFormer()
@@ -298,7 +314,7 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
         QCOMPARE(search->text(), QString());
         QVERIFY(model.filter() == EntryFilter());
-        QVERIFY(m_fixture->action("All entries").isChecked());
+        QVERIFY(m_fixture->action("allFilterAction").isChecked());
         window().setEntryModel(nullptr);
         QCOMPARE(table().model()->rowCount(), 0);
     }
@@ -343,7 +359,7 @@ private Q_SLOTS:
         m_fixture->activate();
         facts.connection = WindowFacts::Connection::WorkingOffline;
         window().setFacts(facts);
-        QVERIFY(m_fixture->action("Work offline").isChecked());
+        QVERIFY(m_fixture->action("workOfflineAction").isChecked());
         table().setFocus();
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
         QVERIFY(value().hasFocus());
@@ -354,14 +370,14 @@ private Q_SLOTS:
         window().requestFailed({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
         QVERIFY(!QApplication::activeModalWidget());
-        m_fixture->action("Why? panel").trigger(); // it was about what was done last
+        m_fixture->action("whyAction").trigger(); // it was about what was done last
         QVERIFY(!message()->isVisible());
         window().syncFailed({ErrorKind::DiskFull, {}});
-        QVERIFY(message()->text().startsWith(QStringLiteral("Syncing has stopped")));
+        QCOMPARE(message()->text(), serviceErrorText({ErrorKind::DiskFull, {}}));
         WindowFacts facts = WindowFixture::signedIn();
         facts.connection = WindowFacts::Connection::Paused;
         window().setFacts(facts);
-        m_fixture->action("Why? panel").trigger();
+        m_fixture->action("whyAction").trigger();
         QVERIFY(message()->isVisible());
         window().setFacts(WindowFixture::signedIn()); // it goes on
         QVERIFY(!message()->isVisible());

@@ -72,7 +72,8 @@ private Q_SLOTS:
     void theMenuKeyOpensWhatCanBeDoneWithAnEntry()
     {
         const QList<QAction *> offered = m_fixture->table().actions();
-        for (const char *each : {"Edit…", "Delete", "Retry now", "Discard this change…", "Copy details"})
+        for (const char *each :
+             {"editAction", "removeAction", "retryAction", "discardAction", "copyDetailsAction"})
             QVERIFY(offered.contains(&m_fixture->action(each)));
         QCOMPARE(m_fixture->table().contextMenuPolicy(), Qt::ActionsContextMenu);
     }

@@ -7,6 +7,7 @@
 #include "ui/importdialog.h"
 #include "ui/messageline.h"
 #include "ui/networklab.h"
+#include "ui/problemtext.h"
 #include "ui/signindialog.h"
 #include "ui/signoutdialog.h"
 #include "ui/storeproblem.h"
@@ -15,6 +16,7 @@
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSignalSpy>
 
 namespace daybook::tst_windowdialogs {
@@ -36,15 +38,19 @@ private Q_SLOTS:
     {
         window().setFacts({});
         QSignalSpy asked(&window(), &MainWindow::signInRequested);
-        m_fixture->action("Sign in…").trigger();
+        m_fixture->action("signInAction").trigger();
         const QPointer<SignInDialog> dialog = signInDialog();
         QVERIFY(dialog);
-        Q_EMIT dialog->signInRequested(QStringLiteral("http://localhost"), QStringLiteral("ann"),
-                                       QStringLiteral("secret"), false);
+        childNamed<QLineEdit>(*dialog, "serverEdit")->setText(QStringLiteral("http://localhost"));
+        childNamed<QLineEdit>(*dialog, "usernameEdit")->setText(QStringLiteral("ann"));
+        childNamed<QLineEdit>(*dialog, "passwordEdit")->setText(QStringLiteral("secret"));
+        childNamed<QPushButton>(*dialog, "signInButton")->click();
         QCOMPARE(asked.size(), 1);
-        window().signInFailed({ErrorKind::Credentials, {}, QStringLiteral("INVALID_CREDENTIALS")});
+        const Error error{ErrorKind::Credentials, {}, QStringLiteral("INVALID_CREDENTIALS")};
+        window().signInFailed(error);
         QVERIFY(dialog->isVisible());
-        QVERIFY(dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("password")));
+        QCOMPARE(dialog->findChild<MessageLine *>()->text(), errorText(error));
+        QVERIFY(errorText(error) != errorText({ErrorKind::Credentials, {}}));
         window().signedIn();
         WAIT_VERIFY(!dialog);
     }
@@ -53,11 +59,8 @@ private Q_SLOTS:
     void entriesWithoutAnAccountAreNotMissedUnprepared()
     {
         const auto isTold = [this] {
-            m_fixture->action("Sign in…").trigger();
-            const QList<QLabel *> labels = signInDialog()->findChildren<QLabel *>();
-            const bool told = std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
-                return label->text().contains(QStringLiteral("is not lost"));
-            });
+            m_fixture->action("signInAction").trigger();
+            const bool told = !visibleChildren<QLabel>(*signInDialog(), "localEntriesHintLabel").isEmpty();
             signInDialog()->reject();
             return told;
         };
@@ -72,11 +75,11 @@ private Q_SLOTS:
     {
         window().setFacts({});
         QSignalSpy cancelled(&window(), &MainWindow::signInCancelled);
-        m_fixture->action("Sign in…").trigger();
+        m_fixture->action("signInAction").trigger();
         signInDialog()->reject();
         QCOMPARE(cancelled.size(), 1);
         WAIT_VERIFY(!signInDialog());
-        m_fixture->action("Sign in…").trigger();
+        m_fixture->action("signInAction").trigger();
         window().signedIn();
         QCOMPARE(cancelled.size(), 1);
     }
@@ -88,18 +91,18 @@ private Q_SLOTS:
         WindowFacts facts = WindowFixture::signedIn();
         facts.queue.pending = 2;
         window().setFacts(facts);
-        m_fixture->action("Sign out…").trigger();
+        m_fixture->action("signOutAction").trigger();
         QVERIFY(window().isSigningOut());
         QCOMPARE(tried.size(), 1); // what can be sent is, meanwhile
         signOutDialog()->reject();
         WAIT_VERIFY(!window().isSigningOut());
         QCOMPARE(signedOut.size(), 0);
 
-        m_fixture->action("Sign out…").trigger();
+        m_fixture->action("signOutAction").trigger();
         window().setFacts(WindowFixture::signedIn()); // all was sent
         QCOMPARE(signedOut.size(), 1);
         window().setEntryModel(nullptr);
-        m_fixture->action("Sign out…").trigger(); // nothing to ask
+        m_fixture->action("signOutAction").trigger(); // nothing to ask
         QCOMPARE(signedOut.size(), 2);
         QVERIFY(!window().isSigningOut());
     }
@@ -111,8 +114,10 @@ private Q_SLOTS:
         WindowFacts facts = WindowFixture::signedIn();
         facts.isChangingMany = true;
         window().setFacts(facts);
-        m_fixture->action("Switch account…").trigger();
+        m_fixture->action("switchAccountAction").trigger();
         QVERIFY(m_fixture->question() && !signInDialog());
+        const QString bulkChangeWarning = confirmationDetails();
+        QVERIFY(!bulkChangeWarning.isEmpty());
         m_fixture->answer(QDialogButtonBox::AcceptRole);
         QVERIFY(signInDialog());
         signInDialog()->reject();
@@ -122,17 +127,18 @@ private Q_SLOTS:
         ended.connection = WindowFacts::Connection::SignInAgain;
         window().setFacts(ended);
         QTest::keyClicks(&m_fixture->value(), QStringLiteral("12")); // it may be somebody else who signs in
-        m_fixture->action("Sign in…").trigger();
+        m_fixture->action("signInAction").trigger();
         QVERIFY(m_fixture->question());
+        QVERIFY(confirmationDetails() != bulkChangeWarning);
         m_fixture->answer(QDialogButtonBox::RejectRole);
         QVERIFY(!signInDialog());
 
         window().setFacts(facts);
-        m_fixture->action("Sign out…").trigger();
-        QVERIFY(m_fixture->question()->text().contains(QStringLiteral("still being changed")));
+        m_fixture->action("signOutAction").trigger();
+        QVERIFY(confirmationDetails().contains(bulkChangeWarning));
         m_fixture->answer(QDialogButtonBox::RejectRole);
         QCOMPARE(signedOut.size(), 0);
-        m_fixture->action("Sign out…").trigger();
+        m_fixture->action("signOutAction").trigger();
         m_fixture->answer(QDialogButtonBox::AcceptRole);
         QCOMPARE(signedOut.size(), 1);
     }
@@ -146,9 +152,9 @@ private Q_SLOTS:
         WindowFacts facts = WindowFixture::signedIn();
         facts.queue.pending = 1;
         window().setFacts(facts);
-        m_fixture->action("Sign out…").trigger();
+        m_fixture->action("signOutAction").trigger();
         const QPointer<SignOutDialog> asked = signOutDialog();
-        Q_EMIT asked->keepRequested();
+        childNamed<QPushButton>(*asked, "signOutButton")->click();
         QVERIFY(!window().isSigningOut());
         WAIT_VERIFY(!asked);
     }
@@ -174,19 +180,18 @@ private Q_SLOTS:
         QSignalSpy moved(&window(), &MainWindow::adoptLocalEntriesRequested);
         QSignalSpy apart(&window(), &MainWindow::keepLocalEntriesApartRequested);
         WindowFacts facts = WindowFixture::signedIn();
-        QVERIFY(!m_fixture->action("Move earlier entries here…").isVisible());
+        QVERIFY(!m_fixture->action("adoptEntriesAction").isVisible());
         facts.localEntries = 12;
         window().setFacts(facts);
         for (const int role : {QDialogButtonBox::RejectRole, QDialogButtonBox::DestructiveRole,
                                QDialogButtonBox::AcceptRole}) {
-            m_fixture->action("Move earlier entries here…").trigger();
-            QVERIFY(m_fixture->question()->text().startsWith(
-                QStringLiteral("12 entries here belong to no account")));
+            m_fixture->action("adoptEntriesAction").trigger();
+            QVERIFY(m_fixture->question()->text().contains(QStringLiteral("12")));
             m_fixture->answer(role);
         }
         QCOMPARE(moved.size(), 1);
         QCOMPARE(apart.size(), 1);
-        m_fixture->action("Move earlier entries here…").trigger();
+        m_fixture->action("adoptEntriesAction").trigger();
         QTest::keyClick(m_fixture->question(), Qt::Key_Return); // it was asked for
         QCOMPARE(moved.size(), 2);
     }
@@ -215,8 +220,7 @@ private Q_SLOTS:
         QSignalSpy trusted(&window(), &MainWindow::trustRequested);
         ask(window());
         const QPointer<QMessageBox> question = m_fixture->question();
-        QTest::keyClicks(question,
-                         QStringLiteral("72.4,trick,monday")); // with the first letter of each answer
+        QTest::keyClicks(question, QStringLiteral("72.4,abcdefghijklmnopqrstuvwxyz"));
         for (const QAbstractButton *button : question->buttons())
             QVERIFY(!button->isDown());
         QTest::keyClick(question, Qt::Key_Return);
@@ -239,7 +243,7 @@ private Q_SLOTS:
         auto *note = window().findChild<QLineEdit *>(QStringLiteral("quickEntryNote"));
         QTest::keyClicks(note, QStringLiteral("a long one"));
         QVERIFY(!window().close());
-        QVERIFY(m_fixture->question()->text().contains(QStringLiteral("not saved yet")));
+        QVERIFY(!confirmationDetails().isEmpty());
         m_fixture->question()->reject();
         QVERIFY(closed.isEmpty());
         note->clear();
@@ -255,13 +259,10 @@ private Q_SLOTS:
             window().setKeptWork({work});
         });
         window().setFacts({});
-        m_fixture->action("Sign in…").trigger();
-        const auto buttons = signInDialog()->findChildren<QPushButton *>();
-        const auto waits = std::find_if(buttons.begin(), buttons.end(), [](const QPushButton *button) {
-            return button->text() == QStringLiteral("2 entries of ana");
-        });
-        QVERIFY(waits != buttons.end());
-        (*waits)->click();
+        m_fixture->action("signInAction").trigger();
+        auto *button = childNamed<QPushButton>(*signInDialog(), "keptWorkButton");
+        QVERIFY(button->text().contains(u'2') && button->text().contains(QStringLiteral("ana")));
+        button->click();
         QStringList texts;
         for (const QLineEdit *line : signInDialog()->findChildren<QLineEdit *>())
             texts += line->text();
@@ -271,8 +272,9 @@ private Q_SLOTS:
 
     void saysWhatItIs()
     {
-        m_fixture->action("About Daybook").trigger();
-        QVERIFY(m_fixture->question()->text().startsWith(QStringLiteral("Daybook ")));
+        m_fixture->action("aboutAction").trigger();
+        QVERIFY(m_fixture->question()->text().contains(
+            QRegularExpression(QStringLiteral("\\d+\\.\\d+")))); // the version
         m_fixture->answer(QDialogButtonBox::AcceptRole);
     }
 
@@ -280,6 +282,11 @@ private:
     MainWindow &window() const { return m_fixture->window; }
     SignInDialog *signInDialog() const { return window().findChild<SignInDialog *>(); }
     SignOutDialog *signOutDialog() const { return window().findChild<SignOutDialog *>(); }
+    /// Returns the text that follows the first paragraph of the open confirmation.
+    QString confirmationDetails() const
+    {
+        return m_fixture->question()->text().section(QStringLiteral("\n\n"), 1);
+    }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };

@@ -5,6 +5,7 @@
 #include "tests/support/listedentries.h"
 #include "tests/support/syntheticentries.h"
 #include "tests/support/testing.h"
+#include "tests/ui/widgetlookup.h"
 #include "ui/entrytable.h"
 #include "ui/mainwindow.h"
 
@@ -152,15 +153,8 @@ public:
     EntryTable &table() const { return *window.findChild<EntryTable *>(); }
     QLineEdit &value() const { return *window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue")); }
     QMessageBox *question() const { return window.findChild<QMessageBox *>(); }
-    /// By its text without mnemonic.
-    QAction &action(const char *text) const
-    {
-        for (QAction *candidate : window.findChildren<QAction *>()) {
-            if (candidate->text().remove(QLatin1Char('&')) == QString::fromUtf8(text))
-                return *candidate;
-        }
-        qFatal("no action %s", text);
-    }
+    /// Returns the action with this object name, for example "signOutAction".
+    QAction &action(const char *name) const { return *childNamed<QAction>(window, name); }
 
     FakeClock clock;
     std::unique_ptr<EntrySource> source;
