@@ -1,16 +1,14 @@
 #pragma once
 
 #include "app/application.h"
+#include "tests/app/windowdriver.h"
 
 namespace daybook {
 
 /// What somebody types and saves just now.
 inline void addEntry(Application &application, const QString &note)
 {
-    EntryFields fields;
-    fields.recordedAt = recordedHere(application.clock().now());
-    fields.note = note;
-    Q_EMIT application.window().addEntryRequested(fields);
+    WindowDriver(application).addEntry(QStringLiteral("0"), {}, note);
 }
 
 /// Those of the account that is current, the newest first.

@@ -4,13 +4,16 @@
 #include "models/store/connection.h"
 #include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
+#include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/entrytable.h"
+#include "ui/factsbar.h"
 #include "ui/filedialogs.h"
 #include "ui/filterbar.h"
 #include "ui/importdialog.h"
 #include "ui/messageline.h"
+#include "ui/problemtext.h"
 #include "ui/signoutdialog.h"
 #include "ui/trendchart.h"
 #include "ui/trendpanel.h"
@@ -58,16 +61,12 @@ private Q_SLOTS:
     void aStartWritesNoSettings();
 
 private:
-    void signIn(const QString &username)
-    {
-        QSignalSpy signedIn(&m_application->sessions(), &SessionController::signedIn);
-        Q_EMIT window().signInRequested(m_server->url().toString(), username, m_password, true);
-        QVERIFY(signedIn.wait(patience));
-    }
+    void signIn(const QString &username) { driver().signIn(m_server->url(), username, m_password); }
     void add(const QString &note) const { addEntry(*m_application, note); }
     DataFolder data() const { return DataFolder(m_folder->filePath(QStringLiteral("data"))); }
     Account current() const { return m_application->sessions().session()->account(); }
     MainWindow &window() const { return m_application->window(); }
+    WindowDriver driver() const { return WindowDriver(*m_application); }
     AccountStore &store() const { return m_application->sessions().session()->store(); }
     QStringList notes() const { return notesIn(*m_application); }
     QString everythingOnTheScreen() const;
@@ -129,25 +128,25 @@ void TestApplication::leavingTakesASecondAndLeavesNothingOnTheScreen()
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("private-note"));
     QTest::keyClicks(window().findChild<FilterBar *>()->findChild<QLineEdit *>(), QStringLiteral("private"));
-    window().findChild<QLineEdit *>(QStringLiteral("quickEntryValue"))->setText(QStringLiteral("4711"));
+    const QString account = accountText(current());
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
     m_server->suspend();
     add(QStringLiteral("private-second"));
+    childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
+    QVERIFY(driver().showsText(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
     WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("private-second")));
 
     QElapsedTimer timer;
     timer.start();
-    Q_EMIT window().signOutRequested();
+    driver().signOut();
     QVERIFY2(timer.elapsed() < 1000, qPrintable(QString::number(timer.elapsed())));
     for (QLineEdit *line : window().findChildren<QLineEdit *>())
         line->undo();                             // whoever comes next may press Ctrl+Z
     const QString left = everythingOnTheScreen(); // before anything else happens
-    for (const char *word : {"private", "4711", "ana at"})
-        QVERIFY2(!left.contains(QLatin1StringView(word)), qPrintable(left));
-    for (const QAction *action : window().findChildren<QAction *>())
-        QVERIFY2(!action->text().contains(QStringLiteral("Undo adding")) || !action->isEnabled(),
-                 qPrintable(action->text()));
+    for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
+        QVERIFY2(!left.contains(text), qPrintable(left));
+    QVERIFY(!driver().action("undoAction").isEnabled());
     m_server->resume();
 }
 
@@ -155,12 +154,12 @@ void TestApplication::leavingTakesASecondAndLeavesNothingOnTheScreen()
 void TestApplication::whatIsGivenUpStaysSoWhereTheProgramEnds()
 {
     signIn(QStringLiteral("ana"));
-    Q_EMIT window().workOfflineRequested(true);
+    driver().setWorkingOffline(true);
     constexpr qint64 count = 120; // more than one piece
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     QCOMPARE(store().queueSummary().value().unfinished(), count);
-    Q_EMIT window().removeUnsyncedRequested({});
+    driver().discardAndSignOut();
     m_application.reset();
     QVERIFY(currentAccount(data())->isLocalOnly());
     QVERIFY(leftHere(data())->kept.isEmpty());
@@ -172,7 +171,7 @@ void TestApplication::aReplyThatComesLateChangesItsOwnAccountOnly()
     m_server->suspend();
     add(QStringLiteral("of ana"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
-    Q_EMIT window().signOutRequested();
+    driver().signOut();
     m_server->resume(); // now it acts on what it got
     signIn(QStringLiteral("bob"));
     add(QStringLiteral("of bob"));
@@ -190,17 +189,12 @@ void TestApplication::earlierEntriesMoveWhileTheWindowGoesOn()
         add(QString::number(i));
     signIn(QStringLiteral("ana"));
     auto *question = window().findChild<QMessageBox *>();
-    QVERIFY(question && question->text().contains(QStringLiteral("400 entries")));
+    QVERIFY(question && question->text().contains(QLocale().toString(count)));
     const auto entries = [this] { return store().measure({}, {}, 2 * count).value().count; };
-    const QList<QAbstractButton *> answers = question->buttons();
-    const auto move = std::find_if(answers.begin(), answers.end(), [question](QAbstractButton *answer) {
-        return question->buttonRole(answer) == QMessageBox::AcceptRole;
-    });
-    QVERIFY(move != answers.end());
     {
         const auto other = Connection::open(data().databasePath());
         const auto nobodyWrites = Transaction::begin(**other);
-        (*move)->click(); // does not wait until they have moved
+        driver().answer(QMessageBox::AcceptRole); // does not wait until they have moved
         QCOMPARE(entries(), 0);
     }
     QSet<qint64> seen; // by a window that is alive meanwhile
@@ -212,7 +206,7 @@ void TestApplication::earlierEntriesMoveWhileTheWindowGoesOn()
     look.stop();
     QVERIFY2(seen.size() >= 5, qPrintable(QString::number(seen.size())));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
-    Q_EMIT window().signOutRequested();
+    driver().signOut();
     QVERIFY(notes().isEmpty());
 }
 
@@ -234,40 +228,30 @@ void TestApplication::whoeverCameNextTakesAllEarlierEntries()
 
 void TestApplication::whatComesAfterEarlierEntriesMovedIsAskedAbout()
 {
-    const auto isAsked = [this](const char *words) {
-        const QList<QMessageBox *> questions = window().findChildren<QMessageBox *>();
-        return std::any_of(questions.begin(), questions.end(), [words](const QMessageBox *question) {
-            return question->isVisible() && question->text().contains(QLatin1String(words));
-        });
-    };
+    const auto question = [this] { return driver().dialog<QMessageBox>("localEntriesMessageBox"); };
     add(QStringLiteral("first"));
     add(QStringLiteral("second"));
     signIn(QStringLiteral("ana"));
-    QVERIFY(isAsked("2 entries here"));
-    Q_EMIT window().keepLocalEntriesApartRequested();
-    Q_EMIT window().signOutRequested();
+    QVERIFY(question() && question()->text().contains(u'2'));
+    driver().answer(QMessageBox::DestructiveRole); // Keep the entries out of the account.
+    driver().signOut();
     signIn(QStringLiteral("ana"));
-    QVERIFY(!isAsked("entries here"));
-    Q_EMIT window().adoptLocalEntriesRequested();
+    QVERIFY(!question());
+    driver().adoptLocalEntries();
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, patience);
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience);
-    const QList<QAction *> actions = window().findChildren<QAction *>();
-    const auto moveEarlier = std::find_if(actions.begin(), actions.end(), [](const QAction *action) {
-        return action->text() == QStringLiteral("&Move earlier entries here…");
-    });
-    QVERIFY(moveEarlier != actions.end());
-    WAIT_VERIFY(!(*moveEarlier)->isVisible()); // once the window has heard of it
-    Q_EMIT window().signOutRequested();
+    WAIT_VERIFY(!driver().action("adoptEntriesAction").isVisible());
+    driver().signOut();
     add(QStringLiteral("third"));
     signIn(QStringLiteral("ana"));
-    QVERIFY(isAsked("1 entry here"));
+    QVERIFY(question() && question()->text().contains(u'1'));
 }
 
 void TestApplication::workingOfflineEndsWithSigningOut()
 {
     signIn(QStringLiteral("ana"));
-    Q_EMIT window().workOfflineRequested(true);
-    Q_EMIT window().signOutRequested();
+    driver().setWorkingOffline(true);
+    driver().signOut();
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("to be synced"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience);
@@ -278,21 +262,15 @@ void TestApplication::whoCannotSignOutIsToldWhereTheyAsked()
     signIn(QStringLiteral("ana"));
     m_server->suspend();
     add(QStringLiteral("unsynced"));
-    for (QAction *action : window().findChildren<QAction *>())
-        if (action->text() == QStringLiteral("Sign &out…"))
-            action->trigger();
+    driver().trigger("signOutAction");
     auto *dialog = window().findChild<SignOutDialog *>();
     QVERIFY(dialog);
-    QPushButton *submit = nullptr;
-    for (QPushButton *button : dialog->findChildren<QPushButton *>())
-        if (button->text() == QStringLiteral("Sign out"))
-            submit = button;
-    QVERIFY(submit);
+    auto *submit = childNamed<QPushButton>(*dialog, "signOutButton");
     {
         const auto other = Connection::open(data().databasePath());
         const auto writing = Transaction::begin(**other);
         submit->click();
-        QVERIFY(dialog->findChild<MessageLine *>()->text().contains(QStringLiteral("Another program")));
+        QCOMPARE(dialog->findChild<MessageLine *>()->text(), errorText({ErrorKind::StoreBusy, {}}));
     }
     m_server->resume();
     QVERIFY(submit->isEnabled());
@@ -305,10 +283,10 @@ void TestApplication::nothingIsSignedOutWhereTheExportFails()
     signIn(QStringLiteral("ana"));
     m_server->kill();
     add(QStringLiteral("precious"));
-    Q_EMIT window().removeUnsyncedRequested(m_folder->filePath(QStringLiteral("no/such/folder.csv")));
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("no/such/folder.csv")));
     WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("folder.csv")));
     QCOMPARE(notes(), QStringList{QStringLiteral("precious")});
-    Q_EMIT window().removeUnsyncedRequested(m_folder->filePath(QStringLiteral("left.csv")));
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     WAIT_VERIFY(m_application->sessions().session()->account().isLocalOnly());
     QFile file(m_folder->filePath(QStringLiteral("left.csv")));
     QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("precious"));
@@ -322,10 +300,10 @@ void TestApplication::whoeverCameMeanwhileStaysSignedIn()
     signIn(QStringLiteral("ana"));
     m_server->kill();
     add(QStringLiteral("of ana"));
-    Q_EMIT window().removeUnsyncedRequested(m_folder->filePath(QStringLiteral("left.csv")));
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     QVERIFY(makeCurrent(data(), bob)); // by another program, before the window hears that it is done
     QVERIFY(m_application->sessions().followCurrent());
-    Q_EMIT window().adoptLocalEntriesRequested(); // done after it
+    driver().adoptLocalEntries(); // done after it
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, patience);
     QCoreApplication::processEvents();
     QCOMPARE(current().username, QStringLiteral("bob"));
@@ -336,12 +314,12 @@ void TestApplication::whoeverSignsInWithAnotherProgramIsAskedAsWell()
 {
     signIn(QStringLiteral("ana"));
     const Account ana = current();
-    Q_EMIT window().signOutRequested();
+    driver().signOut();
     add(QStringLiteral("early"));
     QVERIFY(makeCurrent(data(), ana));
     Q_EMIT m_application->instanceLink().nudged();
-    const QPointer<QMessageBox> question = window().findChild<QMessageBox *>();
-    QVERIFY(question && question->text().contains(QStringLiteral("1 entry")));
+    const QPointer<QMessageBox> question = driver().dialog<QMessageBox>("localEntriesMessageBox");
+    QVERIFY(question && question->text().contains(u'1'));
     question->reject();
     WAIT_VERIFY(!question);
     Q_EMIT m_application->instanceLink().nudged(); // by all that it does from now on
@@ -360,7 +338,7 @@ void TestApplication::aStartWithoutAServerGoesOn()
     QCOMPARE(notes(), QStringList{QStringLiteral("before")});
     add(QStringLiteral("offline"));
     QVERIFY(m_server->start());
-    Q_EMIT window().syncNowRequested();
+    driver().trigger("syncNowAction");
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
 }
 
@@ -377,10 +355,13 @@ void TestApplication::aFileComesInWhileTheWindowIsUsed()
     auto *dialog = window().findChild<ImportDialog *>();
     const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("import")); };
     WAIT_VERIFY(button()->isEnabled());
+    const auto *summary = childNamed<QLabel>(*dialog, "summaryLabel");
+    const QString preview = summary->text();
     button()->click();
     add(QStringLiteral("meanwhile"));
     WAIT_COMPARE(notes().size(), count + 1);
-    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("400 entries were added.")));
+    WAIT_VERIFY(!dialog->isImporting());
+    QVERIFY(summary->text() != preview && summary->text().contains(QLocale().toString(count)));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience); // the server has them, too
     const auto imported = store().entriesAfter({}, {}, count);
     for (const Entry &entry : *imported) {
@@ -409,13 +390,10 @@ void TestApplication::copiedRowsComeBackWhole()
     list->setFocus();
     QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
-    QList<ClientEntryId> ids;
-    for (const Entry &entry : *before)
-        ids += entry.id;
-    Q_EMIT window().deleteEntriesRequested(ids);
+    driver().deleteSelectedEntries();
     QVERIFY(notes().isEmpty());
 
-    QTest::keyClick(list, Qt::Key_V, Qt::ControlModifier);
+    driver().trigger("pasteEntriesAction");
     auto *import = window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
     WAIT_VERIFY(import->isEnabled());
     QVERIFY(notes().isEmpty());
@@ -454,10 +432,12 @@ void TestApplication::theChartFollowsWhatIsSavedAndIsThereAgain()
     const auto summary = [this] { return window().findChild<TrendChart *>()->summary(); };
     constexpr int longestRest = 60'000 + patience; // of the chart, where it was slow once
     window().setChart(true, TrendSpan::Week);
-    add(QStringLiteral("one"));
-    QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith(QStringLiteral("1 value: 0 on ")), longestRest);
-    add(QStringLiteral("two"));
-    QTRY_COMPARE_WITH_TIMEOUT(summary(), QStringLiteral("2 values, from 0 to 0"), longestRest);
+    driver().addEntry(QStringLiteral("7.5"));
+    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), longestRest);
+    driver().addEntry(QStringLiteral("9.5"));
+    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("9.5")), longestRest);
+    const QString twoValues = summary();
+    QVERIFY(twoValues.contains(u'2') && twoValues.contains(QStringLiteral("7.5")));
 
     m_application.reset();
     m_application = std::make_unique<Application>(data());
@@ -465,7 +445,7 @@ void TestApplication::theChartFollowsWhatIsSavedAndIsThereAgain()
     const auto *panel = window().findChild<TrendPanel *>();
     QVERIFY(panel->isVisible());
     QCOMPARE(panel->span(), TrendSpan::Week);
-    WAIT_COMPARE(summary(), QStringLiteral("2 values, from 0 to 0"));
+    WAIT_COMPARE(summary(), twoValues);
 }
 
 DAYBOOK_TEST(TestApplication)

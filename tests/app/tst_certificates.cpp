@@ -3,19 +3,17 @@
 #include "models/store/audit.h"
 #include "models/store/connection.h"
 #include "sync/client/networktransport.h"
+#include "tests/app/windowdriver.h"
 #include "tests/server/certificate.h"
 #include "tests/server/echoserver.h"
 #include "tests/support/program.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "ui/signindialog.h"
+#include "ui/factsbar.h"
 
 #include <QAction>
 #include <QFile>
-#include <QLabel>
-#include <QLineEdit>
 #include <QMessageBox>
-#include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
 
@@ -110,41 +108,16 @@ void TestCertificates::theWindowAsksOnceAndGoesOn()
     QVERIFY(application.start());
     MainWindow &window = application.window();
     const auto question = [&window] { return window.findChild<QMessageBox *>(); };
-    const auto trust = [&question] {
-        for (QAbstractButton *button : question()->buttons())
-            if (question()->buttonRole(button) == QMessageBox::AcceptRole)
-                return button->click();
-    };
-    const auto says = [&window](const char *text) {
-        const QList<QLabel *> labels = window.findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [text](const QLabel *label) {
-            return label->isVisible() && label->text().contains(QLatin1StringView(text));
-        });
-    };
-    const auto action = [&window](const char *text) {
-        for (QAction *each : window.findChildren<QAction *>())
-            if (each->text().remove(QLatin1Char('&')) == QString::fromUtf8(text))
-                return each;
-        qFatal("no action %s", text);
-    };
-    const auto record = [&] {
-        EntryFields fields;
-        fields.recordedAt = recordedHere(application.clock().now());
-        Q_EMIT window.addEntryRequested(fields);
-    };
+    const WindowDriver driver(application);
+    const auto trust = [&driver] { driver.answer(QMessageBox::AcceptRole); };
+    const auto record = [&driver] { driver.addEntry(QStringLiteral("0")); };
     const auto unsynced = [&application] {
         return application.sessions().session()->store().queueSummary()->unfinished();
     };
 
-    action("Sign in…")->trigger();
-    const QList<QLineEdit *> fields = window.findChild<SignInDialog *>()->findChildren<QLineEdit *>();
-    for (QLineEdit *field : fields)
-        field->setText(field->accessibleName() == QLatin1String("Server address") ? server.url().toString()
-                       : field->accessibleName() == QLatin1String("User name")    ? QStringLiteral("ana")
-                       : field->accessibleName() == QLatin1String("Password")     ? password
-                                                                                  : QString());
-    window.findChild<SignInDialog *>()->submit();
+    driver.submitSignIn(server.url(), QStringLiteral("ana"), password);
     WAIT_VERIFY(question());
+    const QString unknownCertificateText = question()->text();
     trust();
     WAIT_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
     record();
@@ -158,23 +131,30 @@ void TestCertificates::theWindowAsksOnceAndGoesOn()
         QVERIFY(QFile::remove(to) && QFile::copy(from, to));
     QVERIFY(server.start());
     record();
-    Q_EMIT window.syncNowRequested();
-    WAIT_VERIFY(says("Certificate not trusted"));
+    driver.trigger("syncNowAction");
+    WAIT_VERIFY(driver.action("certificateAction").isVisible());
+    WindowFacts facts = application.sessions().session()->facts();
+    QVERIFY(facts.untrusted && facts.untrusted->hasChanged);
+    const QString untrustedStatus = stateText(facts).section(u'\n', 0, 0);
+    QVERIFY(driver.showsText(untrustedStatus));
+    facts.untrusted.reset();
+    QVERIFY(stateText(facts).section(u'\n', 0, 0) != untrustedStatus);
     QSignalSpy ended(application.sessions().session()->service(), &SyncService::idle);
     for (int i = 0; i < 10; ++i) {
         record();
         ended.clear();
-        Q_EMIT window.syncNowRequested();
+        driver.trigger("syncNowAction");
         WAIT_VERIFY(!ended.isEmpty());
     }
     QVERIFY(!question());
     QCOMPARE(unsynced(), 11);
 
-    action("Server certificate…")->trigger();
-    QVERIFY(question()->text().contains(QStringLiteral("another certificate")));
+    driver.trigger("certificateAction");
+    QVERIFY(question() && question()->text() != unknownCertificateText);
     trust();
     QTRY_COMPARE_WITH_TIMEOUT(unsynced(), 0, 30'000);
-    WAIT_VERIFY(!says("Certificate not trusted"));
+    WAIT_VERIFY(!driver.showsText(untrustedStatus));
+    QVERIFY(!driver.action("certificateAction").isVisible());
     const auto store = Connection::open(folder.databasePath());
     QVERIFY(store && audit(**store).value().clean());
 }

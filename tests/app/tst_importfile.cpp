@@ -300,7 +300,7 @@ void TestImportFile::saysWhatIsWrongWithAFile()
     QTEST(lines, "badLines");
 
     const ImportReport missing = take(data(), path("no such file.csv"));
-    QVERIFY(missing.error && missing.error->detail.contains(QStringLiteral("cannot be read")));
+    QVERIFY(missing.error && missing.error->detail.contains(path("no such file.csv")));
     QVERIFY(take(data(), m_folder->path()).error);
 }
 
@@ -326,7 +326,7 @@ void TestImportFile::aFullDiskLosesNothing()
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
         const auto exported = exportEntries(data(), account, path("all.csv"), ExistingFile::Replace,
                                             [](qint64) { return true; });
-        QVERIFY(!exported && exported.error().detail.contains(QStringLiteral("cannot be written")));
+        QVERIFY(!exported && exported.error().detail.contains(path("all.csv")));
     }
     QCOMPARE(read("all.csv"), QByteArray("earlier"));
     QCOMPARE(all(data()).size(), 10);

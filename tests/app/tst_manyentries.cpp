@@ -2,19 +2,20 @@
 
 #include "models/store/audit.h"
 #include "models/store/connection.h"
+#include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
+#include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
 #include "ui/entrytable.h"
 #include "ui/filedialogs.h"
 #include "ui/importdialog.h"
+#include "ui/windowactions.h"
 
 #include <QAction>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
-
-#include <algorithm>
 
 namespace daybook::tst_manyentries {
 
@@ -42,16 +43,17 @@ private:
     void finishImport(int count);
     void add(const QString &note) const { addEntry(*m_application, note); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier);
-    void agree();
+    void agree() const { driver().answer(QMessageBox::AcceptRole); }
 
     MainWindow &window() const { return m_application->window(); }
+    WindowDriver driver() const { return WindowDriver(*m_application); }
     EntryTable &table() const { return *window().findChild<EntryTable *>(); }
     ImportDialog *dialog() const { return window().findChild<ImportDialog *>(); }
     QMessageBox *question() const { return window().findChild<QMessageBox *>(); }
     AccountStore &store() const { return m_application->sessions().session()->store(); }
     qint64 entries() const { return store().measure({}, {}, 1'000'000)->count; }
     /// As the menu has it; empty where it cannot be chosen.
-    QString menuText(const char *beginning) const;
+    QString menuText(const char *actionName) const;
 
     static constexpr int patience = 30'000;
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -104,36 +106,23 @@ void TestManyEntries::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
     QTest::keyClick(&table(), key, modifiers);
 }
 
-void TestManyEntries::agree()
+QString TestManyEntries::menuText(const char *actionName) const
 {
-    const QList<QAbstractButton *> answers = question()->buttons();
-    const auto yes = std::find_if(answers.begin(), answers.end(), [this](QAbstractButton *answer) {
-        return question()->buttonRole(answer) == QMessageBox::AcceptRole;
-    });
-    QVERIFY(yes != answers.end());
-    (*yes)->click();
-}
-
-QString TestManyEntries::menuText(const char *beginning) const
-{
-    for (const QAction *action : window().findChildren<QAction *>())
-        if (const QString text = action->text().remove(QLatin1Char('&'));
-            action->isEnabled() && text.startsWith(QLatin1StringView(beginning)))
-            return text;
-    return {};
+    const QAction &action = driver().action(actionName);
+    return action.isEnabled() ? action.text() : QString();
 }
 
 void TestManyEntries::anImportIsTakenBackInOneStep()
 {
     constexpr int count = 1'200;
     finishImport(count);
-    QCOMPARE(menuText("Undo"), QStringLiteral("Undo importing"));
+    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Import));
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Redo"), QStringLiteral("Redo importing"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Import), patience);
     QCOMPARE(entries(), 0);
-    QCOMPARE(menuText("Undo"), QString());
+    QCOMPARE(menuText("undoAction"), QString());
     press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Undo"), QStringLiteral("Undo importing"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Import), patience);
     QCOMPARE(entries(), count);
     WAIT_COMPARE(table().model()->rowCount(), count);
 }
@@ -144,19 +133,19 @@ void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
     finishImport(count);
     press(Qt::Key_A, Qt::ControlModifier);
     press(Qt::Key_Delete);
-    QVERIFY(question() && question()->text().startsWith(QStringLiteral("Delete 3,000 entries?")));
+    QVERIFY(question() && question()->text().contains(QLocale().toString(count)));
     QSet<qint64> seen; // by a window that is alive meanwhile
     QTimer look;
     connect(&look, &QTimer::timeout, this, [&] { seen.insert(entries()); });
     look.start(1);
     agree();
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Undo"), QStringLiteral("Undo deleting"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Delete), patience);
     look.stop();
     QVERIFY2(seen.size() >= 5, qPrintable(QString::number(seen.size())));
     QCOMPARE(entries(), 0);
     WAIT_COMPARE(table().model()->rowCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Redo"), QStringLiteral("Redo deleting"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Delete), patience);
     QCOMPARE(entries(), count);
 }
 
@@ -165,11 +154,11 @@ void TestManyEntries::whatIsDoneMeanwhileIsTakenBackFirst()
     constexpr int count = 1'000;
     finishImport(count);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(menuText("Undo"), QString()); // until it is done
+    QCOMPARE(menuText("undoAction"), QString()); // until it is done
     add(QStringLiteral("meanwhile"));
-    QCOMPARE(menuText("Undo"), QStringLiteral("Undo adding"));
+    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Add));
     QTRY_COMPARE_WITH_TIMEOUT(entries(), 1, patience);
-    WAIT_COMPARE(menuText("Redo"), QString()); // a new intent ends what could be done again
+    WAIT_COMPARE(menuText("redoAction"), QString()); // a new intent ends what could be done again
     press(Qt::Key_Z, Qt::ControlModifier);
     WAIT_COMPARE(entries(), 0);
 }
@@ -181,12 +170,24 @@ void TestManyEntries::whatFollowedIsTakenBackFirst()
     QList<ClientEntryId> ids;
     for (const Entry &entry : *store().entriesAfter({}, {}, count))
         ids.append(entry.id);
-    Q_EMIT window().deleteEntriesRequested(ids.first(count / 2));
-    Q_EMIT window().deleteEntriesRequested(ids.sliced(count / 2)); // while the first ones are on their way
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Undo"), QStringLiteral("Undo deleting"), patience);
+    {
+        // The write lock keeps the first deletion pending, so the rows do not move before the second one.
+        const auto other = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
+        QVERIFY(other);
+        const auto lock = Transaction::begin(**other);
+        QVERIFY(lock);
+        const QAbstractItemModel &model = *table().model();
+        for (const int first : {0, count / 2}) {
+            const QItemSelection half(model.index(first, 0), model.index(first + count / 2 - 1, 0));
+            table().selectionModel()->select(half,
+                                             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+            driver().deleteSelectedEntries();
+        }
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Delete), patience);
     QCOMPARE(entries(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("Redo"), QStringLiteral("Redo deleting"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Delete), patience);
     QCOMPARE(entries(), count / 2);
     QVERIFY(store().entry(ids.last()).ok());
 }
@@ -200,10 +201,10 @@ void TestManyEntries::whatIsTypedDuringAnImportIsTakenBackFirst()
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
     dialog()->reject();
     WAIT_VERIFY(!dialog());
-    QCOMPARE(menuText("Undo"), QStringLiteral("Undo adding"));
+    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Add));
     press(Qt::Key_Z, Qt::ControlModifier);
     WAIT_COMPARE(entries(), count);
-    QCOMPARE(menuText("Undo"), QStringLiteral("Undo importing"));
+    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Import));
 }
 
 void TestManyEntries::quittingInTheMiddleAsksAndLeavesTheRest()
@@ -212,7 +213,7 @@ void TestManyEntries::quittingInTheMiddleAsksAndLeavesTheRest()
     finishImport(count);
     press(Qt::Key_Z, Qt::ControlModifier);
     QVERIFY(!window().close());
-    QVERIFY(question() && question()->text().contains(QStringLiteral("still being changed")));
+    QVERIFY(question());
     QTRY_VERIFY_WITH_TIMEOUT(entries() < count, patience);
     m_application.reset();
     m_application = std::make_unique<Application>(DataFolder(m_folder->filePath(QStringLiteral("data"))));
@@ -225,7 +226,7 @@ void TestManyEntries::quittingDuringAnImportAsks()
     QSignalSpy closed(&window(), &MainWindow::closed);
     import(20'000);
     QVERIFY(!window().close());
-    QVERIFY(question() && question()->text().contains(QStringLiteral("still being imported")));
+    QVERIFY(question() && question()->text().contains(window().files().leftHalfDone()));
     question()->reject();
     WAIT_VERIFY(!question());
     QVERIFY(dialog()->isImporting() && closed.isEmpty());

@@ -2,18 +2,18 @@
 
 #include "models/store/audit.h"
 #include "models/store/connection.h"
+#include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/conflictdialog.h"
 #include "ui/entrytable.h"
+#include "ui/factsbar.h"
 #include "ui/filterbar.h"
 #include "ui/messageline.h"
+#include "ui/windowactions.h"
 
 #include <QAction>
 #include <QComboBox>
-#include <QLabel>
-#include <QPushButton>
-#include <QSignalSpy>
 #include <QTemporaryDir>
 
 #include <functional>
@@ -35,39 +35,30 @@ public:
 
     void signIn(const QUrl &server, const QString &password)
     {
-        QSignalSpy signedIn(&m_application.sessions(), &SessionController::signedIn);
-        Q_EMIT window().signInRequested(server.toString(), QStringLiteral("ana"), password, true);
-        QVERIFY(signedIn.wait(patience));
+        driver().signIn(server, QStringLiteral("ana"), password);
     }
 
     ClientEntryId add(qint64 value)
     {
-        EntryFields fields;
-        fields.value = *DecimalValue::fromThousandths(value * 1000);
-        fields.category = QStringLiteral("Weight");
-        fields.recordedAt = recordedHere(m_application.clock().now());
-        Q_EMIT window().addEntryRequested(fields);
+        driver().addEntry(QString::number(value), QStringLiteral("Weight"));
         return store().entriesAfter({}, {}, 1)->first().id;
     }
 
     void edit(const ClientEntryId &id, qint64 value, const QString &note = {})
     {
-        const Entry now = *store().entry(id);
-        EntryFields fields = now.fields;
-        fields.value = *DecimalValue::fromThousandths(value * 1000);
-        fields.note = note;
-        Q_EMIT window().editEntryRequested(
-            {id, now.fields, now.server ? std::optional(now.server->version) : std::nullopt, fields});
+        driver().editEntry(id, QString::number(value), note);
     }
 
-    void remove(const ClientEntryId &id) { Q_EMIT window().deleteEntriesRequested({id}); }
-    void workOffline(bool offline) { Q_EMIT window().workOfflineRequested(offline); }
-    void trigger(const char *text)
+    void remove(const ClientEntryId &id)
     {
-        for (QAction *action : window().findChildren<QAction *>())
-            if (action->text().remove(QLatin1Char('&')) == QString::fromUtf8(text))
-                return action->trigger();
-        qFatal("no action %s", text);
+        driver().selectEntry(id);
+        driver().deleteSelectedEntries();
+    }
+    void workOffline(bool offline) { driver().setWorkingOffline(offline); }
+    void trigger(const char *actionName, const QString &expectedText)
+    {
+        QCOMPARE(driver().action(actionName).text(), expectedText);
+        driver().trigger(actionName);
     }
 
     /// `72 note`, with the badge where it is not synced; empty where there is none.
@@ -87,27 +78,29 @@ public:
         return window().findChild<FilterBar *>()->findChild<QComboBox *>()->findText(category) > 0;
     }
 
-    bool says(const char *text)
+    bool showsSessionExpired()
     {
-        const QList<QLabel *> labels = window().findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [text](const QLabel *label) {
-            return label->isVisible() && label->text() == QLatin1StringView(text);
-        });
+        const WindowFacts facts = m_application.sessions().session()->facts();
+        return facts.connection == WindowFacts::Connection::SignInAgain &&
+               driver().showsText(stateText(facts).section(u'\n', 0, 0));
     }
 
     /// Opens the dialog of the only conflict as the menu does.
     ConflictDialog *conflict()
     {
-        trigger("Conflicts");
+        driver().trigger("conflictsFilterAction");
         auto &table = *window().findChild<EntryTable *>();
         if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, patience))
             return nullptr;
-        table.selectRow(0);
-        trigger("Decide conflict…");
+        table.selectAt(0, {});
+        if (!QTest::qWaitFor([this] { return driver().action("decideAction").isEnabled(); }, testTimeoutMs))
+            return nullptr;
+        driver().trigger("decideAction");
         return window().findChild<ConflictDialog *>();
     }
 
     MainWindow &window() { return m_application.window(); }
+    WindowDriver driver() { return WindowDriver(m_application); }
     AccountStore &store() { return m_application.sessions().session()->store(); }
     bool isSound() const
     {
@@ -119,14 +112,6 @@ private:
     QString m_path;
     Application m_application;
 };
-
-void press(const QWidget *dialog, const char *text)
-{
-    for (QPushButton *button : dialog->findChildren<QPushButton *>())
-        if (button->text().remove(QLatin1Char('&')) == QString::fromUtf8(text))
-            return button->click();
-    qFatal("no button %s", text);
-}
 
 } // namespace
 
@@ -223,9 +208,9 @@ void TestTwoDesks::aConflictIsDecidedOnceForBoth_data()
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::addColumn<int>("entries");
-    QTest::newRow("mine") << QStringLiteral("Keep mine") << QStringLiteral("73 ") << 1;
-    QTest::newRow("theirs") << QStringLiteral("Keep theirs") << QStringLiteral("74 home") << 1;
-    QTest::newRow("both") << QStringLiteral("Keep both as two entries") << QStringLiteral("74 home") << 2;
+    QTest::newRow("mine") << QStringLiteral("keepMineButton") << QStringLiteral("73 ") << 1;
+    QTest::newRow("theirs") << QStringLiteral("keepTheirsButton") << QStringLiteral("74 home") << 1;
+    QTest::newRow("both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
 }
 
 void TestTwoDesks::aConflictIsDecidedOnceForBoth()
@@ -236,8 +221,8 @@ void TestTwoDesks::aConflictIsDecidedOnceForBoth()
     const ClientEntryId id = contested();
     const QPointer<ConflictDialog> dialog = m_work->conflict();
     QVERIFY(dialog);
-    press(dialog, qPrintable(choice));
-    press(dialog, "Save");
+    WindowDriver::click(*dialog, qPrintable(choice));
+    WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, entry));
     QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, patience);
@@ -249,10 +234,10 @@ void TestTwoDesks::aDeletionIsDecidedOnceForBoth_data()
     QTest::addColumn<bool>("isGoneAtHome");
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
-    QTest::newRow("bring back") << true << QStringLiteral("Bring it back") << QStringLiteral("73 ");
-    QTest::newRow("let go") << true << QStringLiteral("Let it go") << QString();
-    QTest::newRow("delete") << false << QStringLiteral("Delete it") << QString();
-    QTest::newRow("keep") << false << QStringLiteral("Keep it") << QStringLiteral("74 ");
+    QTest::newRow("bring back") << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
+    QTest::newRow("let go") << true << QStringLiteral("keepTheirsButton") << QString();
+    QTest::newRow("delete") << false << QStringLiteral("keepMineButton") << QString();
+    QTest::newRow("keep") << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
 }
 
 void TestTwoDesks::aDeletionIsDecidedOnceForBoth()
@@ -267,8 +252,8 @@ void TestTwoDesks::aDeletionIsDecidedOnceForBoth()
     const ClientEntryId id = isGoneAtHome ? contested(remove, edit(73)) : contested(edit(74), remove);
     const QPointer<ConflictDialog> dialog = m_work->conflict();
     QVERIFY(dialog);
-    press(dialog, qPrintable(choice));
-    press(dialog, "Save");
+    WindowDriver::click(*dialog, qPrintable(choice));
+    WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, entry));
 }
@@ -278,11 +263,12 @@ void TestTwoDesks::aChangeWhileDecidingIsSeen()
     const ClientEntryId id = contested();
     const QPointer<ConflictDialog> dialog = m_work->conflict();
     QVERIFY(dialog);
-    press(dialog, "Keep mine");
-    m_home->edit(id, 75, QStringLiteral("home"));
+    WindowDriver::click(*dialog, "keepMineButton");
     const auto *message = dialog->findChild<MessageLine *>();
-    QTRY_VERIFY_WITH_TIMEOUT(message->text().contains(QStringLiteral("changed again")), patience);
-    press(dialog, "Save");
+    QVERIFY(!message->isVisible());
+    m_home->edit(id, 75, QStringLiteral("home"));
+    WAIT_VERIFY(message->isVisible());
+    WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, QStringLiteral("73 ")));
 }
@@ -293,7 +279,7 @@ void TestTwoDesks::undoOfADeletionBringsTheEntryBackForBoth()
     QVERIFY(agree(id, QStringLiteral("72 ")));
     m_home->remove(id);
     QVERIFY(agree(id, {}));
-    m_home->trigger("Undo deleting");
+    m_home->trigger("undoAction", undoText(IntentKind::Delete));
     QVERIFY(agree(id, QStringLiteral("72 ")));
 }
 
@@ -306,16 +292,17 @@ void TestTwoDesks::undoLeavesWhatTheOtherDid()
     QVERIFY(agree(id, QStringLiteral("73 ")));
     m_work->edit(id, 73, QStringLiteral("work"));
     QVERIFY(agree(id, QStringLiteral("73 work")));
-    m_home->trigger("Undo editing");
+    m_home->trigger("undoAction", undoText(IntentKind::Edit));
     QVERIFY(agree(id, QStringLiteral("72 work")));
     m_work->edit(id, 74, QStringLiteral("work"));
     QVERIFY(agree(id, QStringLiteral("74 work")));
-    m_home->trigger("Redo editing"); // of the same value: that is for the person to decide
+    m_home->trigger("redoAction",
+                    redoText(IntentKind::Edit)); // of the same value: that is for the person to decide
     QTRY_COMPARE_WITH_TIMEOUT(m_home->shown(id), QStringLiteral("73 work conflict"), patience);
     const QPointer<ConflictDialog> dialog = m_home->conflict();
     QVERIFY(dialog);
-    press(dialog, "Keep theirs");
-    press(dialog, "Save");
+    WindowDriver::click(*dialog, "keepTheirsButton");
+    WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(agree(id, QStringLiteral("74 work")));
 }
@@ -328,7 +315,7 @@ void TestTwoDesks::aRemovedAccountStopsNobody()
                             QStringLiteral("ana"), QStringLiteral("--yes")}),
              0);
     const ClientEntryId id = m_home->add(73);
-    QTRY_VERIFY_WITH_TIMEOUT(m_home->says("Sign in again"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_home->showsSessionExpired(), patience);
     QVERIFY(!QApplication::activeModalWidget());
     m_home->edit(id, 74);
     QCOMPARE(m_home->shown(id), QStringLiteral("74 "));

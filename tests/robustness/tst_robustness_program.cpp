@@ -4,18 +4,18 @@
 #include "models/store/statement.h"
 #include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
+#include "tests/app/windowdriver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/filedialogs.h"
 #include "ui/importdialog.h"
+#include "ui/problemtext.h"
 #include "ui/storeproblem.h"
 
 #include <QElapsedTimer>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSignalSpy>
 #include <QTemporaryDir>
 
 #include <unistd.h>
@@ -51,22 +51,14 @@ private:
         const QString password = QStringLiteral("correct horse battery");
         QVERIFY(m_server->addAccount(QStringLiteral("ana"), password));
         QVERIFY(m_server->start());
-        QSignalSpy signedIn(&m_application->sessions(), &SessionController::signedIn);
-        Q_EMIT window().signInRequested(m_server->url().toString(), QStringLiteral("ana"), password, true);
-        QVERIFY(signedIn.wait(patience));
+        driver().signIn(m_server->url(), QStringLiteral("ana"), password);
     }
     void add(const QString &note) const { addEntry(*m_application, note); }
     DataFolder data() const { return DataFolder(m_folder->filePath(QStringLiteral("data"))); }
     MainWindow &window() const { return m_application->window(); }
     AccountStore &store() const { return m_application->sessions().session()->store(); }
     QStringList notes() const { return notesIn(*m_application); }
-    bool says(const char *words) const
-    {
-        const QList<QLabel *> labels = window().findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [words](const QLabel *label) {
-            return label->isVisible() && label->text().contains(QLatin1StringView(words));
-        });
-    }
+    WindowDriver driver() const { return WindowDriver(*m_application); }
 
     static constexpr int patience = 30'000;
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -76,11 +68,13 @@ private:
 
 namespace {
 
+QString fullText(const QMessageBox &box) { return box.text() + QLatin1Char('\n') + box.informativeText(); }
+
 /// Chooses one answer after the other in dialogs that are waited for, and keeps what they said.
 class Answers
 {
 public:
-    explicit Answers(QStringList buttons) : m_buttons(std::move(buttons))
+    explicit Answers(QList<QMessageBox::ButtonRole> buttons) : m_buttons(std::move(buttons))
     {
         QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { answer(); });
         m_timer.start(1);
@@ -95,16 +89,16 @@ private:
         if (!box || m_buttons.isEmpty())
             return;
         for (QAbstractButton *button : box->buttons()) {
-            if (button->text().remove(QLatin1Char('&')) != m_buttons.first())
+            if (box->buttonRole(button) != m_buttons.first())
                 continue;
             m_buttons.removeFirst();
-            m_heard += box->text() + QLatin1Char('\n') + box->informativeText();
+            m_heard += fullText(*box);
             button->click();
             return;
         }
     }
 
-    QStringList m_buttons;
+    QList<QMessageBox::ButtonRole> m_buttons;
     QStringList m_heard;
     QTimer m_timer;
 };
@@ -164,26 +158,27 @@ void TestRobustnessProgram::r24_aFullDiskLosesNothing()
     {
         const FullDisk full;
         QTest::keyClick(value, Qt::Key_Return);
-        QVERIFY(says("The disk is full; nothing was saved."));
+        const Error diskFull{ErrorKind::DiskFull, {}};
+        QVERIFY(driver().showsText(errorText(diskFull)));
         QCOMPARE(value->text(), QStringLiteral("72.4"));
-        EntryFields fields = entry.fields;
-        fields.note = QStringLiteral("edited");
-        Q_EMIT window().editEntryRequested({entry.id, entry.fields, {}, fields});
+        driver().editEntry(entry.id, QStringLiteral("0"), QStringLiteral("edited"));
+        auto *editor = driver().dialog<EntryEditor>();
+        QVERIFY(editor);
+        editor->reject();
         m_server->resume();
-        QTRY_VERIFY_WITH_TIMEOUT(says("Syncing has stopped: the disk is full."), patience);
+        WAIT_VERIFY(driver().showsText(serviceErrorText(diskFull)));
         QCOMPARE(notes(), QStringList{QStringLiteral("on its way")});
     }
     QTest::keyClick(value, Qt::Key_Return);
     QCOMPARE(value->text(), QString());
-    Q_EMIT window().syncNowRequested();
+    driver().trigger("syncNowAction");
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
     QCOMPARE(notes().size(), 2);
 
     m_application.reset();
     QVERIFY(QDir().rename(data().path(), m_folder->filePath(QStringLiteral("former"))));
     start(); // as on another computer: what the server has
-    Q_EMIT window().signInRequested(m_server->url().toString(), QStringLiteral("ana"),
-                                    QStringLiteral("correct horse battery"), true);
+    driver().signIn(m_server->url(), QStringLiteral("ana"), QStringLiteral("correct horse battery"));
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, patience);
 }
 
@@ -201,10 +196,10 @@ void TestRobustnessProgram::r26_aDamagedStoreIsRescuedAtTheStart()
     const auto started = damaged.start();
     QVERIFY(!started);
     QCOMPARE(started.error().kind, ErrorKind::StoreCorrupt);
-    const Answers answers({QStringLiteral("Rescue entries"), QStringLiteral("OK")});
+    const Answers answers({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
     QVERIFY(helpWithStore(started.error(), data()));
-    QVERIFY(answers.heard().first().contains(QStringLiteral("The data file is damaged.")));
-    QVERIFY(answers.heard().last().contains(QStringLiteral("Entries rescued: 3")));
+    QCOMPARE(answers.heard().first(), fullText(StoreProblem(started.error(), data().path())));
+    QVERIFY(answers.heard().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
     start();
     QCOMPARE(notes().size(), 3);
 }
@@ -215,7 +210,7 @@ void TestRobustnessProgram::r26_damageFoundMeanwhileLeadsToARescue()
     QTimer::singleShot(0, &window(), [this] {
         Q_EMIT m_application->sessions().session()->model().readFailed({ErrorKind::StoreCorrupt, {}});
     });
-    const Answers answers({QStringLiteral("Rescue entries"), QStringLiteral("OK")});
+    const Answers answers({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
     QCOMPARE(QApplication::exec(), Application::rescueWanted);
     m_application.reset();
     QVERIFY(rescueStore(data()));
@@ -226,19 +221,17 @@ void TestRobustnessProgram::r26_damageFoundMeanwhileLeadsToARescue()
 void TestRobustnessProgram::whatIsInTheWayIsExplained_data()
 {
     QTest::addColumn<QString>("trouble");
-    QTest::addColumn<QString>("answer");
-    QTest::addColumn<QString>("words");
-    QTest::newRow("a newer store") << QStringLiteral("newer") << QStringLiteral("Quit")
-                                   << QStringLiteral("Install the latest version");
-    QTest::newRow("a read-only folder")
-        << QStringLiteral("read-only") << QStringLiteral("Try again") << QStringLiteral("may not write");
+    QTest::addColumn<ErrorKind>("kind");
+    QTest::newRow("a newer store") << QStringLiteral("newer") << ErrorKind::StoreTooNew;
+    QTest::newRow("a read-only folder") << QStringLiteral("read-only") << ErrorKind::StoreReadOnly;
 }
 
 void TestRobustnessProgram::whatIsInTheWayIsExplained()
 {
     QFETCH(const QString, trouble);
-    QFETCH(const QString, answer);
-    QFETCH(const QString, words);
+    QFETCH(const ErrorKind, kind);
+    const QString explanation = fullText(StoreProblem({kind, {}}, data().path()));
+    QVERIFY(explanation != fullText(StoreProblem({ErrorKind::StoreUnavailable, {}}, data().path())));
     const bool isNewer = trouble == QLatin1String("newer");
     const QString path = data().databasePath();
     if (isNewer)
@@ -254,9 +247,9 @@ void TestRobustnessProgram::whatIsInTheWayIsExplained()
             nobody.emplace();
         const auto opened = Connection::open(path);
         QVERIFY(!opened);
-        const Answers answers({answer});
+        const Answers answers({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
         QCOMPARE(helpWithStore(opened.error(), data()), !isNewer);
-        QVERIFY2(answers.heard().first().contains(words), qPrintable(answers.heard().first()));
+        QCOMPARE(answers.heard().first(), explanation);
     }
     QCOMPARE(QFileInfo(path).lastModified(), before);
     QVERIFY(QFile::setPermissions(data().path(), enterable | QFile::WriteOwner));

@@ -1,0 +1,226 @@
+#pragma once
+
+#include "app/application.h"
+#include "tests/support/testing.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/entryeditor.h"
+#include "ui/entrytable.h"
+#include "ui/signindialog.h"
+#include "ui/signoutdialog.h"
+
+#include <QAction>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace daybook {
+
+/// Operates the main window of an Application through its actions and widgets.
+///
+/// A function fails the current test if a control that it needs is unavailable. Only the functions that are
+/// documented to wait process events.
+class WindowDriver
+{
+public:
+    explicit WindowDriver(Application &application) : m_application(application) {}
+
+    QAction &action(const char *name) const { return *childNamed<QAction>(window(), name); }
+
+    /// Returns the visible dialog of type \p T, or null. Ignores closed dialogs that are not yet deleted.
+    template<typename T>
+    T *dialog(const char *name = nullptr) const
+    {
+        for (T *candidate : window().findChildren<T *>()) {
+            if (candidate->isVisible() && (!name || candidate->objectName() == QLatin1StringView(name)))
+                return candidate;
+        }
+        return nullptr;
+    }
+
+    /// Returns true if a visible label has exactly this \p text.
+    bool showsText(const QString &text) const
+    {
+        const QList<QLabel *> labels = window().findChildren<QLabel *>();
+        return std::any_of(labels.begin(), labels.end(), [&text](const QLabel *label) {
+            return label->isVisible() && label->text() == text;
+        });
+    }
+
+    void trigger(const char *name) const
+    {
+        QVERIFY2(action(name).isEnabled(), name);
+        action(name).trigger();
+    }
+
+    static void click(const QWidget &parent, const char *name)
+    {
+        auto *button = childNamed<QAbstractButton>(parent, name);
+        QVERIFY2(button->isEnabled(), name);
+        button->click();
+    }
+
+    /// Clicks the button that has \p role in the visible message box.
+    void answer(QMessageBox::ButtonRole role) const
+    {
+        const auto *box = dialog<QMessageBox>();
+        QVERIFY(box);
+        for (QAbstractButton *button : box->buttons()) {
+            if (box->buttonRole(button) == role)
+                return button->click();
+        }
+        QFAIL("The message box has no button with this role");
+    }
+
+    void addEntry(const QString &value, const QString &category = {}, const QString &note = {}) const
+    {
+        childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
+        childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(category);
+        childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
+        click(window(), "quickEntrySaveButton");
+    }
+
+    /// Waits until the table shows the stored state of the entry, then selects its row.
+    void selectEntry(const ClientEntryId &id) const
+    {
+        int row = -1;
+        WAIT_VERIFY((row = upToDateRow(id)) >= 0);
+        table().selectAt(row, {});
+    }
+
+    /// Waits for the entry, then changes it in the editor. The editor stays open if saving fails.
+    void editEntry(const ClientEntryId &id, const QString &value, const QString &note) const
+    {
+        WAIT_VERIFY(!window().findChild<EntryEditor *>());
+        selectEntry(id);
+        trigger("editAction");
+        const auto *editor = dialog<EntryEditor>();
+        QVERIFY(editor);
+        auto *valueEdit = childNamed<QLineEdit>(*editor, "valueEdit");
+        valueEdit->selectAll();
+        valueEdit->insert(value);
+        auto *noteEdit = childNamed<QPlainTextEdit>(*editor, "noteEdit");
+        noteEdit->selectAll();
+        noteEdit->insertPlainText(note);
+        editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
+    }
+
+    void deleteSelectedEntries() const
+    {
+        trigger("removeAction");
+        answer(QMessageBox::AcceptRole);
+    }
+
+    /// Toggles offline mode and waits until the sync service reports the new mode.
+    void setWorkingOffline(bool offline) const
+    {
+        WAIT_COMPARE(action("workOfflineAction").isChecked(), !offline);
+        trigger("workOfflineAction");
+        WAIT_COMPARE(session().facts().connection == WindowFacts::Connection::WorkingOffline, offline);
+    }
+
+    /// Opens the sign-in dialog, fills it in and submits it. Switches accounts if a user is signed in.
+    void submitSignIn(const QUrl &server, const QString &username, const QString &password) const
+    {
+        triggerAndConfirm(session().account().isLocalOnly() ? "signInAction" : "switchAccountAction");
+        const auto *form = dialog<SignInDialog>();
+        QVERIFY(form);
+        childNamed<QLineEdit>(*form, "serverEdit")->setText(server.toString());
+        childNamed<QLineEdit>(*form, "usernameEdit")->setText(username);
+        childNamed<QLineEdit>(*form, "passwordEdit")->setText(password);
+        childNamed<QAbstractButton>(*form, "keepInFileCheckBox")->setChecked(true);
+        click(*form, "signInButton");
+    }
+
+    /// Calls submitSignIn() and waits until the account is open.
+    void signIn(const QUrl &server, const QString &username, const QString &password) const
+    {
+        submitSignIn(server, username, password);
+        WAIT_VERIFY(!window().findChild<SignInDialog *>());
+        QCOMPARE(session().account().username, username);
+    }
+
+    /// Signs out and keeps unsynced changes on this device.
+    void signOut() const
+    {
+        if (const SignOutDialog *form = beginSignOut())
+            click(*form, "signOutButton");
+        QVERIFY(session().account().isLocalOnly());
+    }
+
+    /// Starts a sign-out that discards the unsynced changes.
+    void discardAndSignOut() const
+    {
+        const SignOutDialog *form = beginSignOut();
+        QVERIFY(form);
+        click(*form, "discardRadioButton");
+        childNamed<QLineEdit>(*form, "confirmationEdit")->setText(session().account().username);
+        click(*form, "signOutButton");
+    }
+
+    /// Starts a sign-out that exports the unsynced changes to \p path.
+    void exportAndSignOut(const QString &path) const
+    {
+        const SignOutDialog *form = beginSignOut();
+        QVERIFY(form);
+        click(*form, "exportRadioButton");
+        click(*form, "signOutButton");
+        auto *chooser = dialog<QFileDialog>();
+        QVERIFY(chooser);
+        Q_EMIT chooser->fileSelected(path); // The file dialog may be native and have no widgets.
+        chooser->close();
+    }
+
+    /// Starts moving the entries that have no account into the current account.
+    void adoptLocalEntries() const
+    {
+        trigger("adoptEntriesAction");
+        answer(QMessageBox::AcceptRole);
+    }
+
+private:
+    MainWindow &window() const { return m_application.window(); }
+    AccountSession &session() const { return *m_application.sessions().session(); }
+    EntryTable &table() const { return *window().findChild<EntryTable *>(); }
+
+    /// Dismisses an open message box, triggers the action and accepts the confirmations that follow.
+    void triggerAndConfirm(const char *name) const
+    {
+        if (dialog<QMessageBox>())
+            answer(QMessageBox::RejectRole);
+        trigger(name);
+        while (dialog<QMessageBox>() && !QTest::currentTestFailed())
+            answer(QMessageBox::AcceptRole);
+    }
+
+    /// Returns the sign-out dialog, or null if signing out did not need it.
+    SignOutDialog *beginSignOut() const
+    {
+        if (!dialog<SignOutDialog>())
+            triggerAndConfirm("signOutAction");
+        return dialog<SignOutDialog>();
+    }
+
+    /// Returns the row of the entry, or -1 if the row is missing or lags behind the store.
+    int upToDateRow(const ClientEntryId &id) const
+    {
+        const auto stored = session().store().entry(id);
+        const QAbstractItemModel &model = *table().model();
+        for (int row = 0; stored && row < model.rowCount(); ++row) {
+            const auto shown = model.index(row, 0).data(EntryTableModel::EntryRole).value<Entry>();
+            if (shown.id == id && shown.fields == stored->fields && shown.server == stored->server)
+                return row;
+        }
+        return -1;
+    }
+
+    Application &m_application;
+};
+
+} // namespace daybook
