@@ -33,6 +33,7 @@ private Q_SLOTS:
         const Reply reply = client.receive();
         QCOMPARE(reply.head.left(20), "HTTP/1.1 201 Created");
         QCOMPARE(reply.header("Daybook-Protocol"), "1");
+        QCOMPARE(reply.header("Cache-Control"), "no-store");
         QCOMPARE(reply.header("Content-Type"), "application/json");
         QCOMPARE(reply.header("Content-Length"), "2");
         QCOMPARE(reply.header("Location"), "/x");

@@ -148,6 +148,7 @@ private Q_SLOTS:
         QCOMPARE(reply.header("Content-Type"), "application/problem+json");
         QCOMPARE(reply.header("Connection"), "close");
         QCOMPARE(reply.header("Daybook-Protocol"), "1");
+        QCOMPARE(reply.header("Cache-Control"), "no-store");
         QVERIFY(client.isClosedByServer());
         QCOMPARE(server.seen(), QList<QByteArray>());
     }
