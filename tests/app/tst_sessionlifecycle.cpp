@@ -1,0 +1,143 @@
+#include "app/application.h"
+#include "app/sessionend.h"
+#include "tests/app/entriesinwindow.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
+#include "ui/messageline.h"
+
+#include <QSignalSpy>
+#include <QTcpServer>
+#include <QTemporaryDir>
+
+#include <memory>
+
+namespace daybook::tst_sessionlifecycle {
+
+using namespace Qt::StringLiterals;
+
+/// Tests offline mode and sign-out in the application, against a real server.
+class TestSessionLifecycle : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
+        m_server = std::make_unique<ServerProcess>(m_folder->filePath(u"server.sqlite"_s));
+        QVERIFY(m_server->addAccount(u"ana"_s, m_password) && m_server->start());
+        QVERIFY(restart());
+        QVERIFY(signIn());
+        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+    }
+
+    void cleanup()
+    {
+        m_application.reset();
+        m_server.reset();
+    }
+
+    void offlineModeSurvivesRestart()
+    {
+        setWorkingOffline(true);
+        WAIT_COMPARE(facts().connection, WindowFacts::Connection::WorkingOffline);
+        addEntry(*m_application, u"unsent"_s);
+        m_application.reset();
+        m_server->kill();
+        QTcpServer listener;
+        QVERIFY(listener.listen(QHostAddress::LocalHost, static_cast<quint16>(m_server->url().port())));
+
+        QVERIFY(restart());
+        WAIT_VERIFY(listener.hasPendingConnections() ||
+                    facts().connection == WindowFacts::Connection::WorkingOffline);
+        QCOMPARE(facts().queue.pending, 1);
+        m_application.reset();
+        QVERIFY(!listener.hasPendingConnections() && !listener.waitForNewConnection(0));
+
+        listener.close();
+        QVERIFY(m_server->start());
+        QVERIFY(restart());
+        setWorkingOffline(false);
+        WAIT_COMPARE(facts().queue.unfinished(), 0);
+        QVERIFY(restart());
+        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+    }
+
+    void offlineModeDefersInterruptedSignOut()
+    {
+        setWorkingOffline(true);
+        Account other = facts().account;
+        other.username = other.serverAccountId = u"other"_s;
+        m_application.reset();
+        // Simulates a process that was killed while it switched accounts.
+        QVERIFY(makeCurrent(dataFolder(), other));
+
+        QVERIFY(restart());
+        QVERIFY(!m_application->sessions().findChild<SessionEnd *>());
+        QCOMPARE(sessionsToEnd(dataFolder()).value().size(), 1);
+        setWorkingOffline(false);
+        WAIT_VERIFY(sessionsToEnd(dataFolder()).value().isEmpty());
+    }
+
+    void signOutResetsStoredOfflineMode()
+    {
+        setWorkingOffline(true);
+        m_application->sessions().signOut();
+        QVERIFY(signIn());
+        QVERIFY(restart());
+        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+    }
+
+    void signOutWarnsOnlyIfRevocationFails_data()
+    {
+        QTest::addColumn<bool>("isServerDown");
+        QTest::newRow("server up") << false;
+        QTest::newRow("server down") << true;
+    }
+
+    void signOutWarnsOnlyIfRevocationFails()
+    {
+        QFETCH(bool, isServerDown);
+        if (isServerDown)
+            m_server->kill();
+        m_application->sessions().signOut();
+        QVERIFY(facts().account.isLocalOnly());
+        WAIT_VERIFY(!m_application->sessions().findChild<SessionEnd *>());
+        const auto *message = m_application->window().centralWidget()->findChild<MessageLine *>(
+            QString(), Qt::FindDirectChildrenOnly);
+        QVERIFY(message);
+        QCOMPARE(message->isVisible(), isServerDown);
+    }
+
+private:
+    DataFolder dataFolder() const { return DataFolder(m_folder->filePath(u"data"_s)); }
+    WindowFacts facts() const { return m_application->sessions().session()->facts(); }
+    void setWorkingOffline(bool offline) { Q_EMIT m_application->window().workOfflineRequested(offline); }
+
+    bool restart()
+    {
+        m_application.reset();
+        m_application = std::make_unique<Application>(dataFolder());
+        return m_application->start().ok();
+    }
+
+    bool signIn()
+    {
+        QSignalSpy signedIn(&m_application->sessions(), &SessionController::signedIn);
+        m_application->sessions().signIn(m_server->url().toString(), u"ana"_s, m_password, true);
+        return signedIn.wait(testTimeoutMs);
+    }
+
+    const QString m_password = u"correct horse battery"_s;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ServerProcess> m_server;
+    std::unique_ptr<Application> m_application;
+};
+
+DAYBOOK_TEST(TestSessionLifecycle)
+
+} // namespace daybook::tst_sessionlifecycle
+
+#include "tst_sessionlifecycle.moc"
