@@ -19,6 +19,7 @@ private Q_SLOTS:
     void manualSyncEndsAWait();
     void aRefusedEntryIsCorrected();
     void aRefusedEntryDoesNotHoldOthers();
+    void proxyErrorForOldestEntryDoesNotEndSync();
     void editsAndDeletesArriveInOrder();
     void whatNeverLeftIsMerged();
     void anEditBehindALostReply();
@@ -152,6 +153,20 @@ void TestSync::aRefusedEntryDoesNotHoldOthers()
                                    .value(QLatin1String("entries"))
                                    .toArray();
     QCOMPARE(refused.size(), 2);
+}
+
+void TestSync::proxyErrorForOldestEntryDoesNotEndSync()
+{
+    const Installation other(m->path(QStringLiteral("other")));
+    QVERIFY(m->signInOn(other));
+    const ProgramEnd remote =
+        other.cli({QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--json")});
+    QCOMPARE(other.cli({QStringLiteral("sync")}).exitCode, 0);
+    m->addedId(QStringLiteral("2"));
+    const QString newer = m->addedId(QStringLiteral("3"));
+    m->sync({QStringLiteral("--fault"), QStringLiteral("status=502,times=1")});
+    QCOMPARE(m->stateOf(newer), QStringLiteral("synced"));
+    QCOMPARE(m->stateOf(field(remote.json(), "clientEntryId")), QStringLiteral("synced"));
 }
 
 void TestSync::editsAndDeletesArriveInOrder()
