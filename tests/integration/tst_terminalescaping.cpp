@@ -1,0 +1,62 @@
+#include "tests/support/program.h"
+#include "tests/support/testing.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+
+namespace daybook::tst_terminalescaping {
+
+using namespace Qt::StringLiterals;
+
+class TestTerminalEscaping : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void escapesControlCharacters_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        for (const int code : {0x08, 0x1B, 0x7F, 0x9B, 0x061C, 0x200F, 0x202E, 0x2066})
+            QTest::addRow("U+%04X", code)
+                << u"a%1z"_s.arg(QChar(code)) << QString::asprintf("a<U+%04X>z", code);
+        QTest::newRow("line feed") << u"a\nz"_s << u"a z"_s;
+        QTest::newRow("carriage return") << u"a\rz"_s << u"a z"_s;
+        const QString printable = u"체중 \u05D0 \U0001F469\u200D\U0001F4BB"_s;
+        QTest::newRow("printable") << printable << printable;
+    }
+
+    void escapesControlCharacters()
+    {
+        QFETCH(QString, text);
+        QFETCH(QString, expected);
+        const QTemporaryDir folder;
+        Installation client(folder.path());
+        client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
+        const QJsonObject entry =
+            client.cli({u"add"_s, u"1"_s, u"--category"_s, text, u"--note"_s, text, u"--json"_s}).json();
+        QCOMPARE(entry["note"_L1].toString(), text);
+        QCOMPARE(client.cli({u"list"_s}).output.count(expected.toUtf8()), 2);
+        QCOMPARE(
+            client.cli({u"show"_s, entry["clientEntryId"_L1].toString()}).output.count(expected.toUtf8()), 2);
+        QVERIFY(client.cli({u"show"_s, text}).errors.contains(expected.toUtf8()));
+    }
+
+    void escapesRejectedImportRows()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"entries.csv"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("date,value\n2026-01-13,1\n2026-01-14,2\n2026-01-15,3\n2026-01-16,\x1b[2J\n");
+        file.close();
+        const ProgramEnd result = Installation(folder.path()).cli({u"import"_s, file.fileName()});
+        QVERIFY(!result.errors.contains('\x1b'));
+        QVERIFY2(result.errors.contains("<U+001B>[2J"), result.description());
+    }
+};
+
+DAYBOOK_TEST(TestTerminalEscaping)
+
+} // namespace daybook::tst_terminalescaping
+
+#include "tst_terminalescaping.moc"

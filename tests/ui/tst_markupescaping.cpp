@@ -1,0 +1,124 @@
+#include "models/items/attemptmodel.h"
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "ui/attemptwords.h"
+#include "ui/factsbar.h"
+#include "ui/importdialog.h"
+#include "ui/signindialog.h"
+#include "ui/signoutdialog.h"
+#include "ui/windowdialogs.h"
+
+#include <QAbstractItemView>
+#include <QLabel>
+#include <QTextDocument>
+#include <QTextDocumentFragment>
+
+namespace daybook::tst_markupescaping {
+
+using namespace Qt::StringLiterals;
+
+class TestMarkupEscaping : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_facts.account.serverOrigin = u"https://example.org"_s;
+        m_facts.account.signedIn = true;
+        m_facts.account.username = m_facts.account.displayName = m_facts.problem = m_markup;
+        m_facts.connection = WindowFacts::Connection::ServerNotResponding;
+        m_facts.queue.pending = 1;
+    }
+
+    void statusBarShowsServerTextLiterally()
+    {
+        FactsBar bar(m_clock);
+        bar.setFacts(m_facts);
+        verifyLiteral(bar);
+    }
+
+    void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_facts)); }
+
+    void signInDialogShowsUsernameLiterally()
+    {
+        SignInDialog dialog(Account(), false);
+        KeptWork work;
+        work.account = m_facts.account;
+        work.entries = 1;
+        dialog.setKeptWork({work});
+        verifyLiteral(dialog);
+    }
+
+    void messageBoxShowsUsernameLiterally()
+    {
+        QWidget window;
+        auto *dialogs = new WindowDialogs(&window);
+        dialogs->askAboutLocalEntries(m_facts.account, 1, true);
+        verifyLiteral(window);
+    }
+
+    void importPreviewShowsNoteLiterally()
+    {
+        ImportDialog dialog(u"entries.json"_s, {});
+        ImportReport report;
+        report.isTable = false;
+        report.added = 1;
+        report.first.emplaceBack().note = m_markup;
+        dialog.setReport(report);
+        verifyLiteral(dialog);
+    }
+
+    void operationToolTipShowsErrorLiterally()
+    {
+        OperationDetails details;
+        details.operation.lastErrorDetail = m_markup;
+        AttemptModel attempts;
+        attempts.setOperations({details});
+        AttemptWords words(m_clock, nullptr);
+        words.setSourceModel(&attempts);
+        QVERIFY(renderedToolTip(words.index(0, 0)).contains(m_markup));
+    }
+
+private:
+    /// Returns the text that a QLabel with \p format displays for \p text.
+    static QString rendered(const QString &text, Qt::TextFormat format = Qt::AutoText)
+    {
+        const bool isRich = format == Qt::AutoText ? Qt::mightBeRichText(text) : format != Qt::PlainText;
+        return isRich ? QTextDocumentFragment::fromHtml(text).toPlainText() : text;
+    }
+
+    static QString renderedToolTip(const QModelIndex &index)
+    {
+        // Qt detects markup in the first line only. The result must not depend on that heuristic.
+        return rendered(index.data(Qt::ToolTipRole).toString().replace(u'\n', u' '));
+    }
+
+    /// Verifies that the labels and tooltips in \p root display the marker, and always with its tags.
+    void verifyLiteral(const QWidget &root) const
+    {
+        QStringList texts;
+        for (const QWidget *widget : root.findChildren<QWidget *>()) {
+            texts += rendered(widget->toolTip());
+            if (const auto *label = qobject_cast<const QLabel *>(widget))
+                texts += rendered(label->text(), label->textFormat());
+            if (const auto *view = qobject_cast<const QAbstractItemView *>(widget); view && view->model())
+                for (int column = 0; column < view->model()->columnCount(); ++column)
+                    texts += renderedToolTip(view->model()->index(0, column));
+        }
+        const QStringList marked = texts.filter(u"MARKER"_s);
+        QVERIFY(!marked.isEmpty());
+        for (const QString &text : marked)
+            QVERIFY2(text.contains(m_markup), qPrintable(text));
+    }
+
+    const QString m_markup = u"<b>MARKER</b>"_s;
+    FakeClock m_clock;
+    WindowFacts m_facts;
+};
+
+DAYBOOK_TEST(TestMarkupEscaping)
+
+} // namespace daybook::tst_markupescaping
+
+#include "tst_markupescaping.moc"
