@@ -1,0 +1,60 @@
+#include "app/datafolder.h"
+#include "models/store/connection.h"
+#include "models/store/statement.h"
+#include "tests/integration/signedin.h"
+#include "tests/support/files.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_cliretention {
+
+using namespace Qt::StringLiterals;
+
+/// Tests that retention holds if only the CLI is used.
+class TestCliRetention : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void syncPurgesAllExpiredOperations()
+    {
+        SignedIn setup;
+        QVERIFY(setup.ready());
+        QByteArray table;
+        for (int value = 1; value <= testSize(1000, 5000); ++value)
+            table += "2026-04-03," + QByteArray::number(value) + ",a\n";
+        const QString file = setup.path(u"entries.csv"_s);
+        QVERIFY(overwrite(file, table));
+        QCOMPARE(setup.here.cli({u"import"_s, file}).exitCode, 0);
+        QCOMPARE(setup.sync().exitCode, 0);
+
+        setup.here.setClockOffset(std::chrono::days(30));
+        QCOMPARE(setup.sync().exitCode, 0);
+        QCOMPARE(rowCount(setup.here, u"offline_operations"_s), 1); // The latest acknowledgment stays.
+    }
+
+    void purgesHistoryWithoutServer()
+    {
+        const QTemporaryDir folder;
+        Installation device(folder.path());
+        const QString id = field(device.cli({u"add"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
+        QCOMPARE(device.cli({u"delete"_s, id}).exitCode, 0);
+        QCOMPARE(rowCount(device, u"entry_history"_s), 1);
+
+        device.setClockOffset(std::chrono::days(800));
+        QCOMPARE(device.cli({u"add"_s, u"2"_s}).exitCode, 0);
+        QCOMPARE(rowCount(device, u"entry_history"_s), 0);
+    }
+
+private:
+    static qint64 rowCount(const Installation &device, const QString &table)
+    {
+        const auto connection = Connection::open(DataFolder(device.dataFolder()).databasePath());
+        return selectOnly(*connection.value(), u"SELECT count(*) FROM %1"_s.arg(table), readNumber).value();
+    }
+};
+
+DAYBOOK_TEST(TestCliRetention)
+
+} // namespace daybook::tst_cliretention
+
+#include "tst_cliretention.moc"
