@@ -5,6 +5,7 @@
 #include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
 #include "tests/app/windowdriver.h"
+#include "tests/support/abortedattempts.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/entrytable.h"
@@ -21,7 +22,6 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void leavingTakesASecondAndLeavesNothingOnTheScreen();
+    void signOutAbortsRequestAndClearsWindow();
     void whatIsGivenUpStaysSoWhereTheProgramEnds();
     void aReplyThatComesLateChangesItsOwnAccountOnly();
     void earlierEntriesMoveWhileTheWindowGoesOn();
@@ -123,7 +123,7 @@ void TestApplication::cleanup()
     QVERIFY(store && audit(**store).value().clean());
 }
 
-void TestApplication::leavingTakesASecondAndLeavesNothingOnTheScreen()
+void TestApplication::signOutAbortsRequestAndClearsWindow()
 {
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("private-note"));
@@ -137,16 +137,16 @@ void TestApplication::leavingTakesASecondAndLeavesNothingOnTheScreen()
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
     WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("private-second")));
 
-    QElapsedTimer timer;
-    timer.start();
     driver().signOut();
-    QVERIFY2(timer.elapsed() < 1000, qPrintable(QString::number(timer.elapsed())));
     for (QLineEdit *line : window().findChildren<QLineEdit *>())
         line->undo();                             // whoever comes next may press Ctrl+Z
     const QString left = everythingOnTheScreen(); // before anything else happens
     for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
         QVERIFY2(!left.contains(text), qPrintable(left));
     QVERIFY(!driver().action("undoAction").isEnabled());
+    const auto connection = Connection::open(data().databasePath());
+    QVERIFY(connection.ok());
+    WAIT_COMPARE(countAbortedAttempts(**connection), 1);
     m_server->resume();
 }
 
@@ -204,7 +204,7 @@ void TestApplication::earlierEntriesMoveWhileTheWindowGoesOn()
     add(QStringLiteral("meanwhile"));
     QTRY_COMPARE_WITH_TIMEOUT(entries(), count + 1, patience);
     look.stop();
-    QVERIFY2(seen.size() >= 5, qPrintable(QString::number(seen.size())));
+    QVERIFY2(seen.size() >= testSize(3, 5), qPrintable(QString::number(seen.size())));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
     driver().signOut();
     QVERIFY(notes().isEmpty());

@@ -54,7 +54,8 @@ private:
         std::optional<TransportReply> reply;
         const auto call = transport.send({"POST", url, {{"Authorization", "Bearer secret"}}, "body"},
                                          [&reply](const TransportReply &end) { reply = end; });
-        return QTest::qWaitFor([&reply] { return reply.has_value(); }) ? *reply : TransportReply();
+        return QTest::qWaitFor([&reply] { return reply.has_value(); }, testTimeoutMs) ? *reply
+                                                                                      : TransportReply();
     }
 
     QTemporaryDir m_folder;

@@ -11,6 +11,7 @@ add_executable(daybook-bench
   firstrows.cpp
   httpload.cpp httpload.h
   idle.cpp
+  latencies.cpp
   leases.cpp
   main.cpp
   measures.h

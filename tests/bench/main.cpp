@@ -44,10 +44,10 @@ int measureAll(const QString &parent, const Scale &scale, const QString &only, b
     QList<TableRow> rows;
     using Measure = Result<QList<TableRow>> (*)(const QDir &, const Scale &);
     const std::initializer_list<std::pair<const char *, Measure>> measures = {
-        {"P1", measureSaves},           {"P2", measureDrains},         {"P3", measureFirstRows},
-        {"P4", measureLeases},          {"P5", measureResponsiveness}, {"P6", measureServer},
-        {"P7", measureServerProcesses}, {"P8", measureSpace},          {"P9", measureIdle},
-        {"P10", measurePulls}};
+        {"P1", measureSaves},           {"P2", measureDrains},          {"P3", measureFirstRows},
+        {"P4", measureLeases},          {"P5", measureResponsiveness},  {"P6", measureServer},
+        {"P7", measureServerProcesses}, {"P8", measureSpace},           {"P9", measureIdle},
+        {"P10", measurePulls},          {"L1", measureClientLatencies}, {"L2", measureServerLatencies}};
     for (const auto &[name, measure] : measures) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;

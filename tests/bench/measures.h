@@ -39,5 +39,7 @@ Result<QList<TableRow>> measureServerProcesses(const QDir &folder, const Scale &
 Result<QList<TableRow>> measureSpace(const QDir &folder, const Scale &scale);           ///< P8
 Result<QList<TableRow>> measureIdle(const QDir &folder, const Scale &scale);            ///< P9
 Result<QList<TableRow>> measurePulls(const QDir &folder, const Scale &scale);           ///< P10
+Result<QList<TableRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
+Result<QList<TableRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 
 } // namespace daybook

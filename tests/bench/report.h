@@ -25,6 +25,18 @@ struct TableRow
     bool met() const { return ratio() <= goal; }
 };
 
+/// Returns a row that compares one duration with a fixed limit, both in milliseconds.
+inline TableRow latencyRow(const char *measure, const char *work, double milliseconds, double limit)
+{
+    return {QString::fromLatin1(measure),
+            QString::fromLatin1(work),
+            QStringLiteral("ms"),
+            milliseconds,
+            milliseconds,
+            limit,
+            1};
+}
+
 /// For people; widths fit the contents.
 QString toTable(const QList<TableRow> &rows);
 /// One object with all rows.

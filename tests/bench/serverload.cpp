@@ -257,4 +257,55 @@ Result<QList<TableRow>> measureServerProcesses(const QDir &, const Scale &scale)
     return rows;
 }
 
+Result<QList<TableRow>> measureServerLatencies(const QDir &, const Scale &)
+{
+    PostgresqlServer postgresql;
+    const QString database = postgresql.newDatabase();
+    ServerProcess server(database);
+    ServerProcess other(database);
+    if (!server.addAccount(sampleUsername, samplePassword) || !server.start() || !other.start())
+        return notStarted;
+    const auto headers = signIn(server.url());
+    if (!headers)
+        return headers.error();
+    const auto send = [](const ServerProcess &target, const QList<QByteArray> &requests, int parallel = 1) {
+        return loadServer({static_cast<quint16>(target.url().port())}, parallel, requests);
+    };
+
+    QByteArray longPoll = get("/v1/changes?wait=30", *headers);
+    const QList<QByteArray> writes = requestsFor(makeSamples(10), {*headers});
+    Durations wakeUps;
+    for (const QByteArray &write : writes) {
+        RawClient reader(server.url());
+        reader.send(longPoll);
+        reader.waitForInput(300); // lets the server register the long poll
+        if (const auto written = send(other, {write}); !written)
+            return written.error();
+        QElapsedTimer timer;
+        timer.start();
+        const auto page = decodeChangePage(reader.receive().body);
+        wakeUps.add(millisecondsOf(timer));
+        if (!page)
+            return Error{ErrorKind::Network, QStringLiteral("the long poll failed")};
+        longPoll = get("/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), *headers);
+    }
+
+    std::vector<RawClient> waiting;
+    for (int i = 0; i < connections; ++i)
+        waiting.emplace_back(server.url()).send(longPoll);
+    if (const auto replayed = send(server, QList<QByteArray>(1000, writes.first()), 16); !replayed)
+        return replayed.error();
+    const auto amongPolls = send(server, {get("/v1/changes", *headers)});
+    for (int i = 0; i < 100; ++i)
+        waiting.emplace_back(other.url()).send("GET / HT");
+    const auto amongStalled = send(other, QList<QByteArray>(200, get("/livez")));
+    if (!amongPolls || !amongStalled)
+        return amongPolls ? amongStalled.error() : amongPolls.error();
+    return QList<TableRow>{
+        latencyRow("L2", "wake a long poll from another process, mean", wakeUps.total() / wakeUps.count(),
+                   200),
+        latencyRow("L2", "read after 1,000 replays with 64 long polls", amongPolls->milliseconds, 1000),
+        latencyRow("L2", "200 requests with 100 stalled connections", amongStalled->milliseconds, 5000)};
+}
+
 } // namespace daybook

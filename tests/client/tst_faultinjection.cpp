@@ -3,7 +3,7 @@
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
+#include <QTimer>
 
 namespace daybook::tst_faultinjection {
 
@@ -106,13 +106,12 @@ void TestFaultInjection::cutsAsTheRealNetworkReportsIt()
 void TestFaultInjection::repliesWithoutEnd()
 {
     FaultLab lab({fault("endless-reply")});
-    QElapsedTimer elapsed;
-    elapsed.start();
+    lab.send(QStringLiteral("/v1/entries"), std::chrono::hours(1)); // stays pending throughout the test
+    lab.network.answerLast(ownReply(201, "{}"));
     lab.send(QStringLiteral("/v1/entries"), Milliseconds(100));
-    QCOMPARE(lab.network.count(), 1U); // the server acts
+    QCOMPARE(lab.network.count(), 2U); // the server acts
     lab.network.answerLast(ownReply(201, "{}"));
     WAIT_COMPARE(lab.replies.size(), 1);
-    QVERIFY(elapsed.elapsed() >= 95);
     QCOMPARE(lab.verdict(), Kind::Unknown);
 
     lab.send();
@@ -207,11 +206,12 @@ void TestFaultInjection::showsAPage()
 void TestFaultInjection::delays()
 {
     FaultLab lab({fault("latency=100"), fault("status=403,times=1")});
-    QElapsedTimer elapsed;
-    elapsed.start();
+    qsizetype earlyReplies = -1;
+    const QObject context;
+    QTimer::singleShot(90, Qt::PreciseTimer, &context, [&] { earlyReplies = lab.replies.size(); });
     lab.send();
     WAIT_COMPARE(lab.replies.size(), 1);
-    QVERIFY(elapsed.elapsed() >= 95);
+    QCOMPARE(earlyReplies, 0); // timers fire in the order of their deadlines
     QCOMPARE(lab.verdict(), Kind::Refused);
 
     lab.send();

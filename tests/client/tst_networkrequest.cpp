@@ -3,9 +3,9 @@
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QSet>
+#include <QTimer>
 
 namespace daybook::tst_networkrequest {
 
@@ -22,7 +22,7 @@ TransportRequest requestTo(const QUrl &url, const QByteArray &method = "POST")
     request.headers = {{"Idempotency-Key", "k"}, {"Content-Type", "application/json"}};
     if (method == "POST" || method == "PUT")
         request.body = "{\"value\":1}";
-    request.deadline = std::chrono::seconds(20);
+    request.deadline = std::chrono::hours(1); // never reached
     return request;
 }
 
@@ -124,7 +124,7 @@ void TestNetworkRequest::ends()
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url()));
     QCOMPARE(exchange.ends, 0);
-    QTRY_COMPARE_WITH_TIMEOUT(exchange.ends, 1, 15'000);
+    WAIT_COMPARE(exchange.ends, 1);
     QTEST(exchange.reply.end, "end");
     QTEST(exchange.reply.status, "status");
     QTEST(exchange.reply.body.size(), "bodySize");
@@ -138,7 +138,7 @@ void TestNetworkRequest::aCutChunkIsNoWholeReply()
     ScriptedServer server({Step{.bytes = cut, .closes = true}});
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url()));
-    QTRY_COMPARE_WITH_TIMEOUT(exchange.ends, 1, 15'000);
+    WAIT_COMPARE(exchange.ends, 1);
     // Where the connection has ended before Qt 6.4 looks at the chunk, it calls the reply finished. What came
     // is no JSON then, and is never taken for the server's answer.
     if (exchange.reply.end == End::Complete)
@@ -215,7 +215,7 @@ void TestNetworkRequest::failedHandshakeIsNotConnected()
     url.setScheme(QStringLiteral("https"));
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(url));
-    QTRY_COMPARE_WITH_TIMEOUT(exchange.ends, 1, 15'000);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NotConnected);
     for (const QByteArray &received : server.requests())
         QVERIFY(!received.contains("Idempotency-Key"));
@@ -228,7 +228,7 @@ void TestNetworkRequest::refusalAfterSendingIsNoReply()
         ScriptedServer server({Step{.closes = true, .stopsListening = true}});
         NetworkTransport transport;
         Exchange exchange(transport, requestTo(server.url(), method));
-        QTRY_COMPARE_WITH_TIMEOUT(exchange.ends, 1, 15'000);
+        WAIT_COMPARE(exchange.ends, 1);
         QCOMPARE(server.requests().size(), 1);
         QCOMPARE(exchange.reply.end, End::NoReply);
     }
@@ -240,11 +240,15 @@ void TestNetworkRequest::deadlineEndsSilence()
     NetworkTransport transport;
     TransportRequest request = requestTo(server.url());
     request.deadline = Milliseconds(1000);
-    QElapsedTimer elapsed;
-    elapsed.start();
+    QTimer beforeDeadline;
+    beforeDeadline.setTimerType(Qt::PreciseTimer);
+    beforeDeadline.setSingleShot(true);
+    beforeDeadline.start(990);
     Exchange exchange(transport, request);
+    int earlyEnds = -1;
+    connect(&beforeDeadline, &QTimer::timeout, this, [&] { earlyEnds = exchange.ends; });
     WAIT_COMPARE(exchange.ends, 1);
-    QVERIFY(elapsed.elapsed() >= 990);
+    QCOMPARE(earlyEnds, 0); // timers fire in the order of their deadlines
     QCOMPARE(exchange.reply.end, End::NoReply);
     WAIT_COMPARE(server.openConnections(), 0);
 }
@@ -348,7 +352,7 @@ void TestNetworkRequest::managerRepeatsByItself()
     ScriptedServer server({Step{.bytes = bytes, .closes = true}});
     NetworkTransport transport;
     Exchange exchange(transport, requestTo(server.url(), method));
-    QTRY_COMPARE_WITH_TIMEOUT(exchange.ends, 1, 15'000);
+    WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NoReply);
     QFETCH(const qsizetype, mostTransmissions);
     QVERIFY(server.requests().size() >= 2);

@@ -8,7 +8,7 @@
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
@@ -84,12 +84,10 @@ private Q_SLOTS:
         QSignalSpy stopped(&service, &SyncService::stopped);
         service.start();
         WAIT_COMPARE(server.requests().size(), 1);
-        QElapsedTimer time;
-        time.start();
         service.stop();
         service.syncNow(); // too late, and harmless
         WAIT_COMPARE(stopped.count(), 1);
-        QVERIFY(time.elapsed() < 3000);
+        QCOMPARE(m_store->operations(id).value().last().lastErrorCode, clientcode::aborted);
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
         WAIT_COMPARE(server.openConnections(), 0);
     }
@@ -131,9 +129,9 @@ private Q_SLOTS:
             QSignalSpy idle(&service, &SyncService::idle);
             QSignalSpy stopped(&service, &SyncService::stopped);
             service.start();
-            QVERIFY(idle.wait());
+            QVERIFY(idle.wait(testTimeoutMs));
             service.stop();
-            QVERIFY(stopped.wait());
+            QVERIFY(stopped.wait(testTimeoutMs));
             QCoreApplication::processEvents();
             QCOMPARE(stopped.count(), 1);
         }
@@ -211,8 +209,9 @@ private Q_SLOTS:
         SyncService service(faulty);
         QSignalSpy hits(&service, &SyncService::faultHit);
         service.start();
-        QElapsedTimer time; // until the hit is posted; nothing is received here meanwhile
-        for (time.start(); m_store->queueSummary().value().permanentFailed == 0 && time.elapsed() < 20'000;)
+        // Wait without processing events, so that the faultHit signal stays queued.
+        const QDeadlineTimer timeout(testTimeoutMs);
+        while (m_store->queueSummary().value().permanentFailed == 0 && !timeout.hasExpired())
             QThread::msleep(1);
         QCOMPARE(hits.count(), 0);
         service.setFaults({});

@@ -1,7 +1,7 @@
 #include "sync/client/timerwakeup.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
+#include <QTimer>
 
 namespace daybook::tst_timerwakeup {
 
@@ -21,11 +21,12 @@ void TestTimerWakeup::wakesOnce()
     int woken = 0;
     TimerWakeup wakeup;
     wakeup.onWake([&] { ++woken; });
-    QElapsedTimer elapsed;
-    elapsed.start();
+    int wokenEarly = -1;
+    const QObject context;
+    QTimer::singleShot(25, Qt::PreciseTimer, &context, [&] { wokenEarly = woken; });
     wakeup.schedule(Milliseconds(30));
     WAIT_COMPARE(woken, 1);
-    QVERIFY(elapsed.elapsed() >= 25);
+    QCOMPARE(wokenEarly, 0); // timers fire in the order of their deadlines
 }
 
 void TestTimerWakeup::replacesWhatWasPending()

@@ -4,7 +4,6 @@
 
 #include <QDir>
 #include <QDirIterator>
-#include <QElapsedTimer>
 
 namespace daybook::tst_accounts {
 
@@ -382,11 +381,10 @@ void TestAccounts::aServerThatHangsHoldsNobody()
     m->server.suspend();
     const QString stuck = m->addedId(QStringLiteral("2"));
     QTRY_COMPARE_WITH_TIMEOUT(m->stateOf(stuck), QStringLiteral("sending"), patience);
-    QElapsedTimer timer;
-    timer.start();
-    const ProgramEnd out = run("sign-out");
-    QVERIFY2(timer.elapsed() < 3000, qPrintable(QString::number(timer.elapsed())));
-    QVERIFY2(out.output.contains("1 unsynced"), out.description());
+    const auto signOut = m->here.startCli({QStringLiteral("sign-out")});
+    QVERIFY(signOut->waitForFinished(beforeExpiryTimeoutMs));
+    const QByteArray output = signOut->readAllStandardOutput();
+    QVERIFY2(output.contains("1 unsynced"), output);
     QVERIFY(m->here.keptSession().isEmpty());
     m->server.resume();
     QVERIFY(succeeded(m->signIn(ana, anasPassword)));

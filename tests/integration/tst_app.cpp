@@ -122,7 +122,7 @@ void TestApp::endsQuicklyWithAFullQueue()
     const auto app = m.here.startApp();
     QTRY_VERIFY_WITH_TIMEOUT(!attemptsOf(m.operationsOf(first), 0).isEmpty(), patience); // it is up
     app->terminate();
-    QVERIFY(app->waitForFinished(5'000)); // never waits for the network
+    QVERIFY(app->waitForFinished(testTimeoutMs)); // never waits for the network
     const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
@@ -138,8 +138,9 @@ void TestApp::givesBackWhatItSendsWhenTheSystemEndsIt()
     const QString id = m.addedId(QStringLiteral("2"));
     QTRY_COMPARE_WITH_TIMEOUT(m.stateOf(id), QStringLiteral("sending"), patience);
     app->terminate();
-    QVERIFY(app->waitForFinished(5'000));
+    QVERIFY(app->waitForFinished(testTimeoutMs));
     QCOMPARE(app->exitStatus(), QProcess::NormalExit);
+    QCOMPARE(field(attemptsOf(m.operationsOf(id), 0).at(0), "result"), QStringLiteral("aborted"));
     m.server.resume();
     // No lease to wait for: what may have arrived goes out again at once, with its id.
     QCOMPARE(m.stateOf(id), QStringLiteral("awaiting_confirmation"));

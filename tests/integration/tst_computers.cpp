@@ -54,7 +54,8 @@ private Q_SLOTS:
         for (const char *value : {"1", "2", "3"}) {
             m->addedId(QLatin1String(value));
             QCOMPARE(m->sync().exitCode, 0);
-            QTRY_VERIFY_WITH_TIMEOUT(valuesOn(*m_laptop).contains(QLatin1String(value)), 5000);
+            QTRY_VERIFY_WITH_TIMEOUT(valuesOn(*m_laptop).contains(QLatin1String(value)),
+                                     beforeExpiryTimeoutMs);
         }
         window->terminate();
         QVERIFY(window->waitForFinished());

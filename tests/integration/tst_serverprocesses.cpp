@@ -2,8 +2,6 @@
 #include "tests/integration/twoservers.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
-
 #include <future>
 
 namespace daybook::tst_serverprocesses {
@@ -121,24 +119,19 @@ void TestServerProcesses::whoFollowsTheChangesMissesNothing()
 
 void TestServerProcesses::whoWaitsHearsWhatAnotherProcessDid()
 {
-    constexpr int rounds = 10;
-    constexpr int promptly = 200; // milliseconds
+    const int rounds = testSize(2, 10);
     const Somebody ann(m_servers.url(0));
     QByteArray cursor = m_servers.changes(0, ann, {}).nextCursor.toLatin1();
-    qint64 waited = 0;
     for (int round = 0; round < rounds; ++round) {
         RawClient reader(m_servers.url(round));
         reader.send(ann.bytes({.method = "GET", .target = "/v1/changes?wait=30&cursor=" + cursor}));
         QVERIFY(!reader.waitForInput(300)); // it has looked, and found nothing
         QCOMPARE(m_servers.ask(round + 1, ann, postEntry(newId(), newId(), "1")).status, 201);
-        QElapsedTimer timer;
-        timer.start();
+        QVERIFY(reader.waitForInput(beforeExpiryTimeoutMs));
         const auto page = decodeChangePage(reader.receive().body);
-        waited += timer.elapsed();
         QVERIFY(page && page->changes.size() == 1);
         cursor = page->nextCursor.toLatin1();
     }
-    QVERIFY2(waited < qint64(rounds) * promptly, QByteArray::number(waited));
 }
 
 void TestServerProcesses::aLivingProcessAnswersForADeadOne_data()

@@ -245,7 +245,7 @@ void tst_RobustnessAnswers::anyAnswer()
     QFETCH(const Outcome, outcome);
     m->answer = [&step](const QByteArray &) { return step; };
     if (!step.closes && (step.bytes.isEmpty() || !step.drip.isEmpty()))
-        m->deadline = 300ms;
+        m->deadline = 1s; // the request must be sent before it expires
     const ClientEntryId id = m->client.add(1).first();
     const auto attempt = [&](int number) { return m->client.attempts(id).value(number - 1); };
     m->start();

@@ -5,6 +5,7 @@
 #include "models/store/transaction.h"
 #include "tests/app/entriesinwindow.h"
 #include "tests/app/windowdriver.h"
+#include "tests/support/abortedattempts.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -13,7 +14,6 @@
 #include "ui/problemtext.h"
 #include "ui/storeproblem.h"
 
-#include <QElapsedTimer>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTemporaryDir>
@@ -267,6 +267,7 @@ void TestRobustnessProgram::quittingNeverHangs_data()
 void TestRobustnessProgram::quittingNeverHangs()
 {
     QFETCH(const QString, meanwhile);
+    const int importRows = testSize(8'000, 20'000); // an import stops only between blocks of 64 KiB
     signIn();
     m_server->suspend();
     add(QStringLiteral("on its way"));
@@ -278,7 +279,7 @@ void TestRobustnessProgram::quittingNeverHangs()
     if (meanwhile == QLatin1String("import")) {
         QFile file(m_folder->filePath(QStringLiteral("bank.csv")));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        for (int i = 0; i < 20'000; ++i)
+        for (int i = 0; i < importRows; ++i)
             file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
         file.close();
         window().files().importFrom(file.fileName());
@@ -288,10 +289,11 @@ void TestRobustnessProgram::quittingNeverHangs()
         import->click();
         WAIT_VERIFY(notes().size() > 1);
     }
-    QElapsedTimer timer;
-    timer.start();
-    m_application.reset();
-    QVERIFY2(timer.elapsed() < 5000, qPrintable(QString::number(timer.elapsed())));
+    m_application.reset(); // must return although the server stays suspended and the lock stays held
+    if (meanwhile == QLatin1String("import"))
+        QVERIFY(audit(**other).value().entries < importRows);
+    else
+        QCOMPARE(countAbortedAttempts(**other), lock ? 0 : 1);
 }
 
 DAYBOOK_TEST(TestRobustnessProgram)

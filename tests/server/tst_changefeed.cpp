@@ -2,8 +2,6 @@
 #include "tests/server/conversation.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
-
 namespace daybook::tst_changefeed {
 
 using namespace std::chrono_literals;
@@ -224,7 +222,7 @@ void TestChangeFeed::waitingEndsWithTheNextChange()
         m_service->playTogether({step});
     else
         m_service->play({step});
-    QCOMPARE(waiting.wait_for(5s), std::future_status::ready);
+    QCOMPARE(waiting.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     QCOMPARE(told(decodeChangePage(waiting.get().body).value()), QStringList{QStringLiteral("1 1")});
     QVERIFY(bob.wait_for(0s) == std::future_status::timeout);
     m_service->service().setNotReady();
@@ -239,22 +237,23 @@ void TestChangeFeed::whoeverWasAnsweredIsLetGo()
     auto waiting = m_service->askAtOnce(request);
     QCOMPARE(waiting.wait_for(50ms), std::future_status::timeout);
     m_service->play({create("k1", "1").gets(201, "\"1\"", "false")});
-    QCOMPARE(waiting.wait_for(5s), std::future_status::ready);
+    QCOMPARE(waiting.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     const auto isLetGo = [&] {
         page({}); // a thread of the storage keeps its last work until the next
         return request.body.isDetached();
     };
-    QVERIFY(QTest::qWaitFor(isLetGo));
+    QVERIFY(QTest::qWaitFor(isLetGo, beforeExpiryTimeoutMs));
 }
 
 void TestChangeFeed::waitingEndsWithItsTime()
 {
-    QElapsedTimer timer;
-    timer.start();
+    auto longer = m_service->askAtOnce(changes(QStringLiteral("wait=30")));
     const ServerReply reply = m_service->ask(changes(QStringLiteral("wait=1")));
-    QVERIFY(timer.elapsed() >= 1000);
+    QCOMPARE(longer.wait_for(50ms), std::future_status::timeout);
     QCOMPARE(reply.status, 200);
     QVERIFY(decodeChangePage(reply.body).value().changes.empty());
+    m_service->service().setNotReady();
+    QCOMPARE(longer.get().status, 200);
 }
 
 void TestChangeFeed::waitingEndsWhenTheServerDrains()
@@ -262,10 +261,10 @@ void TestChangeFeed::waitingEndsWhenTheServerDrains()
     auto waiting = m_service->askAtOnce(changes(QStringLiteral("wait=999")));
     QCOMPARE(waiting.wait_for(50ms), std::future_status::timeout);
     m_service->service().setNotReady();
-    QCOMPARE(waiting.wait_for(5s), std::future_status::ready);
+    QCOMPARE(waiting.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     QCOMPARE(waiting.get().status, 200);
     auto later = m_service->askAtOnce(changes(QStringLiteral("wait=30")));
-    QCOMPARE(later.wait_for(5s), std::future_status::ready);
+    QCOMPARE(later.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
 }
 
 /// Each operation makes all who wait look again, also one that changes nothing.
@@ -280,7 +279,7 @@ void TestChangeFeed::aCrowdThatWaitsHoldsUpNobody()
     auto refused = crowd.end();
     const auto isAnswered = [](const auto &reply) { return reply.wait_for(0s) == std::future_status::ready; };
     QTRY_VERIFY_WITH_TIMEOUT((refused = std::find_if(crowd.begin(), crowd.end(), isAnswered)) != crowd.end(),
-                             20'000);
+                             beforeExpiryTimeoutMs);
     const ServerReply oneTooMany = refused->get();
     crowd.erase(refused);
     QCOMPARE(codeOf(oneTooMany), QStringLiteral("RATE_LIMITED"));
@@ -297,7 +296,7 @@ void TestChangeFeed::aCrowdThatWaitsHoldsUpNobody()
             QCOMPARE(headerOf(repeat.get(), "Idempotent-Replayed"), QByteArray("true"));
     }
     auto bob = m_service->askAtOnce(changes({}, Bob));
-    QCOMPARE(bob.wait_for(1s), std::future_status::ready);
+    QCOMPARE(bob.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
 
     m_service->service().setNotReady();
     for (auto &waiting : crowd)

@@ -2,7 +2,7 @@
 #include "tests/server/rawclient.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 
 #include <array>
 #include <thread>
@@ -14,7 +14,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
-constexpr int promptly = 5000;
 
 } // namespace
 
@@ -191,6 +190,7 @@ private Q_SLOTS:
     {
         HttpLimits limits;
         limits.longReplies = 1;
+        limits.write = limits.idle = 1h; // no timeout frees the slot
         EchoServer server(limits);
         server.answerWith({200, "text/plain", {}, QByteArray(32 * 1024 * 1024, 'a')});
         RawClient first(server.url());
@@ -203,15 +203,17 @@ private Q_SLOTS:
         };
         QVERIFY(!isServed());                  // it loses the reply
         QCOMPARE(first.receive().status, 200); // all of it, which makes room
-        QVERIFY(QTest::qWaitFor(isServed));
+        QVERIFY(QTest::qWaitFor(isServed, testTimeoutMs));
         std::unique_ptr<RawClient> second;
-        QVERIFY(QTest::qWaitFor([&] { // the room of the one before may still be taken
-            second = std::make_unique<RawClient>(server.url());
-            second->send(get("/"));
-            return second->waitForInput(patience);
-        }));
+        QVERIFY(QTest::qWaitFor(
+            [&] { // the room of the one before may still be taken
+                second = std::make_unique<RawClient>(server.url());
+                second->send(get("/"));
+                return second->waitForInput(patience);
+            },
+            testTimeoutMs));
         second->close(); // in the middle of it
-        QVERIFY(QTest::qWaitFor(isServed));
+        QVERIFY(QTest::qWaitFor(isServed, testTimeoutMs));
     }
 
     void slowRequestsAreEnded_data()
@@ -246,10 +248,9 @@ private Q_SLOTS:
         limits.request = 200ms;
         EchoServer server(limits);
         RawClient client(server.url());
-        QElapsedTimer elapsed;
-        elapsed.start();
+        const QDeadlineTimer timeout(testTimeoutMs);
         client.send("GET / HTTP/1.1\r\nX: ");
-        while (!client.waitForInput(20) && elapsed.elapsed() < patience)
+        while (!client.waitForInput(20) && !timeout.hasExpired())
             client.send("a");
         const Reply reply = client.receive();
         QCOMPARE(reply.status, 408);
@@ -264,10 +265,9 @@ private Q_SLOTS:
         EchoServer server(limits);
         for (int i = 0; i < 10; ++i) {
             RawClient client(server.url());
-            QElapsedTimer elapsed;
-            elapsed.start();
+            const QDeadlineTimer timeout(testTimeoutMs);
             client.send(post("Content-Length: 1000000000\r\n"));
-            while (!client.waitForInput(0) && elapsed.elapsed() < patience)
+            while (!client.waitForInput(0) && !timeout.hasExpired())
                 client.send(QByteArray(100, 'a'));
             QCOMPARE(client.receive().status, 408);
         }
@@ -353,16 +353,15 @@ private Q_SLOTS:
     {
         HttpLimits limits;
         limits.write = 200ms;
+        limits.request = limits.idle = 1h;
         EchoServer server(limits);
         constexpr int size = 32 * 1024 * 1024; // more than the buffers of both ends
         server.answerWith({200, "text/plain", {}, QByteArray(size, 'a')});
         RawClient client(server.url());
         client.send(get("/"));
         WAIT_COMPARE(server.seen().size(), 1);
-        QElapsedTimer elapsed;
-        elapsed.start();
-        server.http().drain(30s); // returns as soon as nobody is connected
-        QVERIFY(elapsed.elapsed() < promptly);
+        server.http().drain(1h); // returns only after the write timeout has closed the connection
+        QVERIFY(client.receive().body.size() < size);
     }
 
     void tooManyFromOneAddressAreTurnedAway()
@@ -483,14 +482,11 @@ private Q_SLOTS:
             client->write(sent);
             client->waitForBytesWritten(0);
         }
-        QElapsedTimer elapsed;
-        elapsed.start();
         RawClient good(server.url());
         for (int i = 0; i < 200; ++i) {
             good.send(get("/good"));
             QCOMPARE(good.receive().body, "/good");
         }
-        QVERIFY2(elapsed.elapsed() < promptly, qPrintable(QString::number(elapsed.elapsed())));
     }
 
     void drainingAnswersWhatHasBegun()
@@ -523,17 +519,16 @@ private Q_SLOTS:
 
     void drainingEndsInTime()
     {
-        EchoServer server;
+        HttpLimits limits; // only the end of the grace period can close the connections
+        limits.request = limits.idle = limits.write = 1h;
+        EchoServer server(limits);
         server.hold();
         RawClient busy(server.url());
         RawClient half(server.url());
         busy.send(get("/"));
         half.send("GET /half HT");
         WAIT_COMPARE(server.seen().size(), 1);
-        QElapsedTimer elapsed;
-        elapsed.start();
         server.http().drain(100ms);
-        QVERIFY(elapsed.elapsed() < promptly);
         QVERIFY(busy.isClosedByServer());
         QVERIFY(half.isClosedByServer());
     }

@@ -232,7 +232,8 @@ ServerReply TestPostgresql::answerWithoutTheWord(const std::function<void()> &go
         qFatal("No such setting.");
     const auto service = serviceOn(address);
     auto answer = service->askAtOnce(request(create("k1", "1")));
-    if (!QTest::qWaitFor([this] { return m_one->read(waitingForStandbys) == QStringLiteral("1"); }) ||
+    if (!QTest::qWaitFor([this] { return m_one->read(waitingForStandbys) == QStringLiteral("1"); },
+                         testTimeoutMs) ||
         !wait(" RESET synchronous_commit"))
         qFatal("No COMMIT waits.");
     goes();
@@ -281,7 +282,7 @@ void TestPostgresql::whoWaitsHearsOfTheOther()
     auto waiting = m_one->askAtOnce(changes(QStringLiteral("wait=30&cursor=") + before.nextCursor));
     QCOMPARE(waiting.wait_for(1s), std::future_status::timeout); // it has looked, and found nothing
     QCOMPARE(m_other->ask(request(create("k9", "1", entryTwo))).status, 201);
-    QCOMPARE(waiting.wait_for(5s), std::future_status::ready);
+    QCOMPARE(waiting.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     QCOMPARE(decodeChangePage(waiting.get().body)->changes.size(), std::size_t(1));
 }
 

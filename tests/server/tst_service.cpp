@@ -2,7 +2,6 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
 #include <QSqlDatabase>
 #include <QSqlQuery>
 
@@ -127,7 +126,7 @@ void TestService::theEndDoesNotCheckPasswordsThatWait()
     holdPasswords(release);
     auto waiting = m_service->askAtOnce(signInRequest());
     auto ended = std::async(std::launch::async, [this] { m_service->stop(); });
-    const bool answeredAtOnce = waiting.wait_for(5s) == std::future_status::ready;
+    const bool answeredAtOnce = waiting.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
     release.set_value();
     QVERIFY(answeredAtOnce);
     const ServerReply reply = waiting.get();
@@ -153,14 +152,12 @@ void TestService::aCopyDoesNotWaitForEver()
     const Person &ann = m_known.people[Ann];
     auto first = m_service->askAtOnce(m_service->request(step));
     auto mixed = m_service->askAtOnce(batchOf({step, other}, ann));
-    QElapsedTimer timer;
-    timer.start();
     auto copy = m_service->askAtOnce(m_service->request(step));
     auto stranger = m_service->askAtOnce(requestOf(step, {ann.accountId, "nonsense", {}}));
     auto batch = m_service->askAtOnce(batchOf({step}, ann));
 
+    QCOMPARE(copy.wait_for(100ms), std::future_status::timeout); // the duplicate waits for the original
     const ServerReply late = copy.get();
-    QVERIFY(timer.elapsed() >= 2000);
     QCOMPARE(codeOf(late), QStringLiteral("OPERATION_IN_PROGRESS"));
     QVERIFY(headerOf(late, "Retry-After").toInt() > 0);
     QVERIFY(headerOf(late, "Idempotent-Replayed").isEmpty());

@@ -10,6 +10,7 @@
 #include <QThread>
 
 #include <atomic>
+#include <future>
 #include <thread>
 
 namespace daybook::tst_connection {
@@ -183,36 +184,33 @@ private Q_SLOTS:
         QCOMPARE(late.error().kind, ErrorKind::StoreBusy);
     }
 
-    /// As a Save while a queue drains: it does not miss one moment between two transactions after the other.
-    void whoWaitsToWriteIsNext()
+    /// With a longer busy timeout, SQLite backs off, and a save misses the short gaps between the
+    /// transactions
+    /// of a draining queue.
+    void blockedWriterRetriesWithoutBackoff()
     {
-        constexpr int saves = 5;
-        std::atomic<int> begun = 0;
-        std::atomic<bool> isOver = false;
-        std::thread other([&] {
-            const auto connection = Connection::open(m_path);
-            while (!isOver) {
-                {
-                    const auto transaction = Transaction::begin(**connection);
-                    ++begun;
-                    QThread::msleep(60); // is what its work takes
-                }
-                QThread::msleep(10); // until the next answer is here
+        const auto connection = Connection::open(m_path);
+        QVERIFY(connection.ok());
+        QCOMPARE(pragma(**connection, "busy_timeout"), QStringLiteral("1"));
+        (*connection)->setPatience(Milliseconds(testTimeoutMs));
+
+        std::promise<bool> locked;
+        std::future<bool> isLocked = locked.get_future();
+        std::atomic<bool> isReleasing = false;
+        const std::jthread holder([&] {
+            const auto other = Connection::open(m_path);
+            if (!other) {
+                locked.set_value(false);
+                return;
             }
+            const auto transaction = Transaction::begin(**other);
+            locked.set_value(transaction.ok());
+            QThread::msleep(100); // outlasts many busy timeouts
+            isReleasing = true;
         });
-        {
-            const auto connection = Connection::open(m_path);
-            for (int save = 0; save < saves; ++save) {
-                const int before = begun;
-                while (begun == before)
-                    QThread::yieldCurrentThread();
-                QVERIFY(Transaction::begin(**connection).ok());
-            }
-        }
-        const int seen = begun;
-        isOver = true;
-        other.join();
-        QVERIFY2(seen <= 3 * saves, qPrintable(QString::number(seen)));
+        QVERIFY(isLocked.get());
+        QVERIFY(Transaction::begin(**connection).ok());
+        QVERIFY(isReleasing);
     }
 
     void fullDiskIsTold()

@@ -4,8 +4,8 @@
 #include "tests/store/steps.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
 #include <QFileInfo>
+#include <QSemaphore>
 #include <QThread>
 
 namespace daybook::tst_retention {
@@ -385,26 +385,31 @@ void TestRetention::endsInAFileThatCannotShrink()
 
 void TestRetention::saveGoesInBetween()
 {
-    fill(3'000);
+    const int operations = testSize(500, 3'000);
+    constexpr int rowsPerStep = 50;
+    fill(operations);
     w().clock.advance(week);
-    std::atomic<int> steps = 0;
+    // Each step races with one save. The save fails if the purge keeps the write lock between steps.
+    QSemaphore stepRequested;
+    QSemaphore stepFinished;
+    std::atomic<bool> hasMore = true;
     const std::unique_ptr<QThread> purging(QThread::create([&] {
         const auto journal = w().openJournal("purging");
-        while (must(journal->purge(50)))
-            ++steps;
+        while (hasMore) {
+            stepRequested.acquire();
+            hasMore = must(journal->purge(rowsPerStep));
+            stepFinished.release();
+        }
     }));
     purging->start();
-    QElapsedTimer timer;
-    qint64 longest = 0;
     int saves = 0;
-    for (; !purging->isFinished(); ++saves) {
-        timer.start();
+    for (; hasMore; ++saves) {
+        stepRequested.release();
         w().add(saves);
-        longest = std::max(longest, timer.elapsed());
+        stepFinished.acquire();
     }
-    QVERIFY(steps >= 60);
-    QVERIFY(saves > 0);
-    QVERIFY2(longest < 2'000, qPrintable(QString::number(longest)));
+    purging->wait();
+    QVERIFY(saves > operations / rowsPerStep);
     QCOMPARE(w().number(countOperations), saves + 1);
 }
 

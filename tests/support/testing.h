@@ -10,6 +10,10 @@ namespace daybook {
 /// loaded machine. Only a failing test waits this long.
 inline constexpr int testTimeoutMs = 30'000;
 
+/// Replaces testTimeoutMs if the expiry of a request or a long poll, both fixed at 30 s, would also satisfy
+/// the condition and hide a failure.
+inline constexpr int beforeExpiryTimeoutMs = 20'000;
+
 /// Returns true under `tests/run --full`, which sets the environment variable DAYBOOK_TEST_FULL.
 inline bool isFullRun() { return !qEnvironmentVariableIsEmpty("DAYBOOK_TEST_FULL"); }
 

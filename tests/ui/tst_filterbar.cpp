@@ -11,6 +11,7 @@
 #include <QLayout>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QTimer>
 
 namespace daybook::tst_filterbar {
 
@@ -91,7 +92,9 @@ private Q_SLOTS:
         m_bar->focusSearch();
         QTest::keyClicks(search(), QStringLiteral("wei"));
         QCOMPARE(m_filters->size(), 0); // no key waits for the list
-        QTRY_COMPARE_WITH_TIMEOUT(m_bar->filter().search, QStringLiteral("wei"), 1000);
+        const auto *debounce = m_bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
+        QVERIFY(debounce && debounce->isActive() && debounce->interval() < 1000);
+        WAIT_COMPARE(m_bar->filter().search, QStringLiteral("wei"));
         QCOMPARE(m_filters->size(), 1);
         QTest::keyClick(search(), Qt::Key_Space);
         QTest::keyClick(search(), Qt::Key_Return); // at once; a space is nothing to search for
