@@ -142,7 +142,7 @@ void TestImportFile::whatIsOpenIsAskedNotGuessed()
 
 void TestImportFile::stoppedAnywhereTheSameFileAddsTheRest()
 {
-    constexpr int count = 3000; // several pieces
+    const int count = testSize(2100, 3000); // several pieces
     const QString file = write(manyRows(count));
     const ImportReport stopped = take(data(), file, true, [](const ImportReport &soFar, double done) {
         return soFar.added == 0 || done == 1; // not once the first are in
@@ -156,7 +156,7 @@ void TestImportFile::stoppedAnywhereTheSameFileAddsTheRest()
 
 void TestImportFile::killedAnywhereTheSameFileAddsTheRest()
 {
-    constexpr int count = 10'000;
+    const int count = testSize(2'000, 10'000);
     const QString file = write(manyRows(count));
     const Installation here(m_folder->path()); // on the same data folder
     QCOMPARE(here.dataFolder(), data().path());

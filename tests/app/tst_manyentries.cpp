@@ -21,6 +21,7 @@ namespace daybook::tst_manyentries {
 
 /// What is done with so many entries at once that the window must not wait for it, in the window with all
 /// that is behind it. Nobody is signed in.
+/// Each change must exceed BulkWork::manyEntries to run in the background.
 class TestManyEntries : public QObject
 {
     Q_OBJECT
@@ -114,7 +115,7 @@ QString TestManyEntries::menuText(const char *actionName) const
 
 void TestManyEntries::anImportIsTakenBackInOneStep()
 {
-    constexpr int count = 1'200;
+    const int count = testSize(250, 1'200);
     finishImport(count);
     QCOMPARE(menuText("undoAction"), undoText(IntentKind::Import));
     press(Qt::Key_Z, Qt::ControlModifier);
@@ -129,7 +130,7 @@ void TestManyEntries::anImportIsTakenBackInOneStep()
 
 void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
 {
-    constexpr int count = 3'000;
+    const int count = testSize(500, 3'000);
     finishImport(count);
     press(Qt::Key_A, Qt::ControlModifier);
     press(Qt::Key_Delete);
@@ -141,7 +142,7 @@ void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
     agree();
     QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Delete), patience);
     look.stop();
-    QVERIFY2(seen.size() >= 5, qPrintable(QString::number(seen.size())));
+    QVERIFY2(seen.size() >= testSize(3, 5), qPrintable(QString::number(seen.size())));
     QCOMPARE(entries(), 0);
     WAIT_COMPARE(table().model()->rowCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
@@ -151,7 +152,7 @@ void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
 
 void TestManyEntries::whatIsDoneMeanwhileIsTakenBackFirst()
 {
-    constexpr int count = 1'000;
+    const int count = testSize(250, 1'000);
     finishImport(count);
     press(Qt::Key_Z, Qt::ControlModifier);
     QCOMPARE(menuText("undoAction"), QString()); // until it is done
@@ -165,7 +166,7 @@ void TestManyEntries::whatIsDoneMeanwhileIsTakenBackFirst()
 
 void TestManyEntries::whatFollowedIsTakenBackFirst()
 {
-    constexpr int count = 1'000;
+    const int count = testSize(420, 1'000);
     finishImport(count);
     QList<ClientEntryId> ids;
     for (const Entry &entry : *store().entriesAfter({}, {}, count))
@@ -194,7 +195,7 @@ void TestManyEntries::whatFollowedIsTakenBackFirst()
 
 void TestManyEntries::whatIsTypedDuringAnImportIsTakenBackFirst()
 {
-    constexpr int count = 3'000;
+    const int count = testSize(250, 3'000);
     import(count);
     add(QStringLiteral("meanwhile"));
     QVERIFY(dialog()->isImporting());
@@ -224,7 +225,7 @@ void TestManyEntries::quittingInTheMiddleAsksAndLeavesTheRest()
 void TestManyEntries::quittingDuringAnImportAsks()
 {
     QSignalSpy closed(&window(), &MainWindow::closed);
-    import(20'000);
+    import(testSize(1'500, 20'000));
     QVERIFY(!window().close());
     QVERIFY(question() && question()->text().contains(window().files().leftHalfDone()));
     question()->reject();
@@ -237,7 +238,7 @@ void TestManyEntries::quittingDuringAnImportAsks()
 
 void TestManyEntries::theQuestionGoesWithItsReason()
 {
-    import(3'000);
+    import(testSize(250, 3'000));
     window().close();
     QVERIFY(question());
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);

@@ -31,7 +31,7 @@ private Q_SLOTS:
 
 namespace {
 
-constexpr int repetitions = 20;
+const int repetitions = testSize(2, 20);
 constexpr std::chrono::seconds pastTheLease{100};
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 

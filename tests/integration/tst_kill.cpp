@@ -6,19 +6,20 @@
 #include <QThread>
 
 #include <algorithm>
+#include <utility>
 
 namespace daybook::tst_kill {
 
 /// Real processes killed (SIGKILL): with a request under way, and at random moments of a scripted run in
-/// which 50 entries are recorded and synced while command line, app and server die again and again.
+/// which entries are recorded and synced while command line, app and server die again and again.
 /// Afterwards each entry is on the server once.
 class TestKill : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void twentyKillsWithARequestUnderWay();
-    void fiftyEntriesSurviveTwoHundredKills();
+    void entriesSurviveKillsDuringRequests();
+    void entriesSurviveRandomKills();
 
 private:
     void recordUnderFire(SignedIn &m, int number);
@@ -29,16 +30,17 @@ private:
 
     QRandomGenerator m_random;
     int m_kills = 0;
+    bool m_hasKilledServer = false;
 };
 
 /// The server hangs, and reads what the dead have sent when it goes on.
-void TestKill::twentyKillsWithARequestUnderWay()
+void TestKill::entriesSurviveKillsDuringRequests()
 {
     SignedIn m;
     QVERIFY(m.ready());
     m.server.suspend();
     QHash<QString, SignedIn::ServerEntry> expected;
-    for (int number = 1; number <= 20; ++number) {
+    for (int number = 1; number <= testSize(3, 20); ++number) {
         const QString id = m.addedId(QString::number(number));
         const auto sync = m.here.startCli({QStringLiteral("sync")});
         QTRY_COMPARE_WITH_TIMEOUT(m.stateOf(id), QStringLiteral("sending"), 30'000);
@@ -102,7 +104,8 @@ QJsonArray TestKill::listed(const SignedIn &m) const
 
 void TestKill::syncUnderFire(SignedIn &m, QProcess &program)
 {
-    if (m_random.bounded(3) == 0) {
+    // The first round always kills the server, so that a short run covers this case too.
+    if (!std::exchange(m_hasKilledServer, true) || m_random.bounded(3) == 0) {
         QThread::msleep(static_cast<unsigned long>(m_random.bounded(1, 200)));
         m.server.kill();
         ++m_kills;
@@ -115,15 +118,15 @@ void TestKill::syncUnderFire(SignedIn &m, QProcess &program)
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void TestKill::fiftyEntriesSurviveTwoHundredKills()
+void TestKill::entriesSurviveRandomKills()
 {
-    const quint32 seed = qEnvironmentVariableIsSet("DAYBOOK_KILL_SEED")
-                             ? static_cast<quint32>(qEnvironmentVariableIntValue("DAYBOOK_KILL_SEED"))
-                             : QRandomGenerator::system()->generate();
+    quint32 seed = isFullRun() ? QRandomGenerator::system()->generate() : 1;
+    if (qEnvironmentVariableIsSet("DAYBOOK_KILL_SEED"))
+        seed = qEnvironmentVariable("DAYBOOK_KILL_SEED").toUInt();
     m_random.seed(seed);
     qInfo("DAYBOOK_KILL_SEED=%u", seed);
-    constexpr int entries = 50;
-    constexpr int wantedKills = 200;
+    const int entries = testSize(6, 50);
+    const int wantedKills = testSize(15, 200);
     SignedIn m;
     QVERIFY(m.ready());
 

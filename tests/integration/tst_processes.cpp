@@ -1,7 +1,6 @@
 #include "tests/integration/signedin.h"
 #include "tests/support/testing.h"
 
-#include <QElapsedTimer>
 #include <QRandomGenerator>
 
 #include <array>
@@ -63,7 +62,7 @@ void TestProcesses::cleanup()
 
 void TestProcesses::r25_startedTogetherTheySendOnce()
 {
-    constexpr int rounds = 20;
+    const int rounds = testSize(3, 20);
     const QStringList add = {QStringLiteral("add"), QStringLiteral("1")};
     const QStringList sync = {QStringLiteral("sync")};
     for (int round = 0; round < rounds; ++round) {
@@ -82,13 +81,15 @@ void TestProcesses::r25_startedTogetherTheySendOnce()
     QCOMPARE(m->serverEntries().size(), 2 * rounds);
     const QByteArray figures = m->here.cli({QStringLiteral("metrics")}).output;
     QCOMPARE(figures.count("\noffline_attempts_total{"), 1);
-    QVERIFY2(figures.contains("offline_attempts_total{result=\"confirmed\"} 40\n"), figures);
+    QVERIFY2(figures.contains("offline_attempts_total{result=\"confirmed\"} " +
+                              QByteArray::number(2 * rounds) + '\n'),
+             figures);
 }
 
 /// Started at the same moment: one stays and sends, the other hands over to it.
 void TestProcesses::r25_twoWindowsBecomeOne()
 {
-    for (int round = 1; round <= 20; ++round) {
+    for (int round = 1; round <= testSize(2, 20); ++round) {
         const std::array windows = {m->here.startApp(), m->here.startApp()};
         const auto ended = [&windows] {
             return std::count_if(windows.begin(), windows.end(), [](const auto &window) {
@@ -117,8 +118,9 @@ void TestProcesses::whoWasStoppedIsOvertaken()
     for (const QString &answer : answers) {
         ids += m->addedId(QStringLiteral("70"));
         // Held back so long that the program is stopped before it hears of its answer.
-        stopped.push_back(m->here.startCli(
-            {QStringLiteral("sync"), faultOption, QStringLiteral("latency=8000"), faultOption, answer}));
+        stopped.push_back(
+            m->here.startCli({QStringLiteral("sync"), faultOption,
+                              QStringLiteral("latency=%1").arg(testSize(4000, 8000)), faultOption, answer}));
         const bool reachesServer = !answer.startsWith(QLatin1String("status"));
         QTRY_COMPARE_WITH_TIMEOUT(m->stateOf(ids.last()), QStringLiteral("sending"), patience);
         QTRY_COMPARE_WITH_TIMEOUT(m->serverEntries().contains(ids.last()), reachesServer, patience);
@@ -156,8 +158,8 @@ void TestProcesses::whoWasStoppedGoesOn()
 {
     m->here.setClockOffset({});
     const QString id = m->addedId(QStringLiteral("70"));
-    const auto sync =
-        m->here.startCli({QStringLiteral("sync"), faultOption, QStringLiteral("latency=8000,times=1")});
+    const auto sync = m->here.startCli({QStringLiteral("sync"), faultOption,
+                                        QStringLiteral("latency=%1,times=1").arg(testSize(2000, 8000))});
     QTRY_VERIFY_WITH_TIMEOUT(m->serverEntries().contains(id), patience);
     signalTo(*sync, SIGSTOP);
     m->here.setClockOffset(pastTheLease);
@@ -179,15 +181,17 @@ void TestProcesses::theLastIntentWinsWhileOthersSync()
     std::unique_ptr<QProcess> sync;
     QRandomGenerator random(20260113);
     QHash<QString, int> wanted; // 0 is deleted
-    for (int value = 1; value <= 80; ++value) {
+    QStringList ids;
+    for (int value = 1; value <= testSize(30, 80); ++value) {
         if (!sync || sync->waitForFinished(0))
             sync = m->here.startCli(
                 {QStringLiteral("sync"), faultOption, QStringLiteral("mix,percent=60,seed=%1").arg(value)});
         if (wanted.size() < 6) {
-            wanted.insert(m->addedId(QString::number(value)), value);
+            ids += m->addedId(QString::number(value));
+            wanted.insert(ids.last(), value);
             continue;
         }
-        const QString id = std::next(wanted.cbegin(), random.bounded(6)).key();
+        const QString id = ids.at(random.bounded(6));
         const int what = wanted.value(id) == 0 ? 0 : random.bounded(12);
         if (what == 0) {
             run("retry", id);

@@ -119,7 +119,7 @@ void TestServerLosses::theDatabaseGoesAndComesBack()
         return client.receive().status;
     };
     const auto lose = [&] {
-        for (int round = 0; round < 3; ++round) {
+        for (int round = 0; round < testSize(1, 3); ++round) {
             crashes ? m_servers.postgresql.crash() : m_servers.postgresql.stop();
             waitForMore(m_refused, refusals);
             for (const int turn : {0, 1})
@@ -136,7 +136,7 @@ void TestServerLosses::theDatabaseGoesAndComesBack()
 void TestServerLosses::aProcessGoesAndComesBack()
 {
     const auto lose = [this] {
-        for (int round = 0; round < 3; ++round) {
+        for (int round = 0; round < testSize(1, 3); ++round) {
             m_servers.processes[1].kill();
             waitForMore(m_confirmed, 30);
             QVERIFY(m_servers.processes[1].start());

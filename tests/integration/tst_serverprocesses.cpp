@@ -32,7 +32,7 @@ using Entries = TwoServers::Entries;
 constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 constexpr int writers = 50;
-constexpr int operationsEach = 12;
+const int operationsEach = testSize(3, 12);
 
 /// What it wrote, and what went wrong.
 struct Written

@@ -23,7 +23,7 @@ private Q_SLOTS:
     void editsAndDeletesArriveInOrder();
     void whatNeverLeftIsMerged();
     void anEditBehindALostReply();
-    void fiftyEntriesArriveOnceEach();
+    void manyEntriesArriveOnceEach();
     void anUnreachableServerChargesNothing();
     void aWrongPasswordIsTold();
     void twoProgramsSyncAtOnce();
@@ -219,13 +219,14 @@ void TestSync::anEditBehindALostReply()
     QCOMPARE(m->serverEntries(), expected);
 }
 
-void TestSync::fiftyEntriesArriveOnceEach()
+void TestSync::manyEntriesArriveOnceEach()
 {
+    const int count = testSize(10, 50);
     QStringList ids;
-    for (int i = 0; i < 50; ++i)
+    for (int i = 0; i < count; ++i)
         ids += m->addedId(QString::number(i));
     QCOMPARE(m->sync().exitCode, 0);
-    QCOMPARE(m->serverEntries().size(), 50);
+    QCOMPARE(m->serverEntries().size(), count);
     for (const QString &id : ids) {
         const QJsonArray operations = m->operationsOf(id);
         QCOMPARE(operations.size(), 1);
@@ -260,14 +261,15 @@ void TestSync::aWrongPasswordIsTold()
 
 void TestSync::twoProgramsSyncAtOnce()
 {
-    for (int i = 0; i < 30; ++i)
+    const int count = testSize(10, 30);
+    for (int i = 0; i < count; ++i)
         m->addedId(QString::number(i));
     const auto first = m->here.startCli({QStringLiteral("sync")});
     const auto second = m->here.startCli({QStringLiteral("sync")});
     QVERIFY(first->waitForFinished(60'000));
     QVERIFY(second->waitForFinished(60'000));
     QCOMPARE(m->sync().exitCode, 0); // each of the two may have ended while the other one still sent
-    QCOMPARE(m->serverEntries().size(), 30);
+    QCOMPARE(m->serverEntries().size(), count);
     const ProgramEnd listed = m->here.cli({QStringLiteral("list"), QStringLiteral("--json")});
     for (const QJsonValue &entry : listed.json().value(QLatin1String("entries")).toArray())
         QCOMPARE(attemptsOf(m->operationsOf(field(entry, "clientEntryId")), 0).size(), 1);

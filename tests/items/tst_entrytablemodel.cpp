@@ -189,7 +189,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
         const int measures = table.source.measures;
         QRandomGenerator random(7);
-        for (int i = 0; i < 120; ++i) {
+        for (int i = 0; i < testSize(30, 120); ++i) {
             const int row = random.bounded(table.rows());
             const ClientEntryId id = table.idAt(row);
             if (i % 3 == 0) {
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(table.source.measures, measures); // nothing had to be counted
         QVERIFY(table.source.longestWalk <= EntryCounter::pieceLength + EntryWindow::pageSize + 200);
         QCOMPARE(table.rows(), table.source.count());
-        for (int row = 0; row < table.rows() - 100; row += 50'000)
+        for (int row = 0; row < table.rows() - 100; row += testSize(500'000, 50'000))
             QVERIFY(table.agreesWithSource(row, 100));
         QCOMPARE(table.reset.size(), 0);
     }
@@ -216,17 +216,18 @@ private Q_SLOTS:
         Table table(million);
         QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
         constexpr int window = EntryWindow::pageSize * EntryWindow::maximumPages;
-        for (int row = 0; row < 50'000; ++row) {
+        const int scrolled = testSize(2 * window, 50'000);
+        for (int row = 0; row < scrolled; ++row) {
             QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
             QVERIFY(table.model.loadedRows() <= window);
         }
         QCOMPARE(table.source.jumps, 0); // page after page, each from the key above it
-        QVERIFY(table.source.fetched <= 50'000 + 2 * EntryWindow::pageSize);
+        QVERIFY(table.source.fetched <= scrolled + 2 * EntryWindow::pageSize);
 
         for (const int row : {million - 1, million / 2, 0, million / 3})
             QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
         QVERIFY(table.model.loadedRows() <= window);
-        QVERIFY(table.source.fetched <= 50'000 + 6 * EntryWindow::pageSize);
+        QVERIFY(table.source.fetched <= scrolled + 6 * EntryWindow::pageSize);
     }
 
     void takesInANewEntryAtTheTop()
@@ -440,20 +441,21 @@ private Q_SLOTS:
 
     void thousandsOfNewEntriesComeInFewSteps()
     {
+        const int count = testSize(4300, 6000); // more than the window holds
         Table table(0);
         QCOMPARE(table.rows(), 0);
         QList<ClientEntryId> ids;
-        for (int i = 0; i < 6000; ++i) {
+        for (int i = 0; i < count; ++i) {
             const Entry entry = newEntry(i);
             table.source.put(entry);
             ids << entry.id;
         }
         table.model.entriesChanged(ids);
         QVERIFY(table.rows() < 300); // no key waits until all have been read
-        WAIT_COMPARE(table.rows(), 6000);
+        WAIT_COMPARE(table.rows(), count);
         QVERIFY(table.inserted.size() < 30);
         QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
-        QVERIFY(table.agreesWithSource(0, 6000));
+        QVERIFY(table.agreesWithSource(0, count));
     }
 
     void equalTimesKeepTheirOrder()
@@ -575,8 +577,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("entries");
         QTest::addColumn<uint>("seed");
-        for (const int entries : {40, 1500, 60'000}) {
-            for (uint seed = 1; seed <= 2; ++seed)
+        for (const int entries : {40, 1500, testSize(18'000, 60'000)}) {
+            for (uint seed = 1; seed <= uint(testSize(1, 2)); ++seed)
                 QTest::addRow("%d entries, seed %u", entries, seed) << entries << seed;
         }
     }
@@ -590,7 +592,7 @@ private Q_SLOTS:
             table.tester.reset(); // it reads every row again and again
         QRandomGenerator random(seed);
         QHash<ClientEntryId, QPersistentModelIndex> selected;
-        for (int step = 0; step < 300; ++step) {
+        for (int step = 0; step < testSize(100, 300); ++step) {
             QList<ClientEntryId> changed;
             for (int i = 0; i <= random.bounded(4); ++i)
                 changed << changeSomething(table.source, entries, random);

@@ -345,7 +345,7 @@ void tst_RobustnessHttp::r29_theServerRetiresConnections_data()
 void tst_RobustnessHttp::r29_theServerRetiresConnections()
 {
     QFETCH(const bool, all);
-    constexpr int count = 200;
+    const int count = testSize(60, 200);
     m->client.add(count);
     int served = 0;
     m->answer = [&](const QByteArray &request) {

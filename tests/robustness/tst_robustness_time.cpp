@@ -94,7 +94,7 @@ private Q_SLOTS:
     void r11_aWrongClockDoesNotStopSyncing();
     void r22_anEditDuringSending_data();
     void r22_anEditDuringSending();
-    void r25_tenMinutesOfEditingWhileSyncing();
+    void r25_continuousEditingWhileSyncing();
     void r27_asleepInTheMiddleOfARequest();
     void r27_asleepInTheMiddleOfAWait();
     void r27_anAddressThatChangesLeavesDeadConnections();
@@ -190,7 +190,7 @@ void tst_RobustnessTime::r03_restartsDoNotMultiplyTheQueue()
         QCOMPARE(m->client.store->operations(id).value().size(), 1);
 }
 
-/// 30 days and 3,000 failures of every kind, a start a day; then the server is back.
+/// An outage of 30 days with 100 failures of every kind after each start; then the server is back.
 void tst_RobustnessTime::r05_longOutages()
 {
     m->client.add(40);
@@ -204,14 +204,15 @@ void tst_RobustnessTime::r05_longOutages()
         default: return replyEnding(End::NotConnected);
         }
     };
-    for (int day = 1; day <= 30; ++day) {
-        const Instant tomorrow = m->client.clock.now() + 24h;
+    const int starts = testSize(3, 30);
+    for (int start = 1; start <= starts; ++start) {
+        const Instant nextStart = m->client.clock.now() + 29 * 24h / (starts - 1);
         m->start();
-        while (failures < day * 100)
+        while (failures < start * 100)
             m->run(1min);
         QCOMPARE(m->client.summary().waiting(), 40);
-        if (day < 30)
-            m->sleep(tomorrow - m->client.clock.now());
+        if (start < starts)
+            m->sleep(nextStart - m->client.clock.now());
     }
     serverIsBack();
     m->run(longestWait);
@@ -258,10 +259,10 @@ void tst_RobustnessTime::r06_aRefusedEntryDoesNotBlockOthers()
     QCOMPARE(m->client.summary().unfinished(), 0);
 }
 
-/// 2,000 for a server that takes 10 a second, and says 503 until a date in the middle.
+/// Up to 2,000 entries for a server that takes 10 a second, and says 503 until a date in the middle.
 void tst_RobustnessTime::r09_rateLimitsAreKept()
 {
-    constexpr int count = 2000;
+    const int count = testSize(200, 2000);
     m->client.add(count);
     m->delay = 20ms;
     m->server.clock.advance(7min); // the date is the server's
@@ -296,10 +297,11 @@ void tst_RobustnessTime::r09_rateLimitsAreKept()
     QCOMPARE(requestsTooEarly(), 0);
 }
 
-/// 1,000 waiting: ten minutes of a closed port, then ten of a gateway's 503.
+/// Up to 1,000 pending entries: ten minutes of a closed port, then ten of a gateway's 503.
 void tst_RobustnessTime::r10_quietWhileTheServerIsUnreachable()
 {
-    m->client.add(1000);
+    const int count = testSize(150, 1000);
+    m->client.add(count);
     const LogMeter log;
     for (const auto &network : {noConnection, gateway503}) {
         m->network = network;
@@ -318,11 +320,11 @@ void tst_RobustnessTime::r10_quietWhileTheServerIsUnreachable()
         QCOMPARE(m->exchanges().size(), before + 1);
     }
     QVERIFY(log.bytes() < 100'000);
-    QCOMPARE(m->client.summary().waiting(), 1000);
+    QCOMPARE(m->client.summary().waiting(), count);
     serverIsBack();
     m->client.worker->syncNow();
     m->run(1s);
-    QCOMPARE(serverCount(), 1000);
+    QCOMPARE(serverCount(), count);
 }
 
 void tst_RobustnessTime::r11_aWrongClockDoesNotStopSyncing_data()
@@ -413,7 +415,7 @@ void tst_RobustnessTime::r22_anEditDuringSending()
 
 /// Stopped for ten minutes with a request under way; the network is gone afterwards, for a minute.
 /// A save each 300 ms, while nearly always a request is under way and one in ten replies is lost.
-void tst_RobustnessTime::r25_tenMinutesOfEditingWhileSyncing()
+void tst_RobustnessTime::r25_continuousEditingWhileSyncing()
 {
     QTest::failOnWarning(QRegularExpression(QStringLiteral(".")));
     m->delay = 700ms;
@@ -425,7 +427,7 @@ void tst_RobustnessTime::r25_tenMinutesOfEditingWhileSyncing()
     m->start();
     QList<ClientEntryId> ids;
     std::map<ClientEntryId, qint64> saved;
-    for (int save = 0; save < 10min / 300ms; ++save) {
+    for (int save = 0; save < testSize(1, 10) * 1min / 300ms; ++save) {
         if (save % 20 == 0) {
             ids += m->client.store->addEntry(typed(save, m->client.clock.now())).value();
             m->client.worker->wake(AttemptTrigger::NewOperation);

@@ -136,7 +136,7 @@ private:
 void TestRace::theLastIntentWins()
 {
     Sender sender(w, m_server);
-    constexpr int rounds = 800;
+    const int rounds = testSize(200, 800);
     std::thread thread([&] { sender.run(rounds); });
     for (int i = 0; i < rounds; ++i) {
         intend();
