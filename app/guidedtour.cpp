@@ -214,7 +214,7 @@ void GuidedTour::readNext(const QString &accessToken)
     }
     const ClientEntryId id = m_ids[m_readBack++];
     const Account &account = m_application.sessions().session()->account();
-    m_call = m_network.send(
+    m_call = m_network.sendForAccount(
         readEntryRequest(account, id, accessToken), [this, id, accessToken](const TransportReply &reply) {
             printServerEntry(id, reply);
             QMetaObject::invokeMethod(

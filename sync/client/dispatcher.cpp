@@ -13,12 +13,13 @@ void Dispatcher::send(const QList<OperationId> &operations, const TransportReque
                known.end();
     });
     const quint64 number = ++m_sent;
-    m_lanes[number] = {operations, m_transport.send(request, [this, number, handler = std::move(handler)](
-                                                                 const TransportReply &reply) {
-                           // The call outlives its handler: destroying it may destroy this very function.
-                           const auto ended = m_lanes.extract(number);
-                           handler(reply);
-                       })};
+    m_lanes[number] = {
+        operations, m_transport.sendForAccount(
+                        request, [this, number, handler = std::move(handler)](const TransportReply &reply) {
+                            // The call outlives its handler: destroying it may destroy this very function.
+                            const auto ended = m_lanes.extract(number);
+                            handler(reply);
+                        })};
 }
 
 int Dispatcher::freeLanes(int open) const { return std::max(0, open - static_cast<int>(m_lanes.size())); }

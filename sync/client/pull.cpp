@@ -64,7 +64,7 @@ Result<void> Pull::ask(const QString &accessToken)
     m_askedAt = m_clock.steady();
     const PullEnd asked{{}, {}, m_clock.now(), accessToken, ChangedEntries()};
     const auto wait = m_isHeld ? m_hold : std::chrono::seconds(0);
-    m_call = m_transport.send(
+    m_call = m_transport.sendForAccount(
         changesRequest(m_journal.account(), place->cursor, wait, accessToken),
         [this, place = *place, asked](const TransportReply &reply) { answered(place, asked, reply); });
     return {};

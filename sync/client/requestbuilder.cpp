@@ -73,7 +73,6 @@ TransportRequest withdrawal(const Account &account, const OperationId &id, const
 {
     TransportRequest result = receiptRequest(account, id, accessToken);
     result.method = "DELETE";
-    result.headers.emplaceBack(header::account, account.serverAccountId.toUtf8());
     return result;
 }
 
@@ -107,8 +106,7 @@ TransportRequest batchRequest(const Account &account, const QByteArray &body, co
 
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken)
 {
-    TransportRequest result = request("GET", account.serverOrigin, path::receipts);
-    authorize(result, accessToken);
+    TransportRequest result = requestOf(account, "GET", path::receipts, accessToken);
     result.headers.emplaceBack(header::idempotencyKey, id.toString().toLatin1());
     return result;
 }

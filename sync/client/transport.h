@@ -74,6 +74,11 @@ public:
     virtual ~Transport() = default;
     [[nodiscard]] virtual std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                               Handler handler) = 0;
+    /// Calls send() and discards the response if its Daybook-Account header differs from that of \p request,
+    /// which can happen behind a shared cache. \p handler then receives End::NoReply without headers or body.
+    /// Accepts a response without the header, because older servers do not send it.
+    [[nodiscard]] std::unique_ptr<TransportCall> sendForAccount(const TransportRequest &request,
+                                                                Handler handler);
     /// Whether several operations may go out as one request.
     virtual bool takesBatches() const { return false; }
 };

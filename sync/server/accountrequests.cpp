@@ -92,7 +92,9 @@ void AccountRequests::changePassword(const ServerRequest &request, ReplyHandler 
         const auto check = [this, actor, asked = std::get<PasswordChange>(*read)] {
             return m_accounts.changePassword(*actor, asked);
         };
-        m_passwords.put(actor->account.username, request, check, done);
+        m_passwords.put(actor->account.username, request, check, [actor, done](ServerReply reply) {
+            done(withAccount(std::move(reply), actor->account.accountId.toLatin1()));
+        });
     };
     m_storage.read(workFor(m_entrance.admitted(request, AccountHeader::Optional, identify), change));
 }

@@ -126,8 +126,10 @@ void ChangeFeed::look(const ReaderPointer &reader, Look which)
 void ChangeFeed::wait(const ReaderPointer &reader)
 {
     if (!enter(reader))
-        return reader->answer.give(rateLimited(QStringLiteral("Too many wait for changes of this account."),
-                                               std::chrono::seconds(5)));
+        return reader->answer.give(
+            withAccount(rateLimited(QStringLiteral("Too many wait for changes of this account."),
+                                    std::chrono::seconds(5)),
+                        reader->accountId));
     const auto left = reader->waitsUntil - std::chrono::steady_clock::now();
     // Weak: whoever has been answered is not kept until then.
     m_timer.after(std::chrono::ceil<std::chrono::milliseconds>(left), [this, weak = std::weak_ptr(reader)] {

@@ -28,7 +28,7 @@ Handler Entrance::identified(const ServerRequest &request, AccountHeader need, A
         const auto &known = std::get<Actor>(actor);
         if (const auto problem = checkAccount(request, known, need))
             return problemReply(*problem);
-        return handler(transaction, known);
+        return withAccount(handler(transaction, known), known.account.accountId.toLatin1());
     };
 }
 

@@ -17,6 +17,7 @@ public:
     Entrance(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
 
     /// Runs \p handler with the actor of the request's token, or answers 401, 400 or 403.
+    /// Adds the Daybook-Account header to the handler's response.
     Handler identified(const ServerRequest &request, AccountHeader need, ActorHandler handler) const;
     /// The same, and 429 where the account asks too often.
     Handler admitted(const ServerRequest &request, AccountHeader need, ActorHandler handler);

@@ -50,6 +50,7 @@ HttpReply toHttpReply(ServerReply reply, const ReplyForm &form)
     if (!form.keepAlive)
         out.set(http::field::connection, "close"); // Beast leaves it out in 1.0
     out.set(header::protocol, protocolVersion);
+    out.set(http::field::cache_control, "no-store");
     out.set(http::field::date, toView(httpDate(SystemClock().now())));
     if (!reply.contentType.isEmpty())
         out.set(http::field::content_type, toView(reply.contentType));

@@ -31,6 +31,12 @@ ServerReply rateLimited(const QString &detail, std::chrono::seconds wait)
     return refusal({ProblemCode::RateLimited, detail}, wait);
 }
 
+ServerReply withAccount(ServerReply reply, const QByteArray &accountId)
+{
+    reply.headers.emplaceBack(header::account, accountId);
+    return reply;
+}
+
 ServerReply shuttingDown()
 {
     return problemReply({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});

@@ -11,6 +11,9 @@ ServerReply problemReply(const Problem &problem);
 /// 429, to come again after \p wait.
 ServerReply rateLimited(const QString &detail, std::chrono::seconds wait);
 
+/// Returns \p reply with a Daybook-Account header that names \p accountId.
+ServerReply withAccount(ServerReply reply, const QByteArray &accountId);
+
 /// 409 to a repeat, while somebody else is at it.
 ServerReply stillInProgress();
 /// 503 while the server ends.

@@ -26,7 +26,8 @@ struct ServerRequest
     QList<QByteArray> headerLines(const char *name) const;
 };
 
-/// A reply without its socket. `Daybook-Protocol`, `Date` and `Content-Length` are added by `http`.
+/// A reply without its socket. `Daybook-Protocol`, `Cache-Control`, `Date` and `Content-Length` are added by
+/// `http`.
 struct ServerReply
 {
     int status = 200;
