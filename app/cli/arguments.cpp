@@ -70,6 +70,7 @@ constexpr const char *faultHelp =
     "  latency=MS     the reply comes that much later\n"
     "  status=CODE[,retry-after=S]\n"
     "                 the server refuses; with 412 because the entry is another by now, each entry once\n"
+    "                 (404, 410, 425, 502 and 504 simulate a gateway error and are retried)\n"
     "  html           a sign-in page comes instead\n"
     "  mix            each time another one of these\n"
     "Behind each: ,times=N hits at most N requests; ,percent=P hits each with that chance; ,seed=N is for "

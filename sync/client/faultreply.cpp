@@ -21,10 +21,8 @@ constexpr std::array ownCodes = {
     StatusCode{400, ProblemCode::MalformedRequest},
     StatusCode{401, ProblemCode::TokenExpired},
     StatusCode{403, ProblemCode::Forbidden},
-    StatusCode{404, ProblemCode::EntryNotFound},
     StatusCode{408, ProblemCode::RequestTimeout},
     StatusCode{409, ProblemCode::IdempotencyKeyReused},
-    StatusCode{410, ProblemCode::EntryDeleted},
     StatusCode{413, ProblemCode::PayloadTooLarge},
     StatusCode{415, ProblemCode::UnsupportedMediaType},
     StatusCode{422, ProblemCode::ValidationFailed},
@@ -33,8 +31,9 @@ constexpr std::array ownCodes = {
     StatusCode{500, ProblemCode::InternalError},
     StatusCode{503, ProblemCode::StorageUnavailable},
 };
-/// Statuses this server never has; a gateway before it does.
-constexpr std::array gatewayStatuses = {425, 502, 504};
+/// Statuses that are injected as a gateway's error page. This includes 404 and 410: the server's own codes
+/// report that an entry is gone, and the client would store that as the server state.
+constexpr std::array gatewayStatuses = {404, 410, 425, 502, 504};
 
 std::optional<ProblemCode> ownCode(const Fault &fault)
 {

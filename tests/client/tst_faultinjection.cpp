@@ -168,10 +168,10 @@ void TestFaultInjection::refuses_data()
     QTest::newRow("status=400") << Kind::Refused;
     QTest::newRow("status=401") << Kind::SessionExpired;
     QTest::newRow("status=403") << Kind::Refused;
-    QTest::newRow("status=404") << Kind::Conflict;
+    QTest::newRow("status=404") << Kind::Unexpected;
     QTest::newRow("status=409") << Kind::Refused;
     QTest::newRow("status=409,retry-after=1") << Kind::InProgress;
-    QTest::newRow("status=410") << Kind::Conflict;
+    QTest::newRow("status=410") << Kind::Unexpected;
     QTest::newRow("status=413") << Kind::Refused;
     QTest::newRow("status=422") << Kind::Refused;
     QTest::newRow("status=422,retry-after=1") << Kind::AccountBlocked;
