@@ -88,28 +88,41 @@ Verdict foreign(const TransportReply &reply)
     return verdict(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply, detail);
 }
 
-QString describe(const Problem &problem)
+QString describe(const QString &detail, const QList<ProblemMember> &members)
 {
-    QStringList parts{problem.detail};
-    for (const ProblemMember &member : problem.members)
+    QStringList parts{detail};
+    for (const ProblemMember &member : members)
         parts.append(member.pointer + QStringLiteral(": ") + member.detail);
     return parts.join(QStringLiteral("; "));
 }
 
 /// Refusals that mean the same for every request; what is left is Refused.
-Verdict refusal(const TransportReply &reply, const Problem &problem)
+Verdict refusal(const TransportReply &reply, const QString &code, const QString &detail, bool isRetryable)
 {
-    const QString code = info(problem.code).name;
-    const QString detail = describe(problem);
-    if (problem.code == ProblemCode::AccountMismatch)
+    if (code == info(ProblemCode::AccountMismatch).name)
         return uncharged(verdict(Kind::AccountMismatch, AttemptResult::Refused, reply, code, detail));
     if (reply.status == 401)
         return uncharged(verdict(Kind::SessionExpired, AttemptResult::SessionRefused, reply, code, detail));
     if (reply.status == 424)
         return uncharged(verdict(Kind::NotExecuted, AttemptResult::NotNow, reply, code, detail));
-    if (reply.status >= 500)
+    if (reply.status >= 500 || isRetryable)
         return verdict(Kind::ServerError, AttemptResult::ServerError, reply, code, detail);
     return verdict(Kind::Refused, AttemptResult::Refused, reply, code, detail);
+}
+
+/// Classifies a complete error response. \p problem is its decoded body if the error code is known.
+/// \returns no value if the response is not an error from a Daybook server.
+std::optional<Verdict> serverRejection(const TransportReply &reply, const std::optional<Problem> &problem)
+{
+    if (problem) {
+        const ProblemInfo &known = info(problem->code);
+        return refusal(reply, known.name, describe(problem->detail, problem->members), known.retryable);
+    }
+    const auto unknown =
+        speaksProtocol(reply) ? decodeUnknownProblem(reply.body, reply.status) : std::nullopt;
+    if (!unknown)
+        return std::nullopt;
+    return refusal(reply, unknown->code, describe(unknown->detail, unknown->members), unknown->retryable);
 }
 
 std::optional<Problem> ownProblem(const TransportReply &reply)
@@ -131,9 +144,10 @@ Verdict failure(const TransportReply &reply, const std::optional<Problem> &probl
                                  QStringLiteral("HTTP 407, the proxy asks for a sign-in")));
 
     const std::optional<Milliseconds> wait = retryAfter(reply, now);
+    const std::optional<Verdict> rejection = serverRejection(reply, problem);
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
-    if (inProgress || isBlockingStatus(reply.status) || (problem && wait)) {
-        Verdict notNow = problem ? refusal(reply, *problem) : foreign(reply);
+    if (inProgress || isBlockingStatus(reply.status) || (rejection && wait)) {
+        Verdict notNow = rejection ? *rejection : foreign(reply);
         notNow.kind = inProgress ? Kind::InProgress : Kind::AccountBlocked;
         notNow.end.result = AttemptResult::NotNow;
         notNow.end.charged = true;
@@ -141,7 +155,7 @@ Verdict failure(const TransportReply &reply, const std::optional<Problem> &probl
             notNow.retryAfter = wait;
         return notNow;
     }
-    return problem ? refusal(reply, *problem) : foreign(reply);
+    return rejection ? *rejection : foreign(reply);
 }
 
 QByteArray entityTag(const TransportReply &reply) { return reply.header("ETag").value_or(QByteArray()); }
@@ -255,7 +269,7 @@ Verdict classify(const Operation &operation, const TransportReply &reply, Instan
     if (problem && isForeignEntry(operation, *problem))
         return foreign(reply);
     const Verdict result = failure(reply, problem, now);
-    return result.kind == Kind::Refused ? judge(operation, reply, *problem, result) : result;
+    return problem && result.kind == Kind::Refused ? judge(operation, reply, *problem, result) : result;
 }
 
 Verdict classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
@@ -271,7 +285,7 @@ Verdict classifyReceipt(const Operation &operation, const TransportReply &reply,
     Verdict result = failure(reply, problem, now);
     if (result.kind != Kind::Refused)
         return result;
-    if (problem->code == ProblemCode::OperationUnknown)
+    if (problem && problem->code == ProblemCode::OperationUnknown)
         result.end.result = AttemptResult::Absent;
     else // a refused question is no answer
         result.kind = Kind::ServerError;

@@ -4,6 +4,8 @@
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/memberreader.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 
@@ -186,6 +188,25 @@ QByteArray encodeProblem(const Problem &problem)
 std::optional<Problem> decodeProblem(const QByteArray &body, int status)
 {
     return decodeReply(body, [status](MemberReader &members) { return readProblem(members, status); });
+}
+
+std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status)
+{
+    static const QRegularExpression codePattern(QRegularExpression::anchoredPattern(u"[A-Z0-9_]{1,64}"_s));
+    return decodeReply(body, [status](MemberReader &members) {
+        UnknownProblem problem;
+        problem.code = members.text("code"_L1);
+        if (problemCodeFromName(problem.code) || !codePattern.match(problem.code).hasMatch() ||
+            members.text("type"_L1) != typePrefix + problem.code)
+            members.refuse("code"_L1, QStringLiteral("is not a well-formed new code"));
+        if (members.integer("status"_L1, 400, 599) != status)
+            members.refuse("status"_L1, QStringLiteral("differs from the HTTP status"));
+        problem.detail = members.optionalText("detail"_L1);
+        problem.retryable = members.flag("retryable"_L1);
+        if (members.has("errors"_L1))
+            problem.members = readErrors(members, "errors"_L1);
+        return problem;
+    });
 }
 
 } // namespace daybook

@@ -114,4 +114,17 @@ QByteArray encodeProblem(const Problem &problem);
 /// code's).
 std::optional<Problem> decodeProblem(const QByteArray &body, int status);
 
+/// An error response whose code is not in ProblemCode, typically from a newer server.
+struct UnknownProblem
+{
+    QString code;
+    QString detail;
+    QList<ProblemMember> members;
+    bool retryable = false;
+};
+
+/// Decodes an error response with the HTTP status \p status.
+/// \returns no value if the body is malformed or its code is in ProblemCode.
+std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status);
+
 } // namespace daybook

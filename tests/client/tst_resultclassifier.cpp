@@ -229,7 +229,8 @@ void TestResultClassifier::foreignRows()
            unexpected);
     addRow("404 without the protocol header", deletion, withoutProtocol(problemReply(404, "ENTRY_NOT_FOUND")),
            unexpected);
-    addRow("unknown code", update, problemReply(403, "SOMETHING_ELSE"), unexpected);
+    addRow("unknown code", update, problemReply(403, "SOMETHING_ELSE"),
+           {Kind::Refused, AttemptResult::Refused, QStringLiteral("SOMETHING_ELSE")});
     addRow("code of another status", update, problemReply(404, "FORBIDDEN"), unexpected);
     addRow("refusal cut", update, ownReply(403, "{\"type\":\"urn:daybook:problem:FORBID"), unexpected);
 

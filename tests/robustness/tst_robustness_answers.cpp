@@ -153,7 +153,7 @@ void tst_RobustnessAnswers::foreignRows()
     addRow("200 HTML with the protocol's header", ownReply(200, page), unexpected);
     addRow("200 empty", ownReply(200), unexpected);
     addRow("204", ownReply(204, {}, {{"ETag", "\"1\""}, {header::idempotentReplayed, "false"}}), unexpected);
-    addRow("unknown code", problemReply(403, "SOMETHING_ELSE"), unexpected);
+    addRow("unknown code", problemReply(403, "SOMETHING_ELSE"), refused("SOMETHING_ELSE"));
 }
 
 void tst_RobustnessAnswers::brokenRows()
