@@ -85,6 +85,8 @@ Verdict foreign(const TransportReply &reply)
     QString detail = QStringLiteral("HTTP %1, not an answer of a Daybook server").arg(reply.status);
     if (reply.status >= 300 && reply.status < 400)
         detail = QStringLiteral("HTTP %1, a redirect, which is not followed").arg(reply.status);
+    else if (speaksProtocol(reply))
+        detail = QStringLiteral("HTTP %1, the response does not match the request").arg(reply.status);
     return verdict(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply, detail);
 }
 
@@ -160,15 +162,37 @@ Verdict failure(const TransportReply &reply, const std::optional<Problem> &probl
 
 QByteArray entityTag(const TransportReply &reply) { return reply.header("ETag").value_or(QByteArray()); }
 
+/// Returns true if executing \p operation can result in \p status and \p version.
+bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
+{
+    // Any later version is valid, because a restored server skips versions.
+    if (version <= operation.baseVersion.value_or(0))
+        return false;
+    if (operation.type == OperationType::DeleteEntry)
+        return status == 204;
+    return status == 200 || (status == 201 && operation.type == OperationType::CreateEntry);
+}
+
+/// Compares like the server's fingerprint, which ignores the UTC offset.
+bool hasSameContent(EntryFields received, const EntryFields &expected)
+{
+    received.recordedAt.utcOffset = expected.recordedAt.utcOffset;
+    return received == expected;
+}
+
 std::optional<ServerState> entryState(const Operation &operation, const TransportReply &reply)
 {
     const std::optional<EntryResource> entry = decodeEntry(reply.body);
-    if (!entry || entry->clientEntryId != operation.entryId || entityTag(reply) != versionTag(entry->version))
-        return std::nullopt;
-    // What was deleted since is blank in a stored reply.
     const auto sent = payloadFields(operation);
-    return ServerState{entry->entryId, entry->version, isReplayed(reply) && sent ? *sent : entry->fields,
-                       false};
+    if (!entry || !sent || entry->clientEntryId != operation.entryId ||
+        entityTag(reply) != versionTag(entry->version))
+        return std::nullopt;
+    // After an entry is deleted, the server clears its value, category and note in stored responses.
+    const bool isBlankReplay =
+        isReplayed(reply) && hasSameContent(entry->fields, {{}, sent->recordedAt, {}, {}});
+    if (!isBlankReplay && !hasSameContent(entry->fields, *sent))
+        return std::nullopt;
+    return ServerState{entry->entryId, entry->version, isReplayed(reply) ? *sent : entry->fields, false};
 }
 
 /// 204 has no body to tell a Daybook server by; its two headers do instead.
@@ -177,7 +201,7 @@ std::optional<ServerState> deletedState(const TransportReply &reply)
     const QByteArray tag = entityTag(reply);
     const qint64 version = tag.size() > 2 ? tag.mid(1, tag.size() - 2).toLongLong() : 0;
     const bool isStored = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
-    if (reply.status != 204 || !isStored || version <= 0 || tag != versionTag(version))
+    if (!isStored || tag != versionTag(version))
         return std::nullopt;
     return ServerState{{}, version, {}, true};
 }
@@ -189,12 +213,12 @@ ServerState stateAfter(const Operation &operation, qint64 version)
     return {{}, version, deletes ? EntryFields() : payloadFields(operation).value(), deletes};
 }
 
-bool isExecuted(const Receipt &receipt) { return receipt.status >= 200 && receipt.status < 300; }
-
 /// What the server has now, in an answer that reports success.
 std::optional<ServerState> confirmedState(const Operation &operation, const TransportReply &reply)
 {
-    return operation.type == OperationType::DeleteEntry ? deletedState(reply) : entryState(operation, reply);
+    const auto state =
+        operation.type == OperationType::DeleteEntry ? deletedState(reply) : entryState(operation, reply);
+    return state && isPossibleSuccess(operation, reply.status, state->version) ? state : std::nullopt;
 }
 
 ServerState stateOf(const CurrentEntry &current)
@@ -210,11 +234,21 @@ ServerState tombstone(const Operation &operation, const Problem &problem)
     return {{}, operation.baseVersion.value_or(0) + 1, {}, true};
 }
 
-/// `current` of another entry is not an answer to this operation. Tombstones come without an id.
-bool isForeignEntry(const Operation &operation, const Problem &problem)
+/// Returns true if \p problem can be the server's response to \p operation. Versions are not compared,
+/// because a restored server can report any version.
+bool isPossibleRejection(const Operation &operation, const Problem &problem)
 {
-    return problem.current && !problem.current->clientEntryId.isNull() &&
-           problem.current->clientEntryId != operation.entryId;
+    // Tombstones have no id.
+    const bool isLive = problem.current && !problem.current->deleted;
+    if (isLive && problem.current->clientEntryId != operation.entryId)
+        return false;
+    switch (problem.code) {
+    case ProblemCode::EntryNotFound:
+    case ProblemCode::EntryDeleted: return !isLive;
+    case ProblemCode::VersionConflict: return operation.type != OperationType::CreateEntry;
+    case ProblemCode::ClientEntryIdTaken: return operation.type == OperationType::CreateEntry;
+    default: return true;
+    }
 }
 
 Verdict conflict(Verdict refused, std::optional<ServerState> server)
@@ -266,7 +300,7 @@ Verdict classify(const Operation &operation, const TransportReply &reply, Instan
             return confirmed(Kind::Confirmed, reply, server);
     }
     const std::optional<Problem> problem = ownProblem(reply);
-    if (problem && isForeignEntry(operation, *problem))
+    if (problem && !isPossibleRejection(operation, *problem))
         return foreign(reply);
     const Verdict result = failure(reply, problem, now);
     return problem && result.kind == Kind::Refused ? judge(operation, reply, *problem, result) : result;
@@ -277,9 +311,10 @@ Verdict classifyReceipt(const Operation &operation, const TransportReply &reply,
     const bool isAnswer = isSuccess(reply) && speaksProtocol(reply);
     const std::optional<Receipt> receipt = isAnswer ? decodeReceipt(reply.body) : std::nullopt;
     if (receipt && receipt->clientEntryId == operation.entryId && receipt->operationType == operation.type) {
-        if (isExecuted(*receipt))
+        if (isPossibleSuccess(operation, receipt->status, receipt->version))
             return confirmed(Kind::Confirmed, reply, stateAfter(operation, receipt->version));
-        return verdict(Kind::Refused, AttemptResult::Absent, reply, {}, {});
+        if (receipt->status >= 400)
+            return verdict(Kind::Refused, AttemptResult::Absent, reply, {}, {});
     }
     const std::optional<Problem> problem = ownProblem(reply);
     Verdict result = failure(reply, problem, now);

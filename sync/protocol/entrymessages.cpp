@@ -76,7 +76,15 @@ QByteArray encodeEntry(const EntryResource &entry)
     return writer.object();
 }
 
-std::optional<EntryResource> decodeEntry(const QByteArray &body) { return decodeReply(body, readEntry); }
+std::optional<EntryResource> decodeEntry(const QByteArray &body)
+{
+    return decodeReply(body, [](MemberReader &members) {
+        const QLatin1StringView deletedMember("deleted");
+        if (members.has(deletedMember) && members.flag(deletedMember))
+            members.refuse(deletedMember, QStringLiteral("must not be true"));
+        return readEntry(members);
+    });
+}
 
 QByteArray encodeReceipt(const Receipt &receipt)
 {

@@ -25,6 +25,8 @@ Operation operationOf(OperationType type)
     Operation operation;
     operation.type = type;
     operation.entryId = entryId;
+    if (type != deletion)
+        operation.payload = type == create ? encodeCreateEntry(entryId, {}) : encodeUpdateEntry({});
     if (type != create)
         operation.baseVersion = 3;
     return operation;
@@ -426,7 +428,6 @@ void TestResultClassifier::receipt()
     QFETCH(const TransportReply, reply);
     QFETCH(const Expected, expected);
     Operation operation = operationOf(type);
-    operation.payload = encodeUpdateEntry({});
     operation.discardWanted = true;
     compare(classify(operation, reply, now), expected);
 }
