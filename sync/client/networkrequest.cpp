@@ -24,7 +24,7 @@ QNetworkRequest networkRequest(const TransportRequest &request)
     result.setAttribute(QNetworkRequest::CacheSaveControlAttribute, false);
     result.setAttribute(QNetworkRequest::CookieLoadControlAttribute, QNetworkRequest::Manual);
     result.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
-    result.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
+    // Keep the default AuthenticationReuseAttribute: with Manual, Qt never sends the proxy password.
     return result;
 }
 

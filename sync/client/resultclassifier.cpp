@@ -160,7 +160,12 @@ Verdict failure(const TransportReply &reply, const std::optional<Problem> &probl
     return rejection ? *rejection : foreign(reply);
 }
 
-QByteArray entityTag(const TransportReply &reply) { return reply.header("ETag").value_or(QByteArray()); }
+/// Returns the ETag without the weakness prefix (RFC 9110, section 8.8.3), which a proxy may add.
+QByteArray entityTag(const TransportReply &reply)
+{
+    const QByteArray tag = reply.header("ETag").value_or(QByteArray());
+    return tag.startsWith("W/") ? tag.mid(2) : tag;
+}
 
 /// Returns true if executing \p operation can result in \p status and \p version.
 bool isPossibleSuccess(const Operation &operation, int status, qint64 version)

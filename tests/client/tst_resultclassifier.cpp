@@ -185,7 +185,7 @@ void TestResultClassifier::successRows()
            confirmed(4, true, true));
     addRow("204 without Idempotent-Replayed", deletion, ownReply(204, {}, {{"ETag", "\"4\""}}), unexpected);
     addRow("204 without ETag", deletion, ownReply(204, {}, first), unexpected);
-    for (const char *tag : {"\"x\"", "4", "W/\"4\"", "\"\"", "\"-4\"", "\"0\"", "\"4.0\"", "\"04\""}) {
+    for (const char *tag : {"\"x\"", "4", "W/4", "\"\"", "\"-4\"", "\"0\"", "\"4.0\"", "\"04\""}) {
         addRow(qPrintable(QStringLiteral("204 with ETag %1").arg(QLatin1StringView(tag))), deletion,
                ownReply(204, {}, {{"ETag", tag}, {"Idempotent-Replayed", "false"}}), unexpected);
     }
@@ -204,7 +204,8 @@ void TestResultClassifier::foreignRows()
     addRow("201 of another entry", create, ownReply(201, entryBody(otherId, 1), {{"ETag", "\"1\""}}),
            unexpected);
     addRow("201 with another version's ETag", create, entryReply(201, 1, "\"2\""), unexpected);
-    addRow("201 with a weak ETag", create, entryReply(201, 1, "W/\"1\""), unexpected);
+    addRow("201 with a weak ETag", create, entryReply(201, 1, "W/\"1\""), confirmed(1));
+    addRow("201 with another version's weak ETag", create, entryReply(201, 1, "W/\"2\""), unexpected);
     addRow("201 without ETag", create, ownReply(201, entry), unexpected);
     addRow("201 with two ETags", create, entryReply(201, 1, "\"1\"", {{"ETag", "\"1\""}}), unexpected);
     addRow("201 empty", create, ownReply(201), unexpected);
