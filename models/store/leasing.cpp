@@ -9,6 +9,8 @@
 #include "models/store/queuemetrics.h"
 #include "models/store/transaction.h"
 
+#include <algorithm>
+
 namespace daybook {
 
 namespace {
@@ -42,7 +44,10 @@ Result<Leased> Leasing::take(Transaction &transaction, int limit, AttemptTrigger
     QList<Operation> others;
     QSet<ClientEntryId> changed = *recovered;
     for (const Operation &operation : *ready) {
-        if (choice == Choice::Sendable && operation.discardWanted)
+        // A proxy that rejects one operation would reject every batch that contains it.
+        const bool needsOwnRequest =
+            operation.discardWanted || operation.lastErrorCode == clientcode::unexpectedReply;
+        if (choice == Choice::Sendable && needsOwnRequest)
             continue;
         changed.insert(operation.entryId);
         if (!isReadable(operation)) {
@@ -185,12 +190,16 @@ Result<ChangedEntries> Leasing::release(Transaction &transaction)
 
 Result<ChangedEntries> Leasing::endWaits(Transaction &transaction, int limit)
 {
-    const auto waiting = m_tables.queue.waiting(limit);
+    const Instant now = m_tables.clock.now();
+    const auto waiting = m_tables.queue.waiting(now, limit);
     if (!waiting)
         return waiting.error();
     ChangedEntries changed;
     for (const Operation &operation : *waiting) {
-        const Operation ready = ended(operation, OperationState::Pending);
+        // As a pending operation it would return to the front of the queue on every manual sync.
+        Operation ready = operation;
+        ready.waitStartedAt = std::min(operation.waitStartedAt.value_or(now), now);
+        ready.waitLength = {};
         if (const auto moved = move(transaction, operation, ready); !moved)
             return moved.error();
         changed.append(operation.entryId);

@@ -17,7 +17,7 @@ public:
 
     enum class Choice {
         All,
-        Sendable, ///< not what was given up
+        Sendable, ///< only operations that may be part of a batch
     };
 
     /// Up to \p limit leases, none where the account is signed out or told to wait.

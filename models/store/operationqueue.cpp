@@ -148,7 +148,7 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)
 {
-    Q_ASSERT(from.id == to.id && mayBecome(from.state, to.state));
+    Q_ASSERT(from.id == to.id && (from.state == to.state || mayBecome(from.state, to.state)));
     return changeOne(
         m_connection,
         QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = ?, "
@@ -282,10 +282,11 @@ Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
                      m_account, owner);
 }
 
-Result<QList<Operation>> OperationQueue::waiting(int limit) const
+Result<QList<Operation>> OperationQueue::waiting(Instant now, int limit) const
 {
-    return selectAll(m_connection, select(QLatin1StringView("state = 2 LIMIT ?")), readOperation, m_account,
-                     limit);
+    return selectAll(m_connection,
+                     select(QLatin1StringView("state = 2 AND wait_started_at + wait_length > ? LIMIT ?")),
+                     readOperation, m_account, now, limit);
 }
 
 } // namespace daybook

@@ -67,7 +67,8 @@ public:
     /// Those whose lease ended, or reaches further ahead than a lease can (the clock was set back).
     Result<QList<Operation>> withExpiredLease(Instant now) const;
     Result<QList<Operation>> leasedBy(const QString &owner) const;
-    Result<QList<Operation>> waiting(int limit) const; ///< retry_waiting, any order
+    /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
+    Result<QList<Operation>> waiting(Instant now, int limit) const;
 
 private:
     Connection &m_connection;

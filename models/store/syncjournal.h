@@ -118,7 +118,7 @@ public:
     /// the account is blocked. What cannot be read is quarantined.
     Result<Leased> lease(int limit, AttemptTrigger trigger);
     /// The same for one request with all of them: without those that were given up, since each of these is
-    /// asked for alone.
+    /// asked for alone. Operations whose last response was unexpected are also left out.
     Result<Leased> leaseBatch(int limit, AttemptTrigger trigger);
 
     /// Commits everything that \p work records and leases at once, or nothing of it.
@@ -141,7 +141,7 @@ public:
     Result<ChangedEntries> recordConflict(const Lease &lease, const AttemptEnd &end,
                                           const std::optional<ServerState> &server);
 
-    /// Ends every wait of the account (Sync now): retry_waiting -> pending, block and probe step cleared.
+    /// Ends every wait of the account (Sync now): all retries become due, block and probe step cleared.
     Result<ChangedEntries> clearWaits();
     /// Gives the leases of this owner back as pending, attempts closed as aborted: for quitting.
     Result<ChangedEntries> releaseLeases();

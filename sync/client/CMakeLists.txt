@@ -11,6 +11,7 @@ add_library(daybook_client STATIC
   networkrequest.cpp networkrequest.h
   networktransport.cpp networktransport.h
   operationbatch.cpp operationbatch.h
+  outagedetector.cpp outagedetector.h
   pull.cpp pull.h
   push.cpp push.h
   requestbuilder.cpp requestbuilder.h

@@ -8,8 +8,8 @@ using Kind = Verdict::Kind;
 
 namespace {
 
-Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operation, int probeStep,
-                               const SyncJournal &journal, Random &random)
+Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operation, bool isInBatch,
+                               int probeStep, const SyncJournal &journal, Random &random)
 {
     switch (verdict.kind) {
     case Kind::AccountBlocked: return blockedWait(verdict, probeStep, random);
@@ -17,15 +17,20 @@ Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operat
         if (verdict.retryAfter)
             return blockedWait(*verdict.retryAfter, random);
         break;
+    case Kind::Unexpected:
+        if (isInBatch) // Another operation may be the cause. The next attempt is a single request.
+            return Milliseconds(0);
+        break;
     case Kind::ServerError:
-    case Kind::Unknown:
-    case Kind::Unexpected: break;
+    case Kind::Unknown: break;
     default: return Milliseconds(0);
     }
     const auto charged = journal.chargedAttempts(operation);
     if (!charged)
         return charged.error();
-    return operationWait(*charged + 1, random); // this one is not written yet
+    const int step = *charged + 1; // This attempt is not recorded yet.
+    // An unexpected response often means an outage, after which the operation must not wait up to an hour.
+    return verdict.kind == Kind::Unexpected ? probeWait(step, random) : operationWait(step, random);
 }
 
 bool isConfirmed(const Verdict &verdict)
@@ -75,7 +80,8 @@ Result<ChangedEntries> record(QList<EndedAttempt> &attempts, int probeStep, Sync
                 confirmations.append({lease, verdict.end, *verdict.server});
                 continue;
             }
-            const auto found = waitAfter(verdict, lease.operation.id, probeStep, journal, random);
+            const auto found =
+                waitAfter(verdict, lease.operation.id, attempts.size() > 1, probeStep, journal, random);
             if (!found)
                 return found.error();
             wait = *found;

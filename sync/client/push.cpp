@@ -7,6 +7,20 @@
 
 namespace daybook {
 
+namespace {
+
+/// Returns \p verdict as Unexpected if it is a gateway's 5xx response without Retry-After. The content of the
+/// request may have caused such a response, so it must not block the account.
+Verdict withoutGatewayBlock(Verdict verdict)
+{
+    if (verdict.kind == Verdict::Kind::AccountBlocked && !verdict.retryAfter &&
+        verdict.end.httpStatus >= 500 && verdict.end.errorCode == clientcode::unexpectedReply)
+        verdict.kind = Verdict::Kind::Unexpected;
+    return verdict;
+}
+
+} // namespace
+
 // One attempt is at most two exchanges, the operation and its receipt; its lease outlives both.
 static_assert(leaseLength > 2 * exchangeDeadline);
 
@@ -102,7 +116,7 @@ void Push::settle(const Flight &flight, const QList<Verdict> &verdicts, const Tr
 {
     QList<EndedAttempt> attempts;
     for (qsizetype i = 0; i < verdicts.size(); ++i)
-        attempts.append({flight.leases[i], verdicts[i]});
+        attempts.append({flight.leases[i], withoutGatewayBlock(verdicts[i])});
     QList<Lease> next;
     const auto changed = m_journal.together([&]() -> Result<ChangedEntries> {
         const auto ended = record(attempts, m_pass.waits().probeStep, m_journal, m_random);

@@ -90,6 +90,14 @@ void SyncPass::unanswered(Instant now)
     m_wait = {now, probeWait(m_waits.probeStep, m_random)};
 }
 
+void SyncPass::resetBackoff()
+{
+    if (m_phase != SyncPhase::Unreachable)
+        return;
+    m_waits.probeStep = 0;
+    enter(SyncEvent::WaitOver);
+}
+
 void SyncPass::throttled(Milliseconds wait, const QString &reason, Instant now)
 {
     const Wait asked{now, wait};

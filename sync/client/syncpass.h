@@ -36,6 +36,8 @@ public:
     void failed(const ClientEntryId &entry, Instant now);
     /// The pass is over until a probe is due. Of those that were under way together only the first counts.
     void unanswered(Instant now);
+    /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
+    void resetBackoff();
     /// The account waits that long at least.
     void throttled(Milliseconds wait, const QString &reason, Instant now);
     bool storeFailed(Instant now);

@@ -65,6 +65,7 @@ void SyncWorker::syncNow()
     m_trigger = AttemptTrigger::Manual;
     m_idleToAnnounce = true;
     m_pull.startAnew();
+    m_outage = {};
     m_pass.syncRequested();
     announce(m_waits.clear());
     advance();
@@ -107,7 +108,9 @@ void SyncWorker::advance()
         askSession();
     if (m_push.hasFreeLane())
         push();
-    if (openLanes(m_pass.phase()) == 0)
+    if (m_pass.phase() != SyncPhase::Unreachable || m_accessToken.isEmpty())
+        m_pullsDuringBackoff = false;
+    if (openLanes(m_pass.phase()) == 0 && !m_pullsDuringBackoff)
         m_pull.abort();
     else if (mayPull())
         check(m_pull.ask(m_accessToken));
@@ -138,6 +141,14 @@ void SyncWorker::pushed(const PushEnd &end)
         const bool isAnswer = m_contact.note(attempt.verdict, end.reply, end.sentAt, now());
         judge(attempt, end.accessToken, isAnswer);
     }
+    // A pull contains no entry, so its result shows whether the server or an entry caused the failure.
+    const bool isAmbiguous = m_outage.recordPush(end.attempts);
+    if (isAmbiguous && m_pass.phase() == SyncPhase::Unreachable &&
+        (!m_outage.isPullFailing() || m_pull.isOverdue())) {
+        m_pullsDuringBackoff = true;
+        if (!m_pull.isReading())
+            m_pull.startAnew();
+    }
     advance();
 }
 
@@ -161,11 +172,23 @@ bool SyncWorker::mayPull() const
 {
     const SyncPhase phase = m_pass.phase();
     const bool isBusy = phase == SyncPhase::Probing ? !m_push.isEmpty() : phase == SyncPhase::Sending;
-    return openLanes(phase) > 0 && (!isBusy || m_pull.isOverdue());
+    return m_pullsDuringBackoff || (openLanes(phase) > 0 && (!isBusy || m_pull.isOverdue()));
 }
 
 void SyncWorker::pulled(const PullEnd &end)
 {
+    const bool isServerUp = m_outage.recordPull(end.verdict);
+    if (m_pullsDuringBackoff && isServerUp) {
+        m_session.accepted(end.accessToken);
+        // If all pushes fail, a working pull changes neither their backoff nor the reported status.
+        if (!m_outage.isPushFailing()) {
+            m_contact.note(end.verdict, end.reply, end.sentAt, now(), ServerContact::About::Changes);
+            m_pass.resetBackoff();
+        }
+        announce(end.changed);
+        return advance();
+    }
+    m_pullsDuringBackoff = false;
     EndedAttempt attempt{{}, end.verdict, blockedWait(end.verdict, m_pass.waits().probeStep, m_parts.random)};
     const bool isAnswer =
         m_contact.note(end.verdict, end.reply, end.sentAt, now(), ServerContact::About::Changes);

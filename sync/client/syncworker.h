@@ -5,6 +5,7 @@
 #include "models/domain/result.h"
 #include "sync/client/credentials.h"
 #include "sync/client/idlepurge.h"
+#include "sync/client/outagedetector.h"
 #include "sync/client/pull.h"
 #include "sync/client/push.h"
 #include "sync/client/servercontact.h"
@@ -88,6 +89,8 @@ private:
     Push m_push;
     Pull m_pull;
     IdlePurge m_purge{m_journal, m_parts.clock};
+    OutageDetector m_outage;
+    bool m_pullsDuringBackoff = false; ///< the phase is Unreachable, but only pushes are known to fail
 
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< of what is leased next
 

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QCOMPARE(service.facts().connection, Reach::WorkingOffline);
         QVERIFY(server.requests().isEmpty());
         service.setWorkingOffline(false);
-        WAIT_COMPARE(server.requests().size(), 1);
+        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 
     void faultsComeAndGoWhileItRuns()
@@ -253,7 +253,7 @@ private Q_SLOTS:
         service.start();
         WAIT_VERIFY(failed.count() >= 2);
         std::filesystem::rename(path().toStdString(), broken.databasePath.toStdString());
-        WAIT_COMPARE(server.requests().size(), 1);
+        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 
 private:

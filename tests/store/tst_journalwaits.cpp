@@ -51,8 +51,10 @@ void TestJournalWaits::clearingWaitsMakesAllReady()
     QVERIFY(leaseAll().isEmpty());
     QCOMPARE(must(w().journal->clearWaits()).size(), entries);
     QCOMPARE(must(w().journal->waits()).probeStep, 0);
-    QCOMPARE(must(w().journal->summary()).pending, entries);
-    QCOMPARE(leaseAll().size(), 100);
+    QCOMPARE(must(w().journal->summary()).retryWaiting, entries);
+    const ClientEntryId unsent = w().add(entries);
+    QCOMPARE(w().lease().operation.entryId, unsent); // Failed operations stay behind unsent operations.
+    QCOMPARE(must(w().journal->lease(entries, AttemptTrigger::Manual)).leases.size(), entries);
 }
 
 void TestJournalWaits::releasingGivesLeasesBack()

@@ -185,7 +185,7 @@ void TestOperationQueue::nothingWalksOverAllRows()
         must(queue.ready(now, 6));
         must(queue.withExpiredLease(now));
         must(queue.leasedBy(QStringLiteral("x")));
-        must(queue.waiting(10));
+        must(queue.waiting(now, 10));
         must(queue.supersedeUnsent(transaction, made.id, {}, now));
         must(queue.discardUnsent(transaction, id, now));
         must(queue.closeAll(transaction, id, OperationState::Superseded, {}, now));
