@@ -83,8 +83,8 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
         return fail({ErrorKind::Credentials, QStringLiteral("the session has ended; sign in again")});
     if (summary->sending > 0)
         QTextStream(stderr)
-            << "daybook-cli: another program is sending, or was ended while it did: what it had "
-               "begun is tried again within 90 seconds.\n";
+            << "daybook-cli: Another process is sending changes. If it does not finish, they can be "
+               "retried within 90 seconds.\n";
     if (summary->waiting() > 0) {
         if (!facts.lastErrorDetail.isEmpty())
             QTextStream(stderr) << "daybook-cli: " << facts.lastErrorDetail << "\n";

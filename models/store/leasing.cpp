@@ -15,6 +15,8 @@ namespace daybook {
 
 namespace {
 
+constexpr Milliseconds ownerCheckInterval = std::chrono::seconds(1);
+
 AttemptEnd unanswered(AttemptResult result, QLatin1StringView code)
 {
     AttemptEnd end;
@@ -34,15 +36,19 @@ Result<Leased> Leasing::take(Transaction &transaction, int limit, AttemptTrigger
         return paused.error();
     if (*paused)
         return Leased();
-    const auto recovered = recoverExpired(transaction, now);
-    if (!recovered)
-        return recovered.error();
+    const auto expired = recoverExpired(transaction, now);
+    if (!expired)
+        return expired.error();
+    const auto orphaned = recoverFromDeadOwners(transaction);
+    if (!orphaned)
+        return orphaned.error();
+    const QSet<ClientEntryId> recovered = *expired + *orphaned;
     const auto ready = m_tables.queue.ready(now, limit);
     if (!ready)
         return ready.error();
     QList<Operation> abandoned;
     QList<Operation> others;
-    QSet<ClientEntryId> changed = *recovered;
+    QSet<ClientEntryId> changed = recovered;
     for (const Operation &operation : *ready) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
@@ -58,7 +64,7 @@ Result<Leased> Leasing::take(Transaction &transaction, int limit, AttemptTrigger
                 return moved.error();
             continue;
         }
-        (recovered->contains(operation.entryId) ? abandoned : others).append(operation);
+        (recovered.contains(operation.entryId) ? abandoned : others).append(operation);
     }
     const auto regained = take(transaction, abandoned, AttemptTrigger::LeaseRecovered, now);
     const auto taken = take(transaction, others, trigger, now);
@@ -92,7 +98,15 @@ Result<std::optional<Instant>> Leasing::nextReadyAt() const
         return account ? waits.error() : account.error();
     if (!account->signedIn)
         return std::optional<Instant>();
-    return waits->isBlocked(now) ? std::optional(std::max(**readyAt, waits->block->endsAt())) : *readyAt;
+    Instant next = **readyAt;
+    if (m_isOwnerDead) {
+        const auto owners = m_tables.queue.leaseOwnersExcept(m_owner);
+        if (!owners)
+            return owners.error();
+        if (!owners->isEmpty())
+            next = std::min(next, now + ownerCheckInterval);
+    }
+    return std::optional(waits->isBlocked(now) ? std::max(next, waits->block->endsAt()) : next);
 }
 
 /// How far the attempts of those who did not come back got is not known.
@@ -109,6 +123,32 @@ Result<QSet<ClientEntryId>> Leasing::recoverExpired(Transaction &transaction, In
         if (const auto ended = end(transaction, operation, lost, OperationState::Pending); !ended)
             return ended.error();
         recovered.insert(operation.entryId);
+    }
+    return recovered;
+}
+
+/// Makes the operations of dead owners due immediately. They queue behind pending operations, so that an
+/// operation that crashes its sender cannot block the queue.
+Result<QSet<ClientEntryId>> Leasing::recoverFromDeadOwners(Transaction &transaction)
+{
+    QSet<ClientEntryId> recovered;
+    if (!m_isOwnerDead)
+        return recovered;
+    const auto owners = m_tables.queue.leaseOwnersExcept(m_owner);
+    if (!owners)
+        return owners.error();
+    for (const QString &owner : *owners) {
+        if (!m_isOwnerDead(owner))
+            continue;
+        const auto leased = m_tables.queue.leasedBy(owner);
+        if (!leased)
+            return leased.error();
+        for (const Operation &operation : *leased) {
+            const AttemptEnd lost = unanswered(AttemptResult::LeaseExpired, clientcode::noReply);
+            if (const auto ended = end(transaction, operation, lost, OperationState::RetryWaiting); !ended)
+                return ended.error();
+            recovered.insert(operation.entryId);
+        }
     }
     return recovered;
 }

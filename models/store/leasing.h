@@ -5,6 +5,8 @@
 
 #include <QSet>
 
+#include <utility>
+
 namespace daybook {
 
 /// Who is sending which operation: gives leases, takes back those that ran out, and ends attempts.
@@ -13,7 +15,12 @@ class Leasing
 {
 public:
     /// \p owner stands in the leases it gives.
-    Leasing(AccountTables &tables, const QString &owner) : m_tables(tables), m_owner(owner) {}
+    Leasing(AccountTables &tables, const QString &owner, DeadOwnerCheck isOwnerDead = {})
+        : m_tables(tables),
+          m_owner(owner),
+          m_isOwnerDead(std::move(isOwnerDead))
+    {
+    }
 
     enum class Choice {
         All,
@@ -38,12 +45,14 @@ public:
 private:
     Result<bool> isPaused(Instant now) const;
     Result<QSet<ClientEntryId>> recoverExpired(Transaction &transaction, Instant now);
+    Result<QSet<ClientEntryId>> recoverFromDeadOwners(Transaction &transaction);
     Result<QList<Lease>> take(Transaction &transaction, const QList<Operation> &operations,
                               AttemptTrigger trigger, Instant now);
     Result<void> move(Transaction &transaction, const Operation &from, const Operation &to);
 
     AccountTables &m_tables;
     QString m_owner;
+    DeadOwnerCheck m_isOwnerDead; ///< may be empty
 };
 
 } // namespace daybook

@@ -282,6 +282,15 @@ Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
                      m_account, owner);
 }
 
+Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) const
+{
+    const auto readOwner = [](const Statement &row) -> Result<QString> { return row.text(0); };
+    return selectAll(m_connection,
+                     QStringLiteral("SELECT DISTINCT lease_owner FROM offline_operations "
+                                    "WHERE account_id = ? AND state = 1 AND lease_owner <> ?"),
+                     readOwner, m_account, owner);
+}
+
 Result<QList<Operation>> OperationQueue::waiting(Instant now, int limit) const
 {
     return selectAll(m_connection,

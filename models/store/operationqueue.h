@@ -67,6 +67,8 @@ public:
     /// Those whose lease ended, or reaches further ahead than a lease can (the clock was set back).
     Result<QList<Operation>> withExpiredLease(Instant now) const;
     Result<QList<Operation>> leasedBy(const QString &owner) const;
+    /// Returns the distinct owners of all leases, without \p owner.
+    Result<QList<QString>> leaseOwnersExcept(const QString &owner) const;
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
     Result<QList<Operation>> waiting(Instant now, int limit) const;
 

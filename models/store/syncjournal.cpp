@@ -29,9 +29,9 @@ constexpr int waitsPerTransaction = 200;
 
 struct SyncJournal::Private
 {
-    Private(std::unique_ptr<AccountTables> opened, const QString &owner)
+    Private(std::unique_ptr<AccountTables> opened, const QString &owner, DeadOwnerCheck isOwnerDead)
         : tables(std::move(opened)),
-          leasing(*tables, owner),
+          leasing(*tables, owner, std::move(isOwnerDead)),
           retention(*tables),
           pulls(*tables)
     {
@@ -72,7 +72,7 @@ struct SyncJournal::Private
 
 Result<std::unique_ptr<SyncJournal>> SyncJournal::open(const QString &databasePath, AccountId account,
                                                        const QString &leaseOwner, Clock &clock,
-                                                       Random &random)
+                                                       Random &random, DeadOwnerCheck isOwnerDead)
 {
     auto tables = AccountTables::open(databasePath, account, clock, random);
     if (!tables)
@@ -80,8 +80,8 @@ Result<std::unique_ptr<SyncJournal>> SyncJournal::open(const QString &databasePa
     const auto installId = AccountRepository(*(*tables)->connection).installId();
     if (!installId)
         return installId.error();
-    return std::unique_ptr<SyncJournal>(new SyncJournal(
-        std::make_unique<Private>(*std::move(tables), *installId + QLatin1Char('/') + leaseOwner)));
+    return std::unique_ptr<SyncJournal>(new SyncJournal(std::make_unique<Private>(
+        *std::move(tables), *installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
 }
 
 SyncJournal::SyncJournal(std::unique_ptr<Private> opened) : d(std::move(opened)) {}

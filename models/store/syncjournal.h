@@ -16,6 +16,9 @@ namespace daybook {
 
 constexpr Milliseconds leaseLength = std::chrono::seconds(90);
 
+/// Returns true if the given lease owner has provably ended.
+using DeadOwnerCheck = std::function<bool(const QString &owner)>;
+
 /// The right to send one operation until the lease ends.
 struct Lease
 {
@@ -107,8 +110,10 @@ class SyncJournal
 {
 public:
     /// \p leaseOwner identifies this process and connection, unique among all that are alive.
+    /// Without \p isOwnerDead, the leases of other owners are reclaimed only after they expire.
     static Result<std::unique_ptr<SyncJournal>> open(const QString &databasePath, AccountId account,
-                                                     const QString &leaseOwner, Clock &clock, Random &random);
+                                                     const QString &leaseOwner, Clock &clock, Random &random,
+                                                     DeadOwnerCheck isOwnerDead = {});
     ~SyncJournal();
 
     const Account &account() const;
@@ -152,7 +157,8 @@ public:
     /// Charged attempts of an operation in a row without a success: the step of its backoff.
     Result<int> chargedAttempts(const OperationId &id) const;
     /// When the next operation becomes ready: now or earlier when one is, empty when nothing is unfinished
-    /// and sendable. A lease that another process holds counts with its end.
+    /// and sendable. A lease that another process holds counts with its end, or with the next check of
+    /// its owner.
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 

@@ -8,6 +8,7 @@ add_library(daybook_client STATIC
   faultreply.cpp faultreply.h
   httpdate.cpp httpdate.h
   idlepurge.cpp idlepurge.h
+  leaseowner.cpp leaseowner.h
   networkrequest.cpp networkrequest.h
   networktransport.cpp networktransport.h
   operationbatch.cpp operationbatch.h

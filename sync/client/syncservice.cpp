@@ -2,27 +2,16 @@
 
 #include "models/domain/logging.h"
 #include "models/store/syncjournal.h"
+#include "sync/client/leaseowner.h"
 #include "sync/client/networktransport.h"
 #include "sync/client/syncworker.h"
 #include "sync/client/timerwakeup.h"
 
-#include <QCoreApplication>
 #include <QTimer>
-#include <QUuid>
+
+#include <optional>
 
 namespace daybook {
-
-namespace {
-
-/// No two that are alive have the same, not even in one process.
-QString newLeaseOwner()
-{
-    return QStringLiteral("%1/%2")
-        .arg(QCoreApplication::applicationPid())
-        .arg(QUuid::createUuid().toString(QUuid::WithoutBraces));
-}
-
-} // namespace
 
 /// What lives in the service's thread: the worker and all it works with are made, used and closed there.
 class SyncService::Room final : public QObject
@@ -56,6 +45,7 @@ private:
     QTimer m_reopening{this}; ///< a child, so that it moves to the thread too
     bool m_workingOffline = false;
     int m_faultsNumber = 0;
+    std::optional<LeaseOwner> m_leaseOwner;
     FaultyTransport *m_transport = nullptr; ///< the worker's
     std::unique_ptr<SyncWorker> m_worker;   ///< null while the store cannot be opened
 };
@@ -65,8 +55,10 @@ void SyncService::Room::open()
     Q_ASSERT(QThread::currentThread() == thread());
     if (m_worker)
         return;
-    auto journal = SyncJournal::open(m_configuration.databasePath, m_configuration.account, newLeaseOwner(),
-                                     m_clock, m_random);
+    m_leaseOwner.emplace(m_configuration.databasePath);
+    auto journal = SyncJournal::open(m_configuration.databasePath, m_configuration.account,
+                                     m_leaseOwner->name(), m_clock, m_random,
+                                     [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
     if (!journal) {
         m_reopening.start(m_configuration.reopenAfter);
         return tellFailure(journal.error());
@@ -126,6 +118,7 @@ void SyncService::Room::close()
     Q_ASSERT(QThread::currentThread() == thread());
     m_reopening.stop();
     m_worker.reset();
+    m_leaseOwner.reset();
     thread()->quit();
 }
 

@@ -185,6 +185,7 @@ void TestOperationQueue::nothingWalksOverAllRows()
         must(queue.ready(now, 6));
         must(queue.withExpiredLease(now));
         must(queue.leasedBy(QStringLiteral("x")));
+        must(queue.leaseOwnersExcept(QStringLiteral("x")));
         must(queue.waiting(now, 10));
         must(queue.supersedeUnsent(transaction, made.id, {}, now));
         must(queue.discardUnsent(transaction, id, now));
