@@ -2,6 +2,7 @@
 #include "app/guidedtour.h"
 #include "app/storehelp.h"
 #include "app/terminationsignals.h"
+#include "models/domain/outputcheck.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -107,6 +108,7 @@ bool helpAfter(const Result<int> &ended, const DataFolder &folder, const Termina
 
 int main(int argc, char **argv)
 {
+    checkStandardOutputAtExit("daybook");
     std::signal(SIGXFSZ, SIG_IGN); // a limit on files is a full disk, not the end
     QApplication::setApplicationName(QStringLiteral("daybook"));
     QApplication::setApplicationDisplayName(QStringLiteral("Daybook"));

@@ -4,6 +4,7 @@
 #include "app/cli/output.h"
 #include "app/datafolder.h"
 #include "models/domain/clock.h"
+#include "models/domain/outputcheck.h"
 #include "models/domain/random.h"
 
 #include <QCoreApplication>
@@ -28,6 +29,7 @@ bool isUtf8(const char *argument)
 
 int main(int argc, char **argv)
 {
+    checkStandardOutputAtExit("daybook-cli");
     std::signal(SIGXFSZ, SIG_IGN); // a limit on files is a full disk, not the end
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("daybook-cli"));

@@ -90,7 +90,8 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
             QTextStream(stderr) << "daybook-cli: " << facts.lastErrorDetail << "\n";
         return ExitCode::StillWaiting;
     }
-    const bool isUpToDate = facts.connection == SyncFacts::Connection::Online && !facts.busy;
+    const bool isUpToDate =
+        facts.connection == SyncFacts::Connection::Online && !facts.busy && facts.isPullComplete;
     if (!isUpToDate && m_arguments.command == QLatin1String("sync"))
         return fail({ErrorKind::Network, facts.lastErrorDetail.isEmpty()
                                              ? QStringLiteral("not all that is new has been fetched")

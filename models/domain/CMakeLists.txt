@@ -18,6 +18,7 @@ add_library(daybook_domain STATIC
   merge.cpp merge.h
   mutant.cpp mutant.h
   operation.cpp operation.h
+  outputcheck.cpp outputcheck.h
   random.cpp random.h
   recordedat.cpp recordedat.h
   rescued.h

@@ -43,6 +43,8 @@ public:
     }
 
     bool isOverdue() const;
+    /// Returns true if the last page of the change feed has been stored since startAnew().
+    bool isComplete() const { return !m_isBehind; }
     /// How long until it is due; empty while a question is under way.
     std::optional<Milliseconds> dueIn() const;
     /// An answer is on its way that is not held back.

@@ -34,6 +34,7 @@ struct SyncFacts
     std::optional<ServerCertificate> untrusted; ///< of the last exchange: nothing is sent to this server
     std::optional<Milliseconds>
         clockDifference; ///< how far the server's clock is ahead of the one here; see clockDifference()
+    bool isPullComplete = false; ///< the change feed has been read to its end
 
     bool operator==(const SyncFacts &) const = default;
 };

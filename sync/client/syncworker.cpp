@@ -290,6 +290,7 @@ void SyncWorker::publishFacts(std::optional<Instant> lookAt)
 {
     SyncFacts facts = m_contact.facts(m_pass.phase());
     facts.busy = !m_push.isEmpty() || m_pull.isReading();
+    facts.isPullComplete = m_pull.isComplete();
     facts.received = m_pull.received();
     if (!facts.busy && m_pass.phase() != SyncPhase::RefreshingSession)
         facts.nextAttemptAt = lookAt;

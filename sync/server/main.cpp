@@ -1,3 +1,4 @@
+#include "models/domain/outputcheck.h"
 #include "sync/server/http.h"
 #include "sync/server/logs.h"
 #include "sync/server/options.h"
@@ -199,6 +200,7 @@ int maintain(const ServerOptions &options, const Clock &clock)
 
 int main(int argc, char *argv[])
 {
+    checkStandardOutputAtExit("daybook-server");
     const QCoreApplication application(argc, argv); // Qt finds its database drivers through it
     const auto options =
         readServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
