@@ -145,11 +145,13 @@ FROM offline_operations o JOIN offline_operations s ON s.operation_id = o.supers
 WHERE s.account_id <> o.account_id)"},
     // Not where its server knew it: what a restored data folder has once more may go into another account.
     // Until then it is nobody's, and nothing ever moves there.
+    // An import can put one id into two accounts, so deleted (1) and discarded (4) entries are exempt, too.
     {8, "entry", "its history belongs to another account",
      R"(SELECT DISTINCT h.account_id, h.local_id FROM entry_history h
 WHERE NOT EXISTS (SELECT 1 FROM entries e WHERE e.account_id = h.account_id AND e.local_id = h.local_id)
 AND NOT EXISTS (SELECT 1 FROM entry_history v
-                WHERE v.account_id = h.account_id AND v.local_id = h.local_id AND v.version IS NOT NULL)
+                WHERE v.account_id = h.account_id AND v.local_id = h.local_id
+                AND (v.version IS NOT NULL OR v.reason IN (1, 4)))
 AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
             WHERE a.server_origin <> '' AND e.account_id = a.account_id AND e.local_id = h.local_id))"},
 

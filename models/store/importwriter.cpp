@@ -13,6 +13,16 @@
 
 namespace daybook {
 
+namespace {
+
+size_t importedContentHash(const EntryFields &fields)
+{
+    return qHashMulti(0, toEpochMilliseconds(fields.recordedAt.instant), fields.value.thousandths(),
+                      fields.category, fields.note);
+}
+
+} // namespace
+
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
                                                          bool skipsKnown, Clock &clock, Random &random)
 {
@@ -42,6 +52,7 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> some)
     IntentWriter writer(*m_tables);
     QList<EntryChange> made;
     const auto added = inTransaction(*m_tables->connection, [&](Transaction &transaction) -> Result<qint64> {
+        qint64 notUndoable = 0;
         for (const ImportedEntry &entry : std::as_const(some)) {
             const auto former = entryToChange(entry);
             if (!former)
@@ -55,17 +66,26 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> some)
                 made.append({(*former)->id, before, entry.fields});
                 continue;
             }
-            const auto known = isKnown(entry);
-            if (!known)
-                return known.error();
-            if (*known)
+            const auto id = idToAdd(entry);
+            if (!id)
+                return id.error();
+            if (!*id)
                 continue;
-            const auto id = ClientEntryId::random(m_tables->random);
-            if (const auto done = writer.add(transaction, id, entry.fields); !done)
-                return done.error();
-            made.append({id, std::nullopt, entry.fields});
+            const bool isNewId = (*id)->isNull();
+            const ClientEntryId target = isNewId ? ClientEntryId::random(m_tables->random) : **id;
+            const auto restored = isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields);
+            if (!restored)
+                return restored.error();
+            if (!*restored)
+                if (const auto done = writer.add(transaction, target, entry.fields); !done)
+                    return done.error();
+            // If the server already has this id, undoing the import would delete an entry that predates it.
+            if (isNewId || *restored || m_tables->account.isLocalOnly())
+                made.append({target, std::nullopt, entry.fields});
+            else
+                ++notUndoable;
         }
-        return made.size();
+        return made.size() + notUndoable;
     });
     if (!added)
         return added;
@@ -94,11 +114,15 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &some)
         const auto former = entryToChange(entry);
         if (!former)
             return former.error();
-        m_changed += *former ? 1 : 0;
-        const auto known = *former ? Result<bool>(false) : isKnown(entry);
-        if (!known)
-            return known.error();
-        added += *known ? 0 : 1;
+        if (*former) {
+            ++m_changed;
+            ++added;
+            continue;
+        }
+        const auto id = idToAdd(entry);
+        if (!id)
+            return id.error();
+        added += *id ? 1 : 0;
     }
     return added;
 }
@@ -120,25 +144,73 @@ Result<std::optional<Entry>> ImportWriter::entryToChange(const ImportedEntry &en
     return found;
 }
 
-qint64 ImportWriter::meet(const EntryFields &fields)
+qint64 ImportWriter::meet(const EntryFields &fields) { return ++m_met[importedContentHash(fields)]; }
+
+/// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
+/// skipped.
+Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &entry)
 {
-    return ++m_met[qHashMulti(0, toEpochMilliseconds(fields.recordedAt.instant), fields.value.thousandths(),
-                              fields.category, fields.note)];
+    const std::optional<ClientEntryId> skipped;
+    const auto found =
+        entry.id ? m_tables->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt);
+    if (!found)
+        return found.error();
+    const bool isInUse = *found && (!(*found)->deleted || (*found)->sync.state == SyncState::Conflict);
+    const ClientEntryId id = entry.id && !isInUse ? *entry.id : ClientEntryId();
+    if (!m_skipsKnown)
+        return std::optional(id);
+    const bool isPresent = isInUse && !entry.changedVersion;
+    if (isPresent && ((*found)->deleted || (*found)->fields != entry.fields))
+        return skipped;
+    const auto known = isKnown(entry);
+    if (!known)
+        return known.error();
+    const size_t hash = importedContentHash(entry.fields);
+    if (*known) {
+        if (!id.isNull())
+            m_skippedIds.insert(hash, id);
+        return skipped;
+    }
+    if (!isPresent)
+        return std::optional(id);
+    // If an earlier row was mistaken for this entry because of equal content, that row is the missing one.
+    return m_skippedIds.contains(hash) ? std::optional(m_skippedIds.take(hash)) : skipped;
 }
 
+/// Restores an entry that was deleted on this device. Returns false if no such deletion is recorded.
+Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId &id,
+                                   const EntryFields &fields)
+{
+    const auto found = m_tables->entries.find(id);
+    if (!found)
+        return found.error();
+    std::optional<Entry> deleted = *found;
+    if (!deleted) {
+        const auto operations = m_tables->queue.ofEntry(id);
+        if (!operations)
+            return operations.error();
+        const auto tombstone = tombstoneOf(*operations);
+        if (!tombstone)
+            return false;
+        deleted = Entry{id, tombstone->fields, true, tombstone, {}};
+        if (const auto inserted = m_tables->entries.insert(transaction, *deleted); !inserted)
+            return inserted.error();
+    }
+    IntentWriter writer(*m_tables);
+    const auto unfinished = writer.unfinished(id);
+    if (!unfinished)
+        return unfinished.error();
+    Intent intent{fields, deleted->fields, serverVersion(*deleted)};
+    intent.takesBack = true;
+    const auto written = writer.write(transaction, *deleted, intent, *unfinished);
+    return written ? Result<bool>(true) : Result<bool>(written.error());
+}
+
+/// Returns true if the account has at least as many entries with this content as the file has had so far.
 Result<bool> ImportWriter::isKnown(const ImportedEntry &entry)
 {
-    if (!m_skipsKnown)
-        return false;
     const EntryFields &fields = entry.fields;
     const Instant at = fields.recordedAt.instant;
-    if (entry.id) {
-        const auto found = m_tables->entries.find(*entry.id);
-        if (!found)
-            return found.error();
-        if (*found && !(*found)->deleted && (*found)->fields != fields && !entry.changedVersion)
-            return true;
-    }
     const qint64 met = meet(fields);
     // Many entries of one millisecond stand among those of the next ones. An entry that was edited counts as
     // what it was, too; but not as the change that was given up and shall come back.

@@ -12,6 +12,7 @@
 namespace daybook {
 
 struct AccountTables;
+class Transaction;
 
 /// An entry out of a file.
 struct ImportedEntry
@@ -34,14 +35,15 @@ public:
                                                       bool skipsKnown, Clock &clock, Random &random);
     ~ImportWriter();
 
-    /// In one transaction, so they should be few; gives how many were not left out. Each gets a new identity,
-    /// since its own may be another account's, or that of a deleted entry. Only a change that was not synced
-    /// is made again, if nobody has changed its entry since.
+    /// In one transaction, so they should be few; gives how many were not left out. Entries keep their
+    /// exported ids; see "Importing an export" in queue.md. An exported unsynced edit is applied again if its
+    /// entry has not changed since.
     Result<qint64> add(QList<ImportedEntry> some);
     /// All that was added is on the disk when this returns. Before, only a power cut can take the last ones
     /// away again, and whatever another connection saves or sends keeps those before it.
     Result<void> sync();
     /// All that add() made, to be taken back; where that is more than can be, not all.
+    /// Excludes entries that the server may already have had before the import.
     const QList<EntryChange> &made() const { return m_made; }
     /// What add() would give, without writing.
     Result<qint64> count(const QList<ImportedEntry> &some);
@@ -50,6 +52,8 @@ public:
 
 private:
     ImportWriter(std::unique_ptr<AccountTables> opened, bool skipsKnown);
+    Result<std::optional<ClientEntryId>> idToAdd(const ImportedEntry &entry);
+    Result<bool> restore(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields);
     Result<bool> isKnown(const ImportedEntry &entry);
     Result<std::optional<Entry>> entryToChange(const ImportedEntry &entry);
     /// How many equal ones have come, with this one.
@@ -58,6 +62,8 @@ private:
     std::unique_ptr<AccountTables> m_tables;
     bool m_skipsKnown;
     QHash<size_t, qint64> m_met; ///< how many equal ones came, by their hash
+    /// Unused ids of rows that were skipped because of their content, by content hash.
+    QMultiHash<size_t, ClientEntryId> m_skippedIds;
     qint64 m_changed = 0;
     QList<EntryChange> m_made;
 };

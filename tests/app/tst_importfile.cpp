@@ -220,7 +220,7 @@ void TestImportFile::jsonKnowsItsOwnEntries()
         return found;
     };
     QCOMPARE(ids(data()).size(), 3);
-    QVERIFY(!ids(data()).intersects(ids(data("other"))));
+    QCOMPARE(ids(data("other")), ids(data()));
     const auto taken = exportAll(data(), file);
     QCOMPARE(taken.error().kind, ErrorKind::InvalidArgument);
 }

@@ -520,8 +520,8 @@ void TestAccounts::whatARemovedAccountLeftCanBeReached()
     QVERIFY(succeeded(m->sync())); // whoever was signed in still is
     const QStringList there = m->serverEntries().keys();
     QCOMPARE(there.size(), 5);
-    for (const QString &id : synced + unsynced)
-        QVERIFY(!there.contains(id));
+    for (const QString &id : synced + unsynced) // Only the JSON export has ids.
+        QCOMPARE(there.contains(id), unsynced.contains(id));
 }
 
 void TestAccounts::aServerThatIsGoneKeepsNothingBack()

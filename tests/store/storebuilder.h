@@ -123,7 +123,7 @@ inline void buildQueue(StoreBuilder &store)
     store.attempt(1, AttemptResult::Confirmed);
     store.run(QStringLiteral(R"(INSERT INTO entry_history (account_id, local_id, reason, replaced_at, value,
     recorded_at, recorded_offset, category, note)
-SELECT account_id, local_id, 1, 1, value, recorded_at, recorded_offset, category, note
+SELECT account_id, local_id, 0, 1, value, recorded_at, recorded_offset, category, note
 FROM entries WHERE category = 'synced')"));
 
     store.entry(2, 12, "waiting", SyncState::Waiting, {});

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(must(writer()->add(file)), 2);
         QCOMPARE(must(writer()->add(file)), 0);
         QCOMPARE(shown(*m_world, edited), QStringLiteral("5 waiting"));
-        QCOMPARE(m_world->store->entry(elsewhere).error().kind, ErrorKind::NotFound);
+        QCOMPARE(shown(*m_world, elsewhere), QStringLiteral("3 waiting"));
     }
 
     /// Made again where the entry stands as it did then; what others made of it since is not written over.
