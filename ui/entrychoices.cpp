@@ -14,10 +14,11 @@ EntryChoices choicesFor(const EntryDetails &details, const SendingHold &hold)
     const OperationState state = head->operation.state;
     const bool isRefused = state == OperationState::PermanentFailed;
     const bool isContested = state == OperationState::Conflict;
-    const bool isParked = isContested || state == OperationState::Quarantined;
+    const bool isQuarantined = state == OperationState::Quarantined;
+    const bool isParked = isContested || isQuarantined;
     const bool isDiscarded = head->operation.discardWanted && std::next(head) == details.operations.end();
-    return {isRefused || (!isParked && !hold.lasts), isRefused, isContested, !isParked && !isDiscarded,
-            isContested || !details.entry.deleted};
+    return {isRefused || (!isParked && !hold.lasts), isRefused, isContested,
+            isQuarantined || (!isContested && !isDiscarded), isContested || !details.entry.deleted};
 }
 
 } // namespace daybook

@@ -17,7 +17,7 @@ bool mayBecome(OperationState from, OperationState to)
     case Conflict: return to == Superseded || to == Discarded;
     case Superseded:
     case Discarded: return to == Done;
-    case Quarantined:
+    case Quarantined: return to == Pending || to == Discarded;
     case Done: return false;
     }
     return false;

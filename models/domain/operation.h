@@ -62,7 +62,8 @@ constexpr bool isUnfinished(OperationState state) { return state <= OperationSta
 ///                       discarded         given up by the person
 ///     superseded        done              late proof that the server has it
 ///     discarded         done              late proof that the server has it
-///     quarantined       nothing
+///     quarantined       pending           readable again at startup
+///                       discarded         discarded by the user
 ///     done              nothing
 bool mayBecome(OperationState from, OperationState to);
 

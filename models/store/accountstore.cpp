@@ -1,6 +1,7 @@
 #include "models/store/accountstore.h"
 
 #include "models/domain/crashpoint.h"
+#include "models/domain/logging.h"
 #include "models/store/accounttables.h"
 #include "models/store/connection.h"
 #include "models/store/entrylist.h"
@@ -54,6 +55,9 @@ Result<std::unique_ptr<AccountStore>> AccountStore::open(const QString &database
     auto tables = AccountTables::open(databasePath, account, clock, random);
     if (!tables)
         return tables.error();
+    // A full disk or a busy database must not prevent reading. The next start checks again.
+    if (const auto rechecked = HeldChanges(**tables).recheckBlocked(); !rechecked)
+        qCWarning(lcStore) << "cannot recheck blocked operations:" << rechecked.error().detail;
     return std::unique_ptr<AccountStore>(new AccountStore(std::make_unique<Private>(*std::move(tables))));
 }
 

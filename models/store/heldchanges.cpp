@@ -5,6 +5,7 @@
 #include "models/store/payload.h"
 #include "models/store/pullwriter.h"
 #include "models/store/storeerror.h"
+#include "models/store/transaction.h"
 
 namespace daybook {
 
@@ -45,12 +46,8 @@ std::optional<Entry> lostBeneath(const Operation &head, const Entry &entry)
 
 Result<void> checkDiscardable(const Unfinished &unfinished)
 {
-    const Operation *head = unfinished.head();
-    if (head == nullptr || isAskedFor(unfinished))
+    if (unfinished.head() == nullptr || (isAskedFor(unfinished) && !unfinished.isQuarantined()))
         return stale(QStringLiteral("the entry has no change that could be discarded any more"));
-    if (head->state == OperationState::Quarantined)
-        return stale(
-            QStringLiteral("the change was made by a newer version of the program and is kept for it"));
     return {};
 }
 
@@ -93,7 +90,9 @@ Result<void> HeldChanges::discard(Transaction &transaction, const ClientEntryId 
     if (!*entry)
         return damagedRow(QStringLiteral("an operation without its entry"));
     const Operation &head = *queued->head();
-    if (queued->mayHaveArrived && !isMutant(Mutant::DiscardWithoutReceipt))
+    // A quarantined operation cannot be leased for withdrawal. If the server executed it, the pull shows
+    // that.
+    if (queued->mayHaveArrived && !queued->isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
         return discardUnproved(transaction, head, **entry);
     if (const auto discarded =
             m_tables.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_tables.clock.now());
@@ -157,6 +156,37 @@ Result<void> HeldChanges::replaceGivenUp(Transaction &transaction, const ClientE
     if (!queued)
         return queued.error();
     return queued->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
+}
+
+Result<void> HeldChanges::recheckBlocked()
+{
+    const auto quarantined = m_tables.queue.quarantined();
+    if (!quarantined)
+        return quarantined.error();
+    QList<ClientEntryId> ids;
+    for (const Operation &operation : *quarantined)
+        if (isReadable(operation))
+            ids.append(operation.entryId);
+    const auto recheckBatch = [this](Transaction &transaction,
+                                     const QList<ClientEntryId> &batch) -> Result<bool> {
+        for (const ClientEntryId &id : batch)
+            if (const auto done = recheck(transaction, id); !done)
+                return done.error();
+        return true;
+    };
+    return inPieces(*m_tables.connection, ids, recheckBatch, [](const QList<ClientEntryId> &, bool) {});
+}
+
+Result<void> HeldChanges::recheck(Transaction &transaction, const ClientEntryId &id)
+{
+    // Read again under the write lock, because another process may be starting at the same time.
+    const auto head = m_tables.queue.head(id);
+    if (!head)
+        return head.error();
+    if (!*head || (*head)->state != OperationState::Quarantined || !isReadable(**head))
+        return {};
+    const auto requeued = m_writer.sendAgain(transaction, **head);
+    return requeued ? m_tables.settle(transaction, id, HistoryReason::Edited) : requeued;
 }
 
 } // namespace daybook

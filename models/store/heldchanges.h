@@ -20,8 +20,12 @@ public:
     Result<bool> mayHaveArrived(const ClientEntryId &id) const;
     /// The server did not do what was given up: what the person wants by now takes over from it, if anything.
     Result<void> replaceGivenUp(Transaction &transaction, const ClientEntryId &id);
+    /// Requeues quarantined operations that have become readable.
+    /// Runs its own transactions, and takes the write lock only if there is something to change.
+    Result<void> recheckBlocked();
 
 private:
+    Result<void> recheck(Transaction &transaction, const ClientEntryId &id);
     Result<void> discardUnproved(Transaction &transaction, const Operation &head, const Entry &entry);
 
     AccountTables &m_tables;

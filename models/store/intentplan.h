@@ -34,6 +34,7 @@ struct Unfinished
     const Operation *head() const { return operations.isEmpty() ? nullptr : &operations.first(); }
     bool isRefused() const { return head() != nullptr && head()->state == OperationState::PermanentFailed; }
     bool isContested() const { return head() != nullptr && head()->state == OperationState::Conflict; }
+    bool isQuarantined() const { return head() != nullptr && head()->state == OperationState::Quarantined; }
 };
 
 /// What an intent does to the unfinished operations of its entry.

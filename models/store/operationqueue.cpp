@@ -298,4 +298,10 @@ Result<QList<Operation>> OperationQueue::waiting(Instant now, int limit) const
                      readOperation, m_account, now, limit);
 }
 
+Result<QList<Operation>> OperationQueue::quarantined() const
+{
+    return selectAll(m_connection, select(QLatin1StringView("state BETWEEN 3 AND 5 AND state = 5")),
+                     readOperation, m_account);
+}
+
 } // namespace daybook

@@ -71,6 +71,7 @@ public:
     Result<QList<QString>> leaseOwnersExcept(const QString &owner) const;
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
     Result<QList<Operation>> waiting(Instant now, int limit) const;
+    Result<QList<Operation>> quarantined() const;
 
 private:
     Connection &m_connection;

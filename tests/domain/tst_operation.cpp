@@ -30,7 +30,7 @@ void TestOperation::knowsEveryTransition_data()
         {Conflict, {Superseded, Discarded}},
         {Superseded, {Done}},
         {Discarded, {Done}},
-        {Quarantined, {}},
+        {Quarantined, {Pending, Discarded}},
         {Done, {}},
     };
     QTest::addColumn<OperationState>("from");

@@ -92,8 +92,8 @@ QString rowOf(const Delivery &delivery)
 /// that no proof comes late.
 bool neverHappens(OperationState from, OperationState to)
 {
-    return from == to || to == OperationState::Quarantined || from == OperationState::Superseded ||
-           from == OperationState::Discarded;
+    return from == to || to == OperationState::Quarantined || from == OperationState::Quarantined ||
+           from == OperationState::Superseded || from == OperationState::Discarded;
 }
 
 } // namespace

@@ -200,7 +200,7 @@ void TestSyncJournal::unknownPayloadIsQuarantined()
     QCOMPARE(entry(newer).sync.state, SyncState::NeedsAttention);
     QCOMPARE(w().lastOperation(newer).payload, QByteArray(1, '\0'));
     QCOMPARE(w().lastOperation(newer).lastErrorCode, QString());
-    QCOMPARE(w().store->discardChange(newer).error().kind, ErrorKind::Stale);
+    QCOMPARE(w().store->retryChange(newer).error().kind, ErrorKind::Stale);
     must(w().edit(newer, fieldsWith(4)));
     QCOMPARE(w().operations(newer), QStringLiteral("C:done U:quarantined U:pending"));
     QVERIFY(leaseAll().isEmpty());

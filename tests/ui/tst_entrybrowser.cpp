@@ -314,7 +314,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->question()->text() != removalWarning);
     }
 
-    void whatANewerVersionMadeOffersNothing()
+    void quarantinedChangeCanOnlyBeDiscarded()
     {
         m_fixture->select(1);
         QVERIFY(m_fixture->action("retryAction").isEnabled());
@@ -322,7 +322,7 @@ private Q_SLOTS:
         unreadable.sync = {SyncState::NeedsAttention, {}, {}};
         m_fixture->change(list(), unreadable);
         QVERIFY(!m_fixture->action("retryAction").isEnabled());
-        QVERIFY(!m_fixture->action("discardAction").isEnabled());
+        QVERIFY(m_fixture->action("discardAction").isEnabled());
     }
 
     void thePanelAsksForTheSame()

@@ -146,7 +146,7 @@ private Q_SLOTS:
                                   << SyncStatus{SyncState::Conflict, code, {}}
                                   << QStringList{QStringLiteral("resolveButton")};
         QTest::newRow("quarantined") << State::Quarantined << Results{}
-                                     << SyncStatus{SyncState::NeedsAttention, {}, {}} << QStringList{};
+                                     << SyncStatus{SyncState::NeedsAttention, {}, {}} << QStringList{discard};
         QTest::newRow("done") << State::Done << Results{AttemptResult::Confirmed}
                               << SyncStatus{SyncState::Synced, {}, {}} << QStringList{};
     }
