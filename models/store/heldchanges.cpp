@@ -158,12 +158,32 @@ Result<void> HeldChanges::replaceGivenUp(Transaction &transaction, const ClientE
     return queued->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
 }
 
+Result<void> HeldChanges::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
+{
+    const auto queued = m_writer.unfinished(id);
+    if (!queued)
+        return queued.error();
+    if (queued->operations.size() < 2 || queued->operations.last().type != OperationType::DeleteEntry)
+        return {};
+    if (queued->isRefused())
+        return sendAsNew(transaction, id);
+    const bool isFailedCreate = queued->head()->type == OperationType::CreateEntry &&
+                                (queued->isContested() || queued->isQuarantined());
+    // If the create may have been executed, discarding the deletion would bring the entry back.
+    return isFailedCreate && !queued->mayHaveArrived ? discard(transaction, id) : Result<void>();
+}
+
 Result<void> HeldChanges::recheckBlocked()
 {
     const auto quarantined = m_tables.queue.quarantined();
     if (!quarantined)
         return quarantined.error();
+    const auto blockers = m_tables.queue.deletionBlockers();
+    if (!blockers)
+        return blockers.error();
     QList<ClientEntryId> ids;
+    for (const Operation &operation : *blockers)
+        ids.append(operation.entryId);
     for (const Operation &operation : *quarantined)
         if (isReadable(operation))
             ids.append(operation.entryId);
@@ -184,7 +204,7 @@ Result<void> HeldChanges::recheck(Transaction &transaction, const ClientEntryId 
     if (!head)
         return head.error();
     if (!*head || (*head)->state != OperationState::Quarantined || !isReadable(**head))
-        return {};
+        return unblockDeletion(transaction, id);
     const auto requeued = m_writer.sendAgain(transaction, **head);
     return requeued ? m_tables.settle(transaction, id, HistoryReason::Edited) : requeued;
 }

@@ -20,8 +20,10 @@ public:
     Result<bool> mayHaveArrived(const ClientEntryId &id) const;
     /// The server did not do what was given up: what the person wants by now takes over from it, if anything.
     Result<void> replaceGivenUp(Transaction &transaction, const ClientEntryId &id);
-    /// Requeues quarantined operations that have become readable.
-    /// Runs its own transactions, and takes the write lock only if there is something to change.
+    /// Cancels the failed first operation of an entry if a deletion is queued behind it. See queue.md.
+    Result<void> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
+    /// Requeues quarantined operations that have become readable, and unblocks deletions.
+    /// Runs its own transactions, and takes the write lock only if it finds such operations.
     Result<void> recheckBlocked();
 
 private:

@@ -304,4 +304,15 @@ Result<QList<Operation>> OperationQueue::quarantined() const
                      readOperation, m_account);
 }
 
+Result<QList<Operation>> OperationQueue::deletionBlockers() const
+{
+    const QLatin1StringView condition(
+        "state BETWEEN 3 AND 5 AND (state = 3 OR operation_type = ?) AND EXISTS ("
+        "SELECT 1 FROM offline_operations later WHERE later.account_id = offline_operations.account_id "
+        "AND later.local_entity_id = offline_operations.local_entity_id AND later.state <= 5 "
+        "AND later.is_head = 0 AND later.operation_type = ?)");
+    return selectAll(m_connection, select(condition), readOperation, m_account, OperationType::CreateEntry,
+                     OperationType::DeleteEntry);
+}
+
 } // namespace daybook

@@ -72,6 +72,8 @@ public:
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
     Result<QList<Operation>> waiting(Instant now, int limit) const;
     Result<QList<Operation>> quarantined() const;
+    /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.
+    Result<QList<Operation>> deletionBlockers() const;
 
 private:
     Connection &m_connection;

@@ -60,6 +60,7 @@ struct SyncJournal::Private
                                   const AttemptEnd &end);
     Result<ChangedEntries> contest(Transaction &transaction, const Lease &lease, const AttemptEnd &end,
                                    const std::optional<ServerState> &server);
+    Result<ChangedEntries> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
 
     Result<Leased> lease(int limit, AttemptTrigger trigger, Leasing::Choice choice);
 
@@ -171,6 +172,8 @@ Result<ChangedEntries> SyncJournal::Private::end(const Lease &lease, const Attem
             return giveUp(transaction, **operation, attemptEnd);
         if (const auto ended = leasing.end(transaction, **operation, attemptEnd, state, wait); !ended)
             return ended.error();
+        if (state == OperationState::PermanentFailed)
+            return unblockDeletion(transaction, lease.operation.entryId);
         return ChangedEntries{lease.operation.entryId};
     });
 }
@@ -205,7 +208,15 @@ Result<ChangedEntries> SyncJournal::Private::contest(Transaction &transaction, c
     if (const auto contested = Reconciler(*tables).contest(transaction, **operation, attemptEnd, server);
         !contested)
         return contested.error();
-    return ChangedEntries{lease.operation.entryId};
+    return unblockDeletion(transaction, lease.operation.entryId);
+}
+
+Result<ChangedEntries> SyncJournal::Private::unblockDeletion(Transaction &transaction,
+                                                             const ClientEntryId &id)
+{
+    if (const auto unblocked = HeldChanges(*tables).unblockDeletion(transaction, id); !unblocked)
+        return unblocked.error();
+    return ChangedEntries{id};
 }
 
 // --- Waits and counts ------------------------------------------------------------------------------------

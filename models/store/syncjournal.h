@@ -138,7 +138,7 @@ public:
     /// -> pending, ready at once; for ends that are nobody's fault (not reachable, session refresh, quit).
     Result<ChangedEntries> recordUncharged(const Lease &lease, const AttemptEnd &end);
     /// -> permanent_failed; what was given up meanwhile is discarded, or what the person wants by now takes
-    /// over from it.
+    /// over from it. A deletion that is queued behind the rejected operation supersedes it.
     Result<ChangedEntries> recordRefused(const Lease &lease, const AttemptEnd &end);
     /// The server's state is not what the edit started from: server state taken by version; fields changed on
     /// one side only merge into one new operation, else -> conflict. \p server is empty where the server has

@@ -30,6 +30,8 @@ private Q_SLOTS:
         row("lease delete quit lease refuse lease ok lease ok", "C:done D:superseded D:done", "gone");
         // The server has other content under this id, which the user has not seen.
         row("lease delete conflict", "C:discarded D:discarded", "7 synced");
+        row("lease ok edit lease delete refuse", "C:done U:superseded D:superseded D:pending",
+            "deleted waiting");
         row("lease ok edit lease delete refuse lease ok", "C:done U:superseded D:superseded D:done", "gone");
     }
     void deletionCancelsFailedWrite() { playRow(w()); }

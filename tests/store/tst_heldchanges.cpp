@@ -98,10 +98,8 @@ void TestHeldChanges::sendsAsNew_data()
     addStepColumns();
     row("lease refuse", "C:superseded C:pending", "100 waiting");
     row("lease edit refuse", "C:superseded U:superseded C:pending", "101 waiting");
-    row("lease delete refuse", "C:superseded D:superseded", "gone");
     row("lease ok edit lease refuse", "C:done U:superseded U:pending", "101 waiting");
     row("lease ok edit lease edit refuse", "C:done U:superseded U:superseded U:pending", "102 waiting");
-    row("lease ok edit lease delete refuse", "C:done U:superseded D:superseded D:pending", "deleted waiting");
     row("lease ok delete lease refuse", "C:done D:superseded D:pending", "deleted waiting");
     row("lease ok edit lease conflict", "C:done U:superseded U:pending", "101 waiting");
     row("lease ok edit lease edit conflict", "C:done U:superseded U:superseded U:pending", "102 waiting");

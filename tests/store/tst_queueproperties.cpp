@@ -90,6 +90,14 @@ public:
         return must(selectFirst(*world.connection, all, readText)).value_or(QString());
     }
 
+    /// Returns the number of deleted entries whose deletion is queued behind a rejected operation.
+    qint64 blockedDeletionCount() const
+    {
+        return world.number(QStringLiteral(
+            "SELECT count(*) FROM offline_operations o JOIN entries e ON e.local_id = o.local_entity_id "
+            "WHERE e.deleted = 1 AND o.state = 3 AND o.operation_type <> 3"));
+    }
+
     StoreWorld world;
 
 private:
@@ -208,6 +216,7 @@ void TestQueueProperties::operationsKeepToTheirTable()
         for (const auto &[what, which, how] : *gen::container<Steps>(step)) {
             play.happen(what, which, how);
             RC_ASSERT(play.complaints().toStdString() == "");
+            RC_ASSERT(play.blockedDeletionCount() == 0);
         }
         RC_ASSERT(play.world.audited().toStdString() == "");
     });

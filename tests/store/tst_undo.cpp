@@ -110,7 +110,8 @@ void TestUndo::takesBack_data()
     row("lease ok edit lease delete undo", "C:done U:sending D:superseded", "101 sending");
     row("lease ok edit lease edit delete undo", "C:done U:sending U:superseded D:superseded U:pending",
         "102 sending");
-    row("lease ok edit lease delete refuse undo", "C:done U:permanent_failed D:superseded", "101 attention");
+    row("lease ok edit lease delete refuse undo", "C:done U:superseded D:superseded D:superseded U:pending",
+        "101 waiting");
     row("lease ok edit lease delete conflict undo", "C:done U:conflict D:superseded", "101 conflict");
     row("lease ok delete lease busy undo", "C:done D:superseded", "100 synced");
     row("lease ok edit delete lease later undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
