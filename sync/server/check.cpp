@@ -1,5 +1,8 @@
 #include "sync/server/check.h"
 
+#include "sync/server/schema.h"
+#include "sync/server/storagetransaction.h"
+
 #include <array>
 
 namespace daybook {
@@ -59,14 +62,23 @@ QStringList findBrokenPages(StorageTransaction &transaction)
 
 } // namespace
 
-QStringList findDamage(StorageTransaction &transaction)
+Result<QStringList> findDamage(const QString &where)
 {
+    const auto database = openReadOnly(where, RequiredSchema::Current);
+    if (!database)
+        return database.error();
+    const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be read.")};
+    if ((*database)->beginReading().has_value())
+        return unreadable;
+    StorageTransaction transaction(**database, StorageTransaction::Access::Read);
     QStringList damage = transaction.isShared() ? QStringList() : findBrokenPages(transaction);
     for (const Rule &rule : rules) {
         Rows rows = transaction.execute(rule.count);
         if (rows.next() && rows.integer(0) > 0)
             damage.append(QString::fromLatin1(rule.broken).arg(rows.integer(0)));
     }
+    if (transaction.isSpoiled() || !(*database)->run("COMMIT"))
+        return unreadable;
     return damage;
 }
 

@@ -21,10 +21,10 @@ Database::~Database()
     QSqlDatabase::removeDatabase(name);
 }
 
-Result<std::unique_ptr<Database>> Database::open(const QString &where)
+Result<std::unique_ptr<Database>> Database::open(const QString &where, OpenMode mode)
 {
     if (!isPostgres(where))
-        return SqliteDatabase::open(where);
+        return SqliteDatabase::open(where, mode);
     auto opened = PostgresDatabase::open(where);
     return opened ? Result<std::unique_ptr<Database>>(std::move(opened).value()) : opened.error();
 }

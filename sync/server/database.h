@@ -26,8 +26,12 @@ enum class Failure {
 class Database
 {
 public:
+    enum class OpenMode { ReadWrite, ReadOnly };
+
     /// \p where: the path of an SQLite file (made when missing), or an address that isPostgres() knows.
-    static Result<std::unique_ptr<Database>> open(const QString &where);
+    /// With ReadOnly, an SQLite file is neither created nor modified. PostgreSQL ignores \p mode, because
+    /// connecting writes nothing and beginReading() starts a read-only transaction.
+    static Result<std::unique_ptr<Database>> open(const QString &where, OpenMode mode = OpenMode::ReadWrite);
     virtual ~Database();
     Q_DISABLE_COPY_MOVE(Database)
 
@@ -50,6 +54,8 @@ public:
     /// Logs it, without the values that \p sql had.
     virtual Failure failureOf(const char *sql, const QSqlError &error) const = 0;
 
+    /// Returns the schema version without writing: 0 if there is no server schema, or nothing on failure.
+    virtual std::optional<int> schemaVersion() const = 0;
     /// Keeps other processes from doing the same, and returns the version of the schema; 0 in a new database.
     virtual std::optional<int> beginMigration() = 0;
     /// Runs a statement of `schema.cpp`, where they are spelled as SQLite wants them.

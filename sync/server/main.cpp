@@ -1,13 +1,14 @@
 #include "models/domain/outputcheck.h"
+#include "sync/server/check.h"
 #include "sync/server/http.h"
 #include "sync/server/logs.h"
 #include "sync/server/options.h"
 #include "sync/server/passwordinput.h"
 #include "sync/server/postgresdatabase.h"
+#include "sync/server/schema.h"
 #include "sync/server/service.h"
 
 #include <QCoreApplication>
-#include <QFile>
 
 #include <csignal>
 #include <cstdio>
@@ -29,21 +30,27 @@ int fail(ExitStatus status, const Error &error)
     return status;
 }
 
+Error withDatabaseName(const Error &error, const QString &where)
+{
+    return {
+        error.kind,
+        error.detail +
+            QStringLiteral(" (The database is %1; --database names another.)").arg(withoutPassword(where))};
+}
+
 /// Only `serve` and `account add` make a database: for the others a missing one is a mistyped one.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
     const QString &path = options.service.databasePath;
     const bool mayBeNew = options.command == ServerOptions::Command::Serve ||
                           options.command == ServerOptions::Command::AddAccount;
-    if (!mayBeNew && !isPostgres(path) && !QFile::exists(path))
-        return Error{ErrorKind::NotFound,
-                     QStringLiteral("There is no database %1; --database names another.").arg(path)};
+    if (!mayBeNew)
+        if (const auto existing = openReadOnly(path, RequiredSchema::CurrentOrOlder); !existing)
+            return withDatabaseName(existing.error(), path);
     auto service = Service::open(options.service, clock);
     if (service)
         return service;
-    return Error{service.error().kind,
-                 service.error().detail + QStringLiteral(" (The database is %1; --database names another.)")
-                                              .arg(withoutPassword(options.service.databasePath))};
+    return withDatabaseName(service.error(), path);
 }
 
 /// Thousands of connections need as many file descriptors; the usual limit is 1024.
@@ -178,7 +185,7 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
     return secret ? report(QStringList(*secret)) : fail(Failed, secret.error());
 }
 
-/// `purge`, `check` and `restored`, beside a server that runs or while none does.
+/// `purge` and `restored`, beside a server that runs or while none does.
 int maintain(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
@@ -186,11 +193,14 @@ int maintain(const ServerOptions &options, const Clock &clock)
         return fail(Failed, service.error());
     if (options.command == ServerOptions::Command::Purge)
         return report((*service)->purge(), "purged");
-    if (options.command == ServerOptions::Command::BeginEpoch)
-        return report((*service)->beginEpoch(), "apps will read everything anew");
-    const auto damage = (*service)->check();
+    return report((*service)->beginEpoch(), "apps will read everything anew");
+}
+
+int checkDatabase(const QString &where)
+{
+    const auto damage = findDamage(where);
     if (!damage)
-        return fail(Failed, damage.error());
+        return fail(Failed, withDatabaseName(damage.error(), where));
     for (const QString &sentence : *damage)
         std::puts(qPrintable(sentence));
     return damage->isEmpty() ? report({}, "the database is sound") : Failed;
@@ -216,8 +226,8 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::AddWebhook:
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
+    case ServerOptions::Command::Check: return checkDatabase(options->service.databasePath);
     case ServerOptions::Command::Purge:
-    case ServerOptions::Command::Check:
     case ServerOptions::Command::BeginEpoch: return maintain(*options, clock);
     case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(serverHelp()), stdout); return Done;
     case ServerOptions::Command::ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Done;

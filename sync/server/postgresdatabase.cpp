@@ -156,6 +156,12 @@ Failure PostgresDatabase::failureOf(const char *sql, const QSqlError &error) con
     return isOneOf({"53", "57", "58", "XX"}) ? Failure::StorageOut : Failure::Fault;
 }
 
+std::optional<int> PostgresDatabase::schemaVersion() const
+{
+    const auto tables = readNumber("SELECT count(to_regclass('idempotency_records'))");
+    return tables == 1 ? readNumber("SELECT coalesce(max(version), 0) FROM schema_version") : tables;
+}
+
 std::optional<int> PostgresDatabase::beginMigration()
 {
     if (beginWriting() || !run("SET LOCAL lock_timeout = 0") ||

@@ -21,6 +21,7 @@ public:
     QVariant bindable(const QVariant &value) const override;
     Failure failureOf(const char *sql, const QSqlError &error) const override;
 
+    std::optional<int> schemaVersion() const override;
     std::optional<int> beginMigration() override;
     bool define(const char *sql) override;
     bool endMigration(int version) override;

@@ -137,6 +137,12 @@ bool apply(Database &database, Migration migration)
                        [&database](const char *statement) { return database.define(statement); });
 }
 
+Error schemaTooNewError()
+{
+    return {ErrorKind::StoreTooNew,
+            QStringLiteral("The database was written by a newer version of daybook-server.")};
+}
+
 } // namespace
 
 Result<void> migrate(Database &database)
@@ -151,9 +157,30 @@ Result<void> migrate(Database &database)
         return {};
     database.run("ROLLBACK");
     if (isTooNew)
-        return Error{ErrorKind::StoreTooNew,
-                     QStringLiteral("The database was written by a newer version of daybook-server.")};
+        return schemaTooNewError();
     return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be brought up to date.")};
+}
+
+Result<std::unique_ptr<Database>> openReadOnly(const QString &where, RequiredSchema required)
+{
+    auto database = Database::open(where, Database::OpenMode::ReadOnly);
+    if (!database)
+        return database;
+    constexpr int newest = static_cast<int>(migrations.size());
+    const std::optional<int> version = (*database)->schemaVersion();
+    if (!version)
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("The schema version cannot be read.")};
+    if (*version <= 0)
+        return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
+    if (*version > newest)
+        return schemaTooNewError();
+    if (*version < newest && required == RequiredSchema::Current)
+        return Error{ErrorKind::StoreUnavailable,
+                     QStringLiteral("The database has schema version %1 instead of %2. Run \"serve\" on it, "
+                                    "or on a copy, to upgrade it.")
+                         .arg(*version)
+                         .arg(newest)};
+    return database;
 }
 
 } // namespace daybook

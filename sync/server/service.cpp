@@ -219,13 +219,7 @@ Result<void> Service::removeAccount(const QString &username)
 
 Result<void> Service::purge() { return outcomeOf(d->purge->run()); }
 
-Result<QStringList> Service::check()
-{
-    QStringList damage;
-    const auto checked = outcomeOf(d->storage->readNow(
-        [&damage](StorageTransaction &transaction) { damage = findDamage(transaction); }));
-    return checked ? Result<QStringList>(damage) : checked.error();
-}
+Result<QStringList> Service::check() { return findDamage(d->storage->where()); }
 
 Result<void> Service::beginEpoch()
 {

@@ -46,7 +46,7 @@ public:
 
     /// For `purge`: forgets what need not be known any more. It happens by itself too, now and then.
     Result<void> purge();
-    /// For `check`: what is wrong with the database, a sentence each; empty where all is well.
+    /// Runs findDamage() on the database of this service.
     Result<QStringList> check();
     /// For `restored`: clients must not go on from where they were with a database that has gone back.
     Result<void> beginEpoch();

@@ -56,18 +56,23 @@ Result<void> makeFile(const QString &path)
 
 } // namespace
 
-Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path)
+Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, OpenMode mode)
 {
-    if (const auto made = makeFile(path); !made)
+    const bool isReadOnly = mode == OpenMode::ReadOnly;
+    if (isReadOnly && !QFile::exists(path))
+        return Error{ErrorKind::NotFound, QStringLiteral("There is no database at this path.")};
+    if (const auto made = isReadOnly ? Result<void>() : makeFile(path); !made)
         return made.error();
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
     QSqlDatabase &connection = database->m_database;
     connection.setDatabaseName(path);
-    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(busyTimeoutMilliseconds));
+    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(busyTimeoutMilliseconds) +
+                                 QLatin1StringView(isReadOnly ? ";QSQLITE_OPEN_READONLY" : ""));
     if (!connection.open())
         return openError(connection.lastError());
-    for (const char *pragma :
-         {"PRAGMA journal_mode = WAL", "PRAGMA synchronous = FULL", "PRAGMA foreign_keys = ON"}) {
+    // Setting the journal mode writes to the file.
+    const char *journalMode = isReadOnly ? "PRAGMA journal_mode" : "PRAGMA journal_mode = WAL";
+    for (const char *pragma : {journalMode, "PRAGMA synchronous = FULL", "PRAGMA foreign_keys = ON"}) {
         if (const QSqlError error = database->runOnce(QLatin1StringView(pragma)); error.isValid())
             return openError(error);
     }
@@ -111,6 +116,13 @@ Failure SqliteDatabase::failureOf(const char *sql, const QSqlError &error) const
     case Range: return Failure::Fault;
     default: return Failure::StorageOut;
     }
+}
+
+std::optional<int> SqliteDatabase::schemaVersion() const
+{
+    // Other applications set user_version too, so look for a table that every schema version has.
+    const auto tables = readNumber("SELECT count(*) FROM sqlite_master WHERE name = 'idempotency_records'");
+    return tables == 1 ? readNumber("PRAGMA user_version") : tables;
 }
 
 std::optional<int> SqliteDatabase::beginMigration()

@@ -71,13 +71,20 @@ void TestServerProcesses::anEmptyDatabaseIsMadeOnce()
 {
     const QString empty = m_servers.postgresql.newDatabase();
     std::array<QProcess, 4> programs;
+    int number = 0;
     for (QProcess &program : programs)
         program.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
-                      {QStringLiteral("check"), QStringLiteral("--database"), empty});
+                      {QStringLiteral("account"), QStringLiteral("add"), QStringLiteral("--username"),
+                       QStringLiteral("user%1").arg(++number), QStringLiteral("--database"), empty});
+    for (QProcess &program : programs) {
+        program.write("a long password\n");
+        QVERIFY(program.waitForBytesWritten(patience));
+    }
     for (QProcess &program : programs) {
         QVERIFY(program.waitForFinished(patience));
         QVERIFY2(program.exitCode() == 0, program.readAllStandardError());
     }
+    QCOMPARE(ServerProcess(empty).run({QStringLiteral("check")}), 0);
 }
 
 /// Page by page, each from the other process, while fifty others write: nothing is left out, and nothing
