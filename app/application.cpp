@@ -73,6 +73,7 @@ Result<void> Application::start()
     m_window.setArrangement(m_preferences.arrangement());
     m_window.show();
     m_handover.forgetWords();
+    m_handover.purgeExpiredData();
     return {};
 }
 

@@ -3,6 +3,7 @@
 #include "app/accounts.h"
 #include "app/entryfile.h"
 #include "models/domain/logging.h"
+#include "models/store/retention.h"
 
 namespace daybook {
 
@@ -51,6 +52,15 @@ void HandoverWork::forgetWords()
         const auto goesOn = [this, requests] { return m_requests == requests; };
         if (const auto done = daybook::forgetWords(m_folder, goesOn); !done)
             qCWarning(lcStore) << "the search index keeps words until the next start:" << done.error().detail;
+    });
+}
+
+void HandoverWork::purgeExpiredData()
+{
+    m_thread.run([this, requests = m_requests.load()] {
+        const auto isIdle = [this, requests] { return m_requests == requests && m_adopting == 0; };
+        if (const auto done = daybook::purgeExpiredData(m_folder.databasePath(), isIdle); !done)
+            qCWarning(lcStore) << "cannot purge expired data:" << done.error().detail;
     });
 }
 

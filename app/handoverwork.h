@@ -29,6 +29,8 @@ public:
     void giveUp(AccountId account, const QList<Entry> &unsynced, bool isExported);
     /// See accounts.h. Nobody has to know when.
     void forgetWords();
+    /// Enforces retention for all accounts in the background. Stops when other work is requested.
+    void purgeExpiredData();
     /// Takes all entries that belong to no account into this one, the oldest first;
     /// adopted() follows.
     void adoptLocalEntries(AccountId account);

@@ -6,12 +6,15 @@
 #include "models/domain/clock.h"
 #include "models/domain/outputcheck.h"
 #include "models/domain/random.h"
+#include "models/store/retention.h"
 
 #include <QCoreApplication>
 #include <QStringDecoder>
+#include <QTextStream>
 #include <QTimer>
 
 #include <csignal>
+#include <cstdio>
 
 using namespace daybook;
 
@@ -23,6 +26,21 @@ bool isUtf8(const char *argument)
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     [[maybe_unused]] const QString text = decoder.decode(QByteArrayView(argument));
     return !decoder.hasError();
+}
+
+/// Enforces retention after a command that changes entries, because the CLI exits before it is ever idle.
+/// Returns \p code even if the purge fails, since the command itself has completed.
+ExitCode purgeAfter(const QString &command, const DataFolder &folder, ExitCode code)
+{
+    const QStringList commands = {QStringLiteral("add"), QStringLiteral("edit"), QStringLiteral("delete"),
+                                  QStringLiteral("sync")};
+    const bool hasCompleted =
+        code == ExitCode::Success || code == ExitCode::StillWaiting || code == ExitCode::NeedsAttention;
+    if (hasCompleted && commands.contains(command))
+        if (const auto purged = purgeExpiredData(folder.databasePath(), [] { return true; }); !purged)
+            QTextStream(stderr) << "daybook-cli: cannot purge expired data: " << purged.error().detail
+                                << "\n";
+    return code;
 }
 
 } // namespace
@@ -47,11 +65,13 @@ int main(int argc, char **argv)
     SystemClock clock;
     SystemRandom random;
     if (!NetworkCommand::handles(arguments->command))
-        return static_cast<int>(runLocalCommand(*arguments, folder, clock, random));
+        return static_cast<int>(
+            purgeAfter(arguments->command, folder, runLocalCommand(*arguments, folder, clock, random)));
 
     const auto command = NetworkCommand::create(*arguments, folder, clock, random);
-    QObject::connect(command.get(), &NetworkCommand::finished, &application,
-                     [](ExitCode code) { QCoreApplication::exit(static_cast<int>(code)); });
+    QObject::connect(command.get(), &NetworkCommand::finished, &application, [&](ExitCode code) {
+        QCoreApplication::exit(static_cast<int>(purgeAfter(arguments->command, folder, code)));
+    });
     QTimer::singleShot(0, command.get(), &NetworkCommand::start);
     return QCoreApplication::exec();
 }

@@ -34,4 +34,29 @@ Result<QList<PastEntry>> EntryHistory::of(const ClientEntryId &id, int limit) co
                      read, m_account, id, limit);
 }
 
+Result<QList<ClientEntryId>> EntryHistory::expired(Instant expiry, const ClientEntryId &after,
+                                                   int limit) const
+{
+    return selectAll(
+        m_connection,
+        QStringLiteral("SELECT local_id FROM entry_history h WHERE account_id = ? AND local_id > ? "
+                       "AND NOT EXISTS (SELECT 1 FROM entries e "
+                       "WHERE e.account_id = h.account_id AND e.local_id = h.local_id) "
+                       "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?"),
+        [](const Statement &row) -> Result<ClientEntryId> { return row.id<ClientEntryId>(0); }, m_account,
+        after, expiry, limit);
+}
+
+Result<int> EntryHistory::purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry)
+{
+    return change(
+        m_connection,
+        QStringLiteral("DELETE FROM entry_history WHERE account_id = @account AND local_id = @entry "
+                       "AND NOT EXISTS (SELECT 1 FROM entries "
+                       "WHERE account_id = @account AND local_id = @entry) "
+                       "AND (SELECT max(replaced_at) FROM entry_history "
+                       "WHERE account_id = @account AND local_id = @entry) <= @expiry"),
+        m_account, id, expiry);
+}
+
 } // namespace daybook

@@ -21,6 +21,12 @@ public:
     /// The latest first, at most \p limit.
     Result<QList<PastEntry>> of(const ClientEntryId &id, int limit) const;
 
+    /// Returns up to \p limit entries that no longer exist and have no revision later than \p expiry.
+    /// The ids are greater than \p after, in ascending order.
+    Result<QList<ClientEntryId>> expired(Instant expiry, const ClientEntryId &after, int limit) const;
+    /// Deletes all revisions of the entry if it is still expired(), and returns their number.
+    Result<int> purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry);
+
 private:
     Connection &m_connection;
     AccountId m_account;

@@ -1,8 +1,11 @@
 #include "models/store/retention.h"
 
 #include "models/domain/crashpoint.h"
+#include "models/store/connection.h"
 #include "models/store/statement.h"
 #include "models/store/transaction.h"
+
+#include <QThread>
 
 namespace daybook {
 
@@ -27,9 +30,12 @@ Result<bool> Retention::step(int rows)
     if (!found)
         return found.error();
     if (found->isEmpty()) {
-        const auto goesOn = giveSpaceBack();
-        if (!goesOn || !*goesOn)
+        const auto purged = purgeHistory(rows);
+        const auto goesOn = purged && !*purged ? giveSpaceBack() : purged;
+        if (!goesOn || !*goesOn) {
             m_position = 0;
+            m_historyPosition = ClientEntryId();
+        }
         return goesOn;
     }
     const auto position = inTransaction(
@@ -65,6 +71,7 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 /// An entry is forgotten from its beginning, and only while nothing about it is unfinished: what a later
 /// operation of it was superseded by, or what answered the question whether it arrived, never goes before it.
 /// The latest confirmation stays, since it tells when the account was last in touch with its server.
+/// If its entry is deleted, it expires with the entry's history, because it contains the entry's content.
 Result<qint64> Retention::forget(Transaction &, const QList<Candidate> &candidates, int rows)
 {
     const QString deletion = QStringLiteral(
@@ -73,14 +80,16 @@ Result<qint64> Retention::forget(Transaction &, const QList<Candidate> &candidat
         "WHERE account_id = @account AND local_entity_id = @entry AND state > 5) "
         "AND NOT EXISTS (SELECT 1 FROM offline_operations "
         "WHERE account_id = @account AND local_entity_id = @entry AND state <= 5) "
-        "AND seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND state = 6 "
-        "AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1)");
+        "AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND state = 6 "
+        "AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
+        "OR (completed_at <= @expiry "
+        "AND NOT EXISTS (SELECT 1 FROM entries WHERE account_id = @account AND local_id = @entry)))");
     qint64 position = m_position;
     for (const Candidate &candidate : candidates) {
         if (rows <= 0)
             break;
         const auto gone = change(*m_tables.connection, deletion, candidate.sequence, m_tables.account.id,
-                                 candidate.entryId);
+                                 candidate.entryId, m_tables.clock.now() - deletedEntriesKeptFor);
         if (!gone)
             return gone.error();
         crashPoint(CrashPoint::HalfForgotten);
@@ -88,6 +97,33 @@ Result<qint64> Retention::forget(Transaction &, const QList<Candidate> &candidat
         position = candidate.sequence;
     }
     return position;
+}
+
+/// Purges about \p rows expired revisions, always whole entries. Returns false if none were left.
+Result<bool> Retention::purgeHistory(int rows)
+{
+    if (!m_historyPosition)
+        return false;
+    const Instant expiry = m_tables.clock.now() - deletedEntriesKeptFor;
+    const auto ids = m_tables.history.expired(expiry, *m_historyPosition, rows);
+    if (!ids)
+        return ids.error();
+    if (ids->isEmpty()) {
+        m_historyPosition.reset();
+        return false;
+    }
+    return inTransaction(*m_tables.connection, [&](Transaction &transaction) -> Result<bool> {
+        for (const ClientEntryId &id : *ids) {
+            const auto purged = m_tables.history.purgeIfExpired(transaction, id, expiry);
+            if (!purged)
+                return purged.error();
+            m_historyPosition = id;
+            rows -= *purged;
+            if (rows <= 0)
+                break;
+        }
+        return true;
+    });
 }
 
 /// A file made by a version 2 program keeps its free pages; they are used again.
@@ -101,6 +137,36 @@ Result<bool> Retention::giveSpaceBack()
         return given.error();
     const auto after = freePages(*m_tables.connection);
     return after ? Result<bool>(*after < *before) : Result<bool>(after.error());
+}
+
+Result<void> purgeExpiredData(const QString &databasePath, const std::function<bool()> &shouldContinue)
+{
+    constexpr int rowsPerTransaction = 200;
+    constexpr unsigned long pauseMilliseconds = 5;
+    const auto connection = Connection::open(databasePath);
+    if (!connection)
+        return connection.error();
+    const auto accounts =
+        selectAll(**connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber);
+    if (!accounts)
+        return accounts.error();
+    SystemClock clock;
+    SystemRandom random;
+    for (const qint64 account : *accounts) {
+        const auto tables = AccountTables::open(databasePath, AccountId(account), clock, random);
+        if (!tables)
+            return tables.error();
+        Retention retention(**tables);
+        while (shouldContinue()) {
+            const auto hasMore = retention.step(rowsPerTransaction);
+            if (!hasMore)
+                return hasMore.error();
+            if (!*hasMore)
+                break;
+            QThread::msleep(pauseMilliseconds);
+        }
+    }
+    return {};
 }
 
 } // namespace daybook

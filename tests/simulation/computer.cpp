@@ -61,6 +61,12 @@ void Computer::watchTransitions()
            WHEN old.state <> new.state OR (new.state = 1 AND old.attempt_count <> new.attempt_count)
            BEGIN INSERT INTO simulation_transitions VALUES (old.state, new.state, 1)
            ON CONFLICT DO UPDATE SET times = times + 1; END)",
+        // Retention may purge the history of a deleted entry, which does not count as data loss.
+        "CREATE TABLE simulation_purged AS SELECT * FROM entry_history WHERE 0",
+        R"(CREATE TRIGGER simulation_purging BEFORE DELETE ON entry_history
+           WHEN NOT EXISTS (SELECT 1 FROM entries WHERE account_id = old.account_id AND local_id = old.local_id)
+           BEGIN INSERT INTO simulation_purged
+           SELECT * FROM entry_history WHERE history_id = old.history_id; END)",
         "CREATE TABLE simulation_broken (what TEXT)",
         R"(CREATE TRIGGER simulation_changed AFTER UPDATE ON offline_operations
            WHEN old.operation_id <> new.operation_id OR old.account_id <> new.account_id

@@ -183,6 +183,13 @@ QStringList World::partsLeft(Owner owner, const ClientEntryId &id, const ServedE
             left += partsOf(entry->fields);
         for (const PastEntry &past : historyOf(computer.connection(), account, id))
             left += partsOf(past.fields);
+        const auto purged = must(selectAll(
+            computer.connection(),
+            QStringLiteral("SELECT value, recorded_at, recorded_offset, category, note "
+                           "FROM simulation_purged WHERE account_id = ? AND local_id = ?"),
+            [](const Statement &row) { return readFields(row, 0); }, account, id));
+        for (const EntryFields &fields : purged)
+            left += partsOf(fields);
     }
     return left;
 }
