@@ -13,6 +13,9 @@ void Application::connectAccounts()
     connect(&m_window, &MainWindow::signUpRequested, &m_sessions, &SessionController::signUp);
     connect(&m_window, &MainWindow::signInCancelled, &m_sessions, &SessionController::cancelSignIn);
     connect(&m_window, &MainWindow::signOutRequested, &m_sessions, &SessionController::signOut);
+    connect(&m_sessions, &SessionController::tokenRemovalFailed, &m_window,
+            &MainWindow::showTokenRemovalWarning);
+    connect(&m_sessions, &SessionController::revocationFailed, &m_window, &MainWindow::showRevocationWarning);
     connect(&m_window, &MainWindow::factsRequested, this, &Application::showFacts);
     connect(&m_window, &MainWindow::keptWorkRequested, this, [this] {
         if (const auto left = leftHere(m_folder)) {

@@ -71,6 +71,7 @@ CredentialStore::CredentialStore(CredentialPlace place, QObject *parent)
 
 void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> done)
 {
+    m_mayBeInKeychain = false;
     // Memory and file hold something only where the keychain took the latest pair no more: an older one in it
     // would be refused, and its use end the session.
     const std::optional<TokenPair> remembered = m_place.memory->tokens();
@@ -81,6 +82,7 @@ void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)>
         return;
     }
     readFromKeychain(this, m_key, [this, done = std::move(done)](const KeychainAnswer &answer) {
+        m_mayBeInKeychain = answer.ok || answer.isDenied;
         done(answer.ok ? fromBytes(answer.secret, m_place.serverAccountId) : std::nullopt);
     });
 }
@@ -109,12 +111,14 @@ void CredentialStore::clear(std::function<void(Result<void>)> done)
 {
     m_place.memory->setTokens(std::nullopt);
     const bool removed = !QFileInfo::exists(m_filePath) || QFile::remove(m_filePath);
-    // A keychain that is not there has nothing to forget.
-    removeFromKeychain(this, m_key, [this, removed, done = std::move(done)](const KeychainAnswer &) {
-        if (removed)
-            done({});
-        else
+    removeFromKeychain(this, m_key, [this, removed, done = std::move(done)](const KeychainAnswer &answer) {
+        if (!removed)
             done(Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)});
+        else if (!answer.ok && m_mayBeInKeychain)
+            done(
+                Error{ErrorKind::Credentials, QStringLiteral("cannot remove the session from the keychain")});
+        else
+            done({});
     });
 }
 

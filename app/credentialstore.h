@@ -43,6 +43,8 @@ public:
 
     void load(std::function<void(Result<std::optional<TokenPair>>)> done) override;
     void store(const TokenPair &tokens, std::function<void(Result<void>)> done) override;
+    /// Removes the tokens. Call load() first: its result distinguishes a failed keychain deletion, which is
+    /// an error, from a system without a keychain.
     void clear(std::function<void(Result<void>)> done) override;
     QString refreshLockPath() const override;
 
@@ -57,6 +59,8 @@ private:
     QString m_key;
     QString m_filePath;
     bool m_persistent = false;
+    /// True if the last load() found tokens in the keychain, or needed the keychain and was denied access.
+    bool m_mayBeInKeychain = false;
 };
 
 } // namespace daybook

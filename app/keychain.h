@@ -14,6 +14,9 @@ struct KeychainAnswer
 {
     bool ok = false;
     QByteArray secret; ///< of a reading
+    /// True if a keychain exists and denied the request. A failure without this flag is ambiguous, because
+    /// some backends report a missing keychain service as a generic error.
+    bool isDenied = false;
 };
 
 using KeychainHandler = std::function<void(const KeychainAnswer &)>;

@@ -116,9 +116,11 @@ void SessionController::signOut()
 void SessionController::endSession(const Account &account)
 {
     auto *end = new SessionEnd(m_folder, account, placeOf(account), this);
-    connect(end, &SessionEnd::finished, end, [this, end](const Result<void> &forgotten) {
-        if (!forgotten)
-            Q_EMIT failed(forgotten.error());
+    connect(end, &SessionEnd::finished, end, [this, end](const SessionEnd::Outcome &outcome) {
+        if (!outcome.removal)
+            Q_EMIT tokenRemovalFailed();
+        if (outcome.hadTokens && !outcome.isRevoked)
+            Q_EMIT revocationFailed();
         end->deleteLater();
     });
     end->start();

@@ -49,6 +49,8 @@ Q_SIGNALS:
     void untrusted(const daybook::ServerCertificate &certificate); ///< signInFailed() follows
     void signInFailed(const daybook::Error &error);
     void failed(const daybook::Error &error);
+    void tokenRemovalFailed(); ///< The tokens of a signed-out account may remain on this computer.
+    void revocationFailed();   ///< The session of a signed-out account may remain valid on the server.
 
 private:
     void keepSession(const SignIn::Outcome &outcome);

@@ -4,8 +4,6 @@
 
 namespace daybook {
 
-using namespace std::chrono_literals;
-
 SessionEnd::SessionEnd(DataFolder folder, Account account, const CredentialPlace &place, QObject *parent)
     : QObject(parent),
       m_folder(std::move(folder)),
@@ -13,15 +11,11 @@ SessionEnd::SessionEnd(DataFolder folder, Account account, const CredentialPlace
       m_credentials(place),
       m_server(TrustedCertificates(m_folder.certificatesPath()))
 {
-    m_patience.setSingleShot(true);
-    const auto end = [this] {
-        m_patience.stop();
-        m_server.cancel();
-        Q_EMIT finished({});
-    };
-    connect(&m_patience, &QTimer::timeout, this, end);
-    connect(&m_server, &SignIn::signedOut, this, end);
-    connect(&m_server, &SignIn::failed, this, end);
+    connect(&m_server, &SignIn::signedOut, this, [this] {
+        m_outcome.isRevoked = true;
+        Q_EMIT finished(m_outcome);
+    });
+    connect(&m_server, &SignIn::failed, this, [this] { Q_EMIT finished(m_outcome); });
 }
 
 void SessionEnd::start()
@@ -34,13 +28,12 @@ void SessionEnd::start()
 void SessionEnd::forget(const std::optional<TokenPair> &tokens)
 {
     m_credentials.clear([this, tokens](const Result<void> &cleared) {
-        const Result<void> forgotten = cleared ? sessionEnded(m_folder, m_account.id) : cleared;
-        if (!forgotten || !tokens) {
-            Q_EMIT finished(forgotten);
-            return;
-        }
-        m_patience.start(800ms);
-        m_server.signOut(m_account.serverOrigin, tokens->accessToken);
+        m_outcome.removal = cleared ? sessionEnded(m_folder, m_account.id) : cleared;
+        m_outcome.hadTokens = tokens.has_value();
+        if (tokens)
+            m_server.signOut(m_account.serverOrigin, *tokens);
+        else
+            Q_EMIT finished(m_outcome);
     });
 }
 

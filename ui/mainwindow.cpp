@@ -243,6 +243,18 @@ void MainWindow::signOutFailed(const Error &error)
         m_parts->message->show(errorText(error));
 }
 
+void MainWindow::showTokenRemovalWarning()
+{
+    m_parts->message->append(tr("The previous session could not be removed from this computer. Check that "
+                                "the keychain is unlocked, then restart Daybook to try again."));
+}
+
+void MainWindow::showRevocationWarning()
+{
+    m_parts->message->append(tr("The server did not confirm the sign-out, so the previous session may still "
+                                "be valid. To end it, ask the server administrator to reset the password."));
+}
+
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     if (m_parts->actions.keepRunning->isChecked() && m_parts->tray->isThere() && !m_parts->isSessionEnding) {

@@ -88,6 +88,10 @@ public Q_SLOTS:
     void signedIn();
     /// Told where it was asked for, with what can be chosen instead.
     void signOutFailed(const daybook::Error &error);
+    /// Warns that the tokens of a signed-out account may remain on this computer.
+    void showTokenRemovalWarning();
+    /// Warns that the session of a signed-out account may remain valid on the server.
+    void showRevocationWarning();
 
 Q_SIGNALS:
     void addEntryRequested(const daybook::EntryFields &fields);

@@ -71,6 +71,15 @@ void MessageLine::show(const QString &text)
     announce(this, text);
 }
 
+void MessageLine::append(const QString &text)
+{
+    const QString current = m_text->text();
+    if (current.isEmpty())
+        show(text);
+    else if (!current.contains(text))
+        show(current + QLatin1Char('\n') + text);
+}
+
 void MessageLine::showDone(const QString &text)
 {
     show(text);

@@ -26,6 +26,8 @@ public:
 
 public Q_SLOTS:
     void show(const QString &text);
+    /// Shows \p text below the current message, unless the message already contains it.
+    void append(const QString &text);
     void showDone(const QString &text); ///< nothing went wrong
     void clear();
 

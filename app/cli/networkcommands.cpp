@@ -40,6 +40,17 @@ QString readPassword()
     return line;
 }
 
+void warnIfNotRevoked(const Account &account, const SessionEnd::Outcome &outcome)
+{
+    if (outcome.isRevoked)
+        return;
+    QTextStream(stderr) << "daybook-cli: warning: the session of " << account.username
+                        << " may still be valid, because "
+                        << (outcome.hadTokens ? "the server did not confirm the sign-out"
+                                              : "its tokens were not found")
+                        << ". To end all sessions, ask the server administrator to reset the password.\n";
+}
+
 /// `sign-up` and `sign-in`: get a session, keep it, make its account the current one.
 class SignInCommand final : public NetworkCommand
 {
@@ -132,6 +143,11 @@ private:
         }
         const Account left = m_toBeEnded.takeFirst();
         m_end = std::make_unique<SessionEnd>(m_folder, left, placeOf(left, m_folder));
+        connect(m_end.get(), &SessionEnd::finished, this, [left](const SessionEnd::Outcome &outcome) {
+            if (!outcome.removal)
+                QTextStream(stderr) << "daybook-cli: warning: " << outcome.removal.error().detail << ".\n";
+            warnIfNotRevoked(left, outcome);
+        });
         connect(m_end.get(), &SessionEnd::finished, this, &SignInCommand::endNextSession,
                 Qt::QueuedConnection); // it is replaced by the next one
         m_end->start();
@@ -265,10 +281,13 @@ private:
             m_arguments.discard ? giveUp(m_folder, m_account.id, *unsynced, !path.isEmpty()) : Result<void>();
         tellInstance(m_folder, InstanceMessage::Nudge); // a window sends no more before the session ends
         m_end = std::make_unique<SessionEnd>(m_folder, m_account, placeOf(m_account, m_folder));
-        connect(m_end.get(), &SessionEnd::finished, this, [this, givenUp](const Result<void> &forgotten) {
-            const Result<void> &failed = givenUp ? forgotten : givenUp;
-            Q_EMIT finished(failed ? tellWhatStays() : fail(failed.error()));
-        });
+        connect(m_end.get(), &SessionEnd::finished, this,
+                [this, givenUp](const SessionEnd::Outcome &outcome) {
+                    if (m_account.signedIn || outcome.hadTokens)
+                        warnIfNotRevoked(m_account, outcome);
+                    const Result<void> &failed = givenUp ? outcome.removal : givenUp;
+                    Q_EMIT finished(failed ? tellWhatStays(outcome.isRevoked) : fail(failed.error()));
+                });
         m_end->start();
     }
 
@@ -279,7 +298,7 @@ private:
         return code;
     }
 
-    ExitCode tellWhatStays()
+    ExitCode tellWhatStays(bool isRevoked)
     {
         if (const auto done = forgetWords(m_folder, [] { return true; }); !done)
             return fail(done.error());
@@ -288,6 +307,7 @@ private:
             return fail(left.error());
         if (m_arguments.json)
             print(QJsonObject{{QStringLiteral("username"), m_account.username},
+                              {QStringLiteral("sessionRevoked"), isRevoked},
                               {QStringLiteral("unsynced"), left->unfinished()}});
         else
             print((left->unfinished() == 1

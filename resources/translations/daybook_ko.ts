@@ -2603,6 +2603,14 @@ Sign in to have your entries synced, and to see those of your account.</source>
         <source>It cannot be read whether everything is synced, so you stay signed in. Diagnostics, in the menu Sync, can check the data file.</source>
         <translation>모두 동기화되었는지 읽을 수 없어 로그인 상태를 유지합니다. 동기화 메뉴의 진단에서 데이터 파일을 검사할 수 있습니다.</translation>
     </message>
+    <message>
+        <source>The previous session could not be removed from this computer. Check that the keychain is unlocked, then restart Daybook to try again.</source>
+        <translation>이전 세션을 이 컴퓨터에서 삭제하지 못했습니다. 키체인의 잠금이 해제되어 있는지 확인한 뒤 Daybook을 다시 시작하세요.</translation>
+    </message>
+    <message>
+        <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, ask the server administrator to reset the password.</source>
+        <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 서버 관리자에게 비밀번호 재설정을 요청하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::MessageLine</name>

@@ -1,7 +1,6 @@
 #include "sync/client/signin.h"
 
 #include "models/domain/crashpoint.h"
-#include "models/domain/logging.h"
 #include "sync/client/networktransport.h"
 #include "sync/client/requestbuilder.h"
 #include "sync/client/resultclassifier.h"
@@ -62,6 +61,18 @@ bool isOwnSuccess(const TransportReply &reply)
 {
     return reply.end == TransportReply::End::Complete && reply.status >= 200 && reply.status < 300 &&
            speaksProtocol(reply);
+}
+
+bool isTokenRejected(const TransportReply &reply)
+{
+    return classifyFailure(reply, SystemClock().now()).kind == Verdict::Kind::SessionExpired;
+}
+
+/// Shortens the timeout, because daybook-cli waits for the result of a sign-out before it exits.
+TransportRequest withSignOutTimeout(TransportRequest request)
+{
+    request.deadline = std::chrono::seconds(5);
+    return request;
 }
 
 } // namespace
@@ -126,17 +137,34 @@ void SignIn::signIn(const QString &serverOrigin, const QString &username, const 
 
 void SignIn::cancel() { d->call.reset(); }
 
-void SignIn::signOut(const QString &serverOrigin, const QString &accessToken)
+void SignIn::signOut(const QString &serverOrigin, const TokenPair &tokens)
 {
     const Result<QString> origin = canonicalOrigin(serverOrigin);
     if (!origin)
         return failLater(origin.error());
-    d->call = d->transport->send(
-        signOutRequest(*origin, accessToken), [this, origin = *origin](const TransportReply &reply) {
-            if (!isOwnSuccess(reply))
-                qCDebug(lcSync) << "signing out was not confirmed:" << errorOf(origin, reply).detail;
+    const auto handleReply = [this, origin = *origin, tokens](const TransportReply &reply) {
+        if (isOwnSuccess(reply))
             Q_EMIT signedOut();
-        });
+        else if (isTokenRejected(reply) && !tokens.refreshToken.isEmpty())
+            refreshAndSignOut(origin, tokens.refreshToken);
+        else
+            fail(origin, reply);
+    };
+    d->call =
+        d->transport->send(withSignOutTimeout(signOutRequest(*origin, tokens.accessToken)), handleReply);
+}
+
+void SignIn::refreshAndSignOut(const QString &origin, const QString &refreshToken)
+{
+    const auto handleReply = [this, origin](const TransportReply &reply) {
+        if (const auto session = isOwnSuccess(reply) ? decodeSession(reply.body) : std::nullopt)
+            signOut(origin, {session->accessToken, {}}); // Omitting the refresh token prevents a loop.
+        else if (isTokenRejected(reply))
+            Q_EMIT signedOut();
+        else
+            fail(origin, reply);
+    };
+    d->call = d->transport->send(withSignOutTimeout(refreshRequest(origin, refreshToken)), handleReply);
 }
 
 void SignIn::fail(const QString &origin, const TransportReply &reply)

@@ -37,8 +37,11 @@ public:
     void signIn(const QString &serverOrigin, const QString &username, const QString &password);
     /// Gives up what is under way; nothing more is heard of it.
     void cancel();
-    /// Ends the session on the server; the answer does not matter to anybody but the log.
-    void signOut(const QString &serverOrigin, const QString &accessToken);
+    /// Revokes the session of \p tokens, refreshing it first if the access token has expired.
+    ///
+    /// Emits signedOut() if the server revoked the session or no longer accepts its tokens, otherwise
+    /// failed(). Each request times out after 5 s.
+    void signOut(const QString &serverOrigin, const TokenPair &tokens);
 
 Q_SIGNALS:
     void signedUp(const daybook::Account &account);
@@ -48,6 +51,7 @@ Q_SIGNALS:
     void failed(const daybook::Error &error);
 
 private:
+    void refreshAndSignOut(const QString &origin, const QString &refreshToken);
     void fail(const QString &origin, const TransportReply &reply);
     void failLater(const Error &error);
 

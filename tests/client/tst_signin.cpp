@@ -49,7 +49,8 @@ class TestSignIn : public QObject
 private Q_SLOTS:
     void signsUp();
     void signsIn();
-    void signsOutWhateverTheServerSays();
+    void signOutReportsResult_data();
+    void signOutReportsResult();
     void origins_data();
     void origins();
     void failures_data();
@@ -86,17 +87,35 @@ void TestSignIn::signsIn()
     QCOMPARE(desk.outcomes[0].tokens, (TokenPair{QStringLiteral("access-1"), QStringLiteral("refresh-1")}));
 }
 
-void TestSignIn::signsOutWhateverTheServerSays()
+void TestSignIn::signOutReportsResult_data()
 {
+    using Replies = QList<TransportReply>;
+    QTest::addColumn<Replies>("replies");
+    QTest::addColumn<bool>("isRevoked");
+    const TransportReply rejected = problemReply(401, "UNAUTHENTICATED");
+    const TransportReply refreshed = ownReply(200, sessionReply().body);
+    QTest::newRow("valid token") << Replies{ownReply(204)} << true;
+    QTest::newRow("expired token") << Replies{rejected, refreshed, ownReply(204)} << true;
+    QTest::newRow("already revoked") << Replies{rejected, rejected} << true;
+    QTest::newRow("no response") << Replies{TransportReply()} << false;
+    QTest::newRow("no response to refresh") << Replies{rejected, TransportReply()} << false;
+    QTest::newRow("proxy rejects refresh") << Replies{rejected, foreignReply(401, {})} << false;
+    QTest::newRow("new token rejected") << Replies{rejected, refreshed, rejected} << false;
+}
+
+void TestSignIn::signOutReportsResult()
+{
+    QFETCH(QList<TransportReply>, replies);
+    QFETCH(bool, isRevoked);
     Desk desk;
     QSignalSpy signedOut(&desk.signIn, &SignIn::signedOut);
-    for (const TransportReply &reply :
-         {ownReply(204), problemReply(401, "UNAUTHENTICATED"), TransportReply()}) {
-        desk.signIn.signOut(server, QStringLiteral("access-1"));
+    desk.signIn.signOut(server, {QStringLiteral("access-0"), QStringLiteral("refresh-0")});
+    for (const TransportReply &reply : replies) {
+        QVERIFY(signedOut.isEmpty() && desk.errors.isEmpty());
         desk.network.answerLast(reply);
     }
-    QCOMPARE(signedOut.size(), 3);
-    QVERIFY(desk.errors.isEmpty());
+    QCOMPARE(signedOut.size(), isRevoked ? 1 : 0);
+    QCOMPARE(desk.errors.size(), isRevoked ? 0 : 1);
 }
 
 void TestSignIn::origins_data()
