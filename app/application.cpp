@@ -24,7 +24,7 @@ Application::Application(DataFolder folder, QObject *parent)
     : QObject(parent),
       m_folder(std::move(folder)),
       m_preferences(m_folder),
-      m_sessions(m_folder, m_clock, m_random),
+      m_sessions(m_folder, m_preferences, m_clock, m_random),
       m_diagnostics(m_folder.databasePath()),
       m_handover(m_folder),
       m_files(m_folder),

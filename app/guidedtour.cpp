@@ -96,7 +96,9 @@ void GuidedTour::say(const QString &line) { m_out << line << Qt::endl; }
 void GuidedTour::goOffline()
 {
     say(QStringLiteral("Network off. Three entries are typed and saved:"));
-    m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
+    auto *workOffline = m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"));
+    if (!workOffline->isChecked()) // The profile may have been left in offline mode.
+        workOffline->trigger();
     saveNext();
 }
 

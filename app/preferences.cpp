@@ -14,6 +14,7 @@ constexpr QLatin1StringView chartKey("window/chart");
 constexpr QLatin1StringView chartSpanKey("window/chart-span");
 constexpr QLatin1StringView arrangementGroup("arrangement/");
 constexpr QLatin1StringView keptApartKey("accounts/kept-apart");
+constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
 /// One of three, of which the first follows the system.
 template<typename Choice>
@@ -74,5 +75,16 @@ void Preferences::setChart(bool isShown, TrendSpan span)
 qint64 Preferences::entriesKeptApart() const { return m_settings.value(keptApartKey).toLongLong(); }
 
 void Preferences::setEntriesKeptApart(qint64 count) { m_settings.setValue(keptApartKey, count); }
+
+bool Preferences::isWorkingOffline() const { return m_settings.value(workOfflineKey).toBool(); }
+
+Result<void> Preferences::setWorkingOffline(bool offline)
+{
+    m_settings.setValue(workOfflineKey, offline);
+    m_settings.sync();
+    if (m_settings.status() == QSettings::AccessError)
+        return Error{ErrorKind::StoreReadOnly, m_settings.fileName()};
+    return {};
+}
 
 } // namespace daybook

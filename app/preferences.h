@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/domain/result.h"
 #include "ui/language.h"
 #include "ui/theme.h"
 #include "ui/trendscale.h"
@@ -33,6 +34,10 @@ public:
     /// How many entries without an account are to stay apart: only others are asked about.
     qint64 entriesKeptApart() const;
     void setEntriesKeptApart(qint64 count);
+
+    bool isWorkingOffline() const;
+    /// Writes the setting to disk immediately, so that it survives a crash. Fails with StoreReadOnly.
+    Result<void> setWorkingOffline(bool offline);
 
 private:
     QSettings m_settings;

@@ -1,15 +1,21 @@
 #include "app/sessioncontroller.h"
 
+#include "app/preferences.h"
 #include "app/sessionend.h"
+
+#include <utility>
 
 namespace daybook {
 
-SessionController::SessionController(DataFolder folder, Clock &clock, Random &random, QObject *parent)
+SessionController::SessionController(DataFolder folder, Preferences &preferences, Clock &clock,
+                                     Random &random, QObject *parent)
     : QObject(parent),
       m_folder(std::move(folder)),
+      m_preferences(preferences),
       m_clock(clock),
       m_random(random),
-      m_signIn(TrustedCertificates(m_folder.certificatesPath()))
+      m_signIn(TrustedCertificates(m_folder.certificatesPath())),
+      m_workingOffline(preferences.isWorkingOffline())
 {
     connect(&m_signIn, &SignIn::failed, this, [this](const Error &error) {
         m_password.clear();
@@ -29,11 +35,21 @@ Result<void> SessionController::openCurrent()
     const auto account = currentAccount(m_folder);
     if (!account)
         return account.error();
-    // Whoever signed out last may have been ended in the middle of it.
-    if (const auto left = sessionsToEnd(m_folder))
-        for (const Account &other : *left)
-            endSession(other);
-    return openSession(*account, placeOf(*account));
+    if (auto opened = openSession(*account, placeOf(*account)); !opened)
+        return opened;
+    finishInterruptedSignOuts();
+    return {};
+}
+
+/// Ends the sessions that a killed process or a failed token removal left behind. Revoking a session sends
+/// requests, so this is deferred while working offline.
+void SessionController::finishInterruptedSignOuts()
+{
+    if (m_workingOffline)
+        return;
+    if (const auto accounts = sessionsToEnd(m_folder))
+        for (const Account &account : *accounts)
+            endSession(account);
 }
 
 Result<void> SessionController::followCurrent()
@@ -107,7 +123,6 @@ void SessionController::signOut()
         Q_EMIT failed(next.error());
         return;
     }
-    m_workingOffline = false; // which nobody sees while there is no server
     if (const auto opened = openSession(*next, placeOf(*next)); !opened)
         Q_EMIT failed(opened.error());
     endSession(account);
@@ -136,9 +151,18 @@ void SessionController::trust(const ServerCertificate &certificate)
 
 void SessionController::setWorkingOffline(bool offline)
 {
-    m_workingOffline = offline;
     if (SyncService *service = m_session->service())
         service->setWorkingOffline(offline);
+    saveWorkingOffline(offline);
+    finishInterruptedSignOuts();
+}
+
+void SessionController::saveWorkingOffline(bool offline)
+{
+    if (std::exchange(m_workingOffline, offline) == offline)
+        return;
+    if (const auto saved = m_preferences.setWorkingOffline(offline); !saved)
+        Q_EMIT failed(saved.error());
 }
 
 Result<void> SessionController::openSession(const Account &account, const CredentialPlace &credentials)
@@ -148,6 +172,9 @@ Result<void> SessionController::openSession(const Account &account, const Creden
         return session.error();
     Q_EMIT sessionAboutToClose();
     m_session = std::move(*session); // the former one ends here, before anything is sent for this one
+    // Without an account, the window neither shows offline mode nor lets the user turn it off.
+    if (account.isLocalOnly())
+        saveWorkingOffline(false);
     m_session->startService(m_folder, m_workingOffline);
     Q_EMIT sessionOpened();
     return {};

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+class Preferences;
+
 /// Which account is current: opens its session, signs in, up and out. Recording works all the while: there is
 /// always a session, that of the local-only account when nobody is signed in. **Thread:** the window's.
 class SessionController final : public QObject
@@ -19,7 +21,8 @@ class SessionController final : public QObject
     Q_OBJECT
 
 public:
-    SessionController(DataFolder folder, Clock &clock, Random &random, QObject *parent = nullptr);
+    SessionController(DataFolder folder, Preferences &preferences, Clock &clock, Random &random,
+                      QObject *parent = nullptr);
     ~SessionController() override;
 
     /// Opens the store for the account that was current last.
@@ -39,7 +42,8 @@ public:
     void signOut();
     /// From now on, as the person confirmed its fingerprint.
     void trust(const ServerCertificate &certificate);
-    /// For this and every later session, until somebody signs out.
+    /// Stops or resumes all background requests. The setting persists across restarts until the user signs
+    /// out.
     void setWorkingOffline(bool offline);
 
 Q_SIGNALS:
@@ -55,10 +59,13 @@ Q_SIGNALS:
 private:
     void keepSession(const SignIn::Outcome &outcome);
     void endSession(const Account &account);
+    void finishInterruptedSignOuts();
+    void saveWorkingOffline(bool offline);
     Result<void> openSession(const Account &account, const CredentialPlace &credentials);
     CredentialPlace placeOf(const Account &account, bool fileAllowed = false);
 
     DataFolder m_folder;
+    Preferences &m_preferences;
     Clock &m_clock;
     Random &m_random;
     SignIn m_signIn;
