@@ -71,7 +71,14 @@ void WindowParts::signOut()
             return;
         }
         if (known.queue.unfinished() == 0) {
-            Q_EMIT window->signOutRequested();
+            const auto requestSignOut = [this] { Q_EMIT window->signOutRequested(); };
+            if (known.connection == WindowFacts::Connection::Online)
+                requestSignOut();
+            else
+                dialogs->confirm(MainWindow::tr("Sign out now?"),
+                                 MainWindow::tr("Signing in again needs a connection to the server. You will "
+                                                "not see the entries of this account until then."),
+                                 MainWindow::tr("Sign &out"), requestSignOut);
             return;
         }
         dialogs->openSignOut(known);

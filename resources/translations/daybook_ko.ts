@@ -2611,6 +2611,10 @@ Sign in to have your entries synced, and to see those of your account.</source>
         <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, ask the server administrator to reset the password.</source>
         <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 서버 관리자에게 비밀번호 재설정을 요청하세요.</translation>
     </message>
+    <message>
+        <source>Signing in again needs a connection to the server. You will not see the entries of this account until then.</source>
+        <translation>다시 로그인하려면 서버에 연결해야 합니다. 그때까지 이 계정의 기록을 볼 수 없습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::MessageLine</name>
