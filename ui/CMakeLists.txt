@@ -8,6 +8,7 @@ add_library(daybook_ui STATIC
   attemptwords.cpp attemptwords.h
   attentionview.cpp attentionview.h
   badgemodel.cpp badgemodel.h
+  banner.cpp banner.h
   categoryedit.cpp categoryedit.h
   chip.cpp chip.h
   conflictdialog.cpp conflictdialog.h

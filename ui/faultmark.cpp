@@ -2,16 +2,12 @@
 
 #include "ui/elidedlabel.h"
 #include "ui/faulttext.h"
-#include "ui/glyph.h"
-#include "ui/iconlabel.h"
 
-#include <QHBoxLayout>
-#include <QPainter>
 #include <QToolButton>
 
 namespace daybook {
 
-FaultMark::FaultMark(QWidget *parent) : QWidget(parent), m_text(new ElidedLabel)
+FaultMark::FaultMark(QWidget *parent) : Banner(parent), m_text(new ElidedLabel)
 {
     m_text->setTextFormat(Qt::PlainText);
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -23,12 +19,7 @@ FaultMark::FaultMark(QWidget *parent) : QWidget(parent), m_text(new ElidedLabel)
     end->setFocusPolicy(Qt::StrongFocus);
     connect(end, &QToolButton::clicked, this, &FaultMark::endRequested);
 
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(4, 2, 4, 2);
-    row->addWidget(new IconLabel(glyph(QLatin1StringView("faults"), Tone::Caution)));
-    row->addWidget(m_text, 1);
-    row->addWidget(end);
-    hide();
+    setupUi(QLatin1StringView("faults"), m_text, end);
 }
 
 void FaultMark::setFaults(const QStringList &faults)
@@ -43,18 +34,6 @@ void FaultMark::setFaults(const QStringList &faults)
         setAccessibleName(text);
     }
     setVisible(!faults.isEmpty());
-}
-
-/// Framed and tinted in the colour of its shape.
-void FaultMark::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    QColor tint = toneColor(Tone::Caution, palette());
-    painter.setPen(tint);
-    tint.setAlphaF(0.1F);
-    painter.setBrush(tint);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
 }
 
 } // namespace daybook

@@ -1,7 +1,8 @@
 #pragma once
 
+#include "ui/banner.h"
+
 #include <QStringList>
-#include <QWidget>
 
 class QLabel;
 
@@ -9,7 +10,7 @@ namespace daybook {
 
 /// The line that is there while any fault of the network lab is on, so that nobody takes what the lab does
 /// for the real network.
-class FaultMark final : public QWidget
+class FaultMark final : public Banner
 {
     Q_OBJECT
 
@@ -19,9 +20,6 @@ public:
 
 Q_SIGNALS:
     void endRequested();
-
-protected:
-    void paintEvent(QPaintEvent *event) override;
 
 private:
     QLabel *m_text;

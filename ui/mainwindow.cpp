@@ -1,6 +1,7 @@
 #include "ui/mainwindow.h"
 
 #include "ui/arrangement.h"
+#include "ui/banner.h"
 #include "ui/conflictdialog.h"
 #include "ui/diagnosticsdialog.h"
 #include "ui/entrybrowser.h"
@@ -62,6 +63,7 @@ void MainWindow::setFacts(const WindowFacts &facts)
         m_parts->message->clear();
     m_parts->actions.adapt(facts);
     m_parts->browser->setFacts(facts);
+    m_parts->signInBanner->setVisible(facts.connection == Connection::SignInAgain);
     m_parts->faultMark->setFaults(facts.faults);
     m_parts->facts->setFacts(facts);
     m_parts->tray->setFacts(facts);

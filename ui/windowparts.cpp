@@ -1,5 +1,6 @@
 #include "ui/windowparts.h"
 
+#include "ui/banner.h"
 #include "ui/diagnosticsdialog.h"
 #include "ui/entrybrowser.h"
 #include "ui/entrycommands.h"
@@ -18,12 +19,15 @@
 #include "ui/tablecolumns.h"
 #include "ui/trayicon.h"
 #include "ui/trendpanel.h"
+#include "ui/widgets.h"
 #include "ui/windowdialogs.h"
 
 #include <QAction>
 #include <QGuiApplication>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPushButton>
 #include <QScreen>
 #include <QStatusBar>
 #include <QStyle>
@@ -53,6 +57,7 @@ WindowParts::WindowParts(MainWindow *w, const Clock &c)
       dialogs(new WindowDialogs(w)),
       files(new FileDialogs(w)),
       quickEntry(new QuickEntry(c)),
+      signInBanner(createSignInBanner()),
       faultMark(new FaultMark),
       message(makeMessage()),
       browser(new EntryBrowser(c)),
@@ -69,6 +74,19 @@ WindowParts::WindowParts(MainWindow *w, const Clock &c)
     connectCommands();
     connectDialogs();
     adaptToWidth();
+}
+
+Banner *WindowParts::createSignInBanner() const
+{
+    QLabel *label = wrappingLabel();
+    label->setText(MainWindow::tr(
+        "Your session has ended. Changes are saved on this computer and will be synced after you sign in."));
+    auto *button = new QPushButton(MainWindow::tr("Sign In…"));
+    button->setObjectName(QStringLiteral("signInAgainButton"));
+    QObject::connect(button, &QPushButton::clicked, actions.signIn, &QAction::trigger);
+    auto *banner = new Banner;
+    banner->setupUi(QLatin1StringView("sign-in"), label, button);
+    return banner;
 }
 
 /// Before anybody else hears of an action, who may have something to say about it.
@@ -94,6 +112,7 @@ void WindowParts::layOut()
     auto *middle = new QWidget;
     auto *column = new QVBoxLayout(middle);
     column->addWidget(quickEntry);
+    column->addWidget(signInBanner);
     column->addWidget(faultMark);
     column->addWidget(message);
     column->addWidget(browser, 1);

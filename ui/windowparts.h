@@ -10,6 +10,7 @@
 
 namespace daybook {
 
+class Banner;
 class Clock;
 class DiagnosticsDialog;
 class EntryBrowser;
@@ -45,6 +46,7 @@ struct WindowParts
     WindowDialogs *dialogs;
     FileDialogs *files;
     QuickEntry *quickEntry;
+    Banner *signInBanner;
     FaultMark *faultMark;
     MessageLine *message;
     EntryBrowser *browser;
@@ -64,6 +66,7 @@ struct WindowParts
     bool isWhyChosen = false;     ///< the person showed or hid the panel; else its width decides
 
 private:
+    Banner *createSignInBanner() const;
     MessageLine *makeMessage();
     void forgetMessage();
     void layOut();

@@ -5,12 +5,14 @@
 #include "app/cli/filecommands.h"
 #include "app/cli/networkcommands.h"
 #include "app/cli/output.h"
+#include "app/credentialstore.h"
 #include "app/datafolder.h"
 #include "app/instancelink.h"
 #include "models/store/accountrepository.h"
 #include "models/store/accountstore.h"
 #include "models/store/connection.h"
 
+#include <QEventLoop>
 #include <QJsonArray>
 
 namespace daybook {
@@ -192,7 +194,7 @@ QString inWords(const Account &account)
         return QStringLiteral("on this computer only");
     return QStringLiteral("%1 at %2%3")
         .arg(account.username, account.serverOrigin,
-             account.signedIn ? QString() : QStringLiteral(" (signed out)"));
+             account.signedIn ? QString() : QStringLiteral(" (no session; use sign-in to resume syncing)"));
 }
 
 QString inWords(const KeptWork &work)
@@ -226,12 +228,28 @@ QJsonArray toJson(const QList<KeptWork> &kept)
     return list;
 }
 
+/// Returns true if the tokens of \p account can be loaded. Sends no request: the sync worker removes the
+/// tokens when the server rejects the refresh token.
+bool hasStoredSession(const Account &account, const DataFolder &folder)
+{
+    CredentialStore credentials(placeOf(account, folder));
+    QEventLoop loop;
+    bool hasTokens = false;
+    credentials.load([&](const Result<std::optional<TokenPair>> &tokens) {
+        hasTokens = tokens && tokens->has_value();
+        loop.quit();
+    });
+    loop.exec();
+    return hasTokens;
+}
+
 ExitCode status(const Context &context)
 {
     const auto summary = context.store.queueSummary();
     if (!summary)
         return fail(summary.error());
-    const Account &account = context.store.account();
+    Account account = context.store.account();
+    account.signedIn = account.signedIn && hasStoredSession(account, context.folder);
     const auto left = leftHere(context.folder);
     if (!left)
         return fail(left.error());

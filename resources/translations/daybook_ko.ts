@@ -2615,6 +2615,14 @@ Sign in to have your entries synced, and to see those of your account.</source>
         <source>Signing in again needs a connection to the server. You will not see the entries of this account until then.</source>
         <translation>다시 로그인하려면 서버에 연결해야 합니다. 그때까지 이 계정의 기록을 볼 수 없습니다.</translation>
     </message>
+    <message>
+        <source>Your session has ended. Changes are saved on this computer and will be synced after you sign in.</source>
+        <translation>세션이 끝났습니다. 변경은 이 컴퓨터에 저장되며 로그인하면 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>로그인…</translation>
+    </message>
 </context>
 <context>
     <name>daybook::MessageLine</name>

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <QWidget>
+
+namespace daybook {
+
+/// A framed, tinted row for a condition that lasts until the user acts. It is initially hidden.
+class Banner : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit Banner(QWidget *parent = nullptr);
+
+    /// Lays out the glyph named \p icon, \p label and \p button, and takes ownership of both widgets.
+    /// Call this function once.
+    void setupUi(QLatin1StringView icon, QWidget *label, QWidget *button);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+};
+
+} // namespace daybook
