@@ -1,5 +1,6 @@
 #include "ui/signindialog.h"
 
+#include "models/domain/serveraddress.h"
 #include "ui/makeroom.h"
 #include "ui/messageline.h"
 #include "ui/widgets.h"
@@ -9,6 +10,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QUrl>
 #include <QVBoxLayout>
@@ -17,23 +19,12 @@
 
 namespace daybook {
 
-namespace {
-
-bool isThisComputer(const QString &host)
-{
-    return host == QLatin1String("localhost") || host == QLatin1String("::1") ||
-           host.startsWith(QLatin1String("127."));
-}
-
-} // namespace
-
 QString serverOriginFromText(const QString &text)
 {
     QString typed = text.trimmed();
     if (!typed.contains(QLatin1String("://")))
-        typed.prepend(isThisComputer(QUrl(QLatin1String("http://") + typed).host())
-                          ? QLatin1String("http://")
-                          : QLatin1String("https://"));
+        typed.prepend(hasLoopbackHost(QUrl(QLatin1String("http://") + typed)) ? QLatin1String("http://")
+                                                                              : QLatin1String("https://"));
     const QUrl url(typed, QUrl::StrictMode);
     const bool isWeb = url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https");
     const bool isOrigin = url.path().isEmpty() || url.path() == QLatin1String("/");
@@ -147,8 +138,27 @@ void SignInDialog::adaptToMode()
 void SignInDialog::warnOfPlainHttp()
 {
     const QUrl url(serverOriginFromText(m_server->text()));
-    m_serverWarning->setVisible(url.scheme() == QLatin1String("http") && !isThisComputer(url.host()));
+    m_serverWarning->setVisible(requiresPlainHttpConsent(url));
     makeRoom(*this);
+}
+
+/// Asks for consent to use \p origin without encryption, and submits the form if the user agrees.
+void SignInDialog::confirmPlainHttp(const QString &origin)
+{
+    auto *box =
+        new QMessageBox(QMessageBox::Warning, windowTitle(),
+                        tr("Connect to %1 without encryption?").arg(origin), QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(m_serverWarning->text());
+    QPushButton *allow = box->addButton(tr("Connect Without Encryption"), QMessageBox::AcceptRole);
+    allow->setObjectName(QStringLiteral("allowPlainHttpButton"));
+    connect(allow, &QPushButton::clicked, this, [this, origin] {
+        m_allowedPlainHttpOrigin = origin;
+        submit();
+    });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
 }
 
 void SignInDialog::showError(const QString &text)
@@ -267,6 +277,8 @@ void SignInDialog::submit()
                                       .arg(locale().toString(minimumPasswordCodePoints),
                                            locale().toString(maximumPasswordCodePoints)));
     m_error->clear();
+    if (requiresPlainHttpConsent(QUrl(origin)) && origin != m_allowedPlainHttpOrigin)
+        return confirmPlainHttp(origin);
     setWaiting(true);
     if (m_signUp->isChecked()) {
         const QString displayName = m_displayName->text().trimmed();

@@ -42,6 +42,7 @@ private:
     void layOut(bool leavesEntries);
     void adaptToMode();
     void warnOfPlainHttp();
+    void confirmPlainHttp(const QString &origin);
     QString ownerOf(const KeptWork &work, const QList<KeptWork> &kept) const;
     void choose(const Account &account);
     void explainExport();
@@ -61,6 +62,7 @@ private:
     QCheckBox *m_keepInFile;
     MessageLine *m_error;
     QPushButton *m_submit;
+    QString m_allowedPlainHttpOrigin;
 };
 
 /// The origin a person means by \p text: `https://` where no scheme was typed, `http://` for this computer.

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 
 #include "app/cli/filecommands.h"
+#include "models/domain/serveraddress.h"
 
 #include <QCommandLineParser>
 #include <QUrl>
@@ -29,10 +30,10 @@ const std::map<QString, Command> &commands()
     static const std::map<QString, Command> table = {
         {QStringLiteral("sign-up"),
          {0, "--server URL --username NAME  (password from standard input)",
-          o({"server", "username", "display-name", "keep-session-in-file", "trust"})}},
+          o({"server", "username", "display-name", "keep-session-in-file", "trust", "allow-plain-http"})}},
         {QStringLiteral("sign-in"),
          {0, "--server URL --username NAME  (password from standard input)",
-          o({"server", "username", "keep-session-in-file", "trust"})}},
+          o({"server", "username", "keep-session-in-file", "trust", "allow-plain-http"})}},
         {QStringLiteral("sign-out"),
          {0, "(what is unsynced stays here for the account, unless told otherwise)",
           o({"sync-first", "timeout", "export", "discard", "yes", "username", "server", "account-id"})}},
@@ -109,6 +110,7 @@ void describe(QCommandLineParser &parser)
            "Where the system has no keychain, keep the session in a file that only you can read.");
     option("trust", "Trust the server's certificate from now on if this is its SHA-256 fingerprint.",
            "FINGERPRINT");
+    option("allow-plain-http", "sign-in, sign-up: allow an unencrypted connection to another computer.");
     option("value", "The new value.", "VALUE");
     option("at", "When, as RFC 3339 with an offset: 2026-01-13T09:10:00+09:00 (add: default now).", "TIME");
     option("category", "The category, at most 64 characters.", "TEXT");
@@ -207,6 +209,11 @@ Result<void> readAccount(const QCommandLineParser &parser, Arguments &arguments)
     arguments.account.username = parser.value(QStringLiteral("username"));
     if (signsIn && arguments.account.username.isEmpty())
         return usage(QStringLiteral("--username is missing"));
+    if (signsIn && requiresPlainHttpConsent(QUrl(arguments.account.serverOrigin)) &&
+        !parser.isSet(QStringLiteral("allow-plain-http")))
+        return usage(QStringLiteral("%1 would receive the password and entries unencrypted; use https://, or "
+                                    "add --allow-plain-http if you trust the network")
+                         .arg(arguments.account.serverOrigin));
     arguments.account.accountId = parser.value(QStringLiteral("account-id"));
     arguments.displayName = parser.value(QStringLiteral("display-name"));
     return {};
@@ -269,7 +276,7 @@ QStringList withNegativeOperands(const QStringList &commandLine)
         QStringLiteral("--json"),       QStringLiteral("--keep-session-in-file"),
         QStringLiteral("--sync-first"), QStringLiteral("--discard"),
         QStringLiteral("--yes"),        QStringLiteral("--dry-run"),
-        QStringLiteral("--add-known")};
+        QStringLiteral("--add-known"),  QStringLiteral("--allow-plain-http")};
     QStringList words;
     QStringList negative;
     for (const QString &word : commandLine) {

@@ -23,6 +23,7 @@ add_library(daybook_domain STATIC
   recordedat.cpp recordedat.h
   rescued.h
   result.h
+  serveraddress.cpp serveraddress.h
   servercertificate.h
   syncstate.cpp syncstate.h
   text.cpp text.h

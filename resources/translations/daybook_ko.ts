@@ -2980,6 +2980,14 @@ Sign in to have your entries synced, and to see those of your account.</source>
         <source>What you recorded without an account is not lost: it can move into this one afterwards.</source>
         <translation>계정 없이 저장한 기록은 없어지지 않습니다. 로그인한 뒤 이 계정으로 옮길 수 있습니다.</translation>
     </message>
+    <message>
+        <source>Connect to %1 without encryption?</source>
+        <translation>암호화 없이 %1 서버에 연결하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Connect Without Encryption</source>
+        <translation>암호화 없이 연결</translation>
+    </message>
 </context>
 <context>
     <name>daybook::SignOutDialog</name>
