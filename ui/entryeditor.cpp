@@ -35,6 +35,9 @@ EntryEditor::EntryEditor(const Entry &entry, const QStringList &categories, cons
     m_time->setRecordedAt(entry.fields.recordedAt);
     m_note->setPlainText(entry.fields.note);
     m_note->setTabChangesFocus(true);
+    m_initialValue = m_value->text();
+    m_initialCategory = m_category->text();
+    m_initialNote = m_note->document()->toRawText();
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
     connect(buttons, &QDialogButtonBox::accepted, this, &EntryEditor::save);
@@ -67,23 +70,29 @@ void EntryEditor::showError(const QString &text) { m_error->show(text); }
 
 bool EntryEditor::isBegun() const
 {
-    return m_value->isModified() || m_category->isModified() || m_note->document()->isModified();
+    const auto recordedAt = m_time->recordedAt();
+    return m_value->text() != m_initialValue || !recordedAt || *recordedAt != m_entry.fields.recordedAt ||
+           category() != m_entry.fields.category || note() != m_entry.fields.note;
 }
 
-/// The note as it was, to the last character, unless somebody typed in it: the widget would make a plain
-/// space of a no-break space and a line feed of a carriage return.
+/// Returns the category to save. An unchanged category is not trimmed.
+QString EntryEditor::category() const
+{
+    return m_category->text() == m_initialCategory ? m_entry.fields.category : m_category->text().trimmed();
+}
+
+/// Returns the note to save. An unchanged note keeps its original line endings, which the widget normalizes.
 QString EntryEditor::note() const
 {
-    if (!m_note->document()->isModified())
+    QString text = m_note->document()->toRawText();
+    if (text == m_initialNote)
         return m_entry.fields.note;
-    return m_note->document()->toRawText().replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
+    return text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
 }
 
 void EntryEditor::save()
 {
-    const QString category =
-        m_category->isModified() ? m_category->text().trimmed() : m_entry.fields.category;
-    const auto read = readFields({m_value->text(), m_time->recordedAt(), category, note()}, locale());
+    const auto read = readFields({m_value->text(), m_time->recordedAt(), category(), note()}, locale());
     if (const auto *wrong = std::get_if<FieldError>(&read)) {
         m_error->ask(wrong->text, wrong->readings, m_value);
         switch (wrong->field) {

@@ -26,7 +26,7 @@ public:
 
     const ClientEntryId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
-    /// Whether somebody has typed a value, a category or a note.
+    /// Returns true if any field differs from its initial value.
     bool isBegun() const;
 
 Q_SIGNALS:
@@ -34,6 +34,7 @@ Q_SIGNALS:
 
 private:
     void save();
+    QString category() const;
     QString note() const;
 
     Entry m_entry;
@@ -42,6 +43,11 @@ private:
     TimeEdit *m_time;
     QPlainTextEdit *m_note;
     MessageLine *m_error;
+
+    // The initial widget contents. The widgets' modified flags miss changes such as a completion.
+    QString m_initialValue;
+    QString m_initialCategory;
+    QString m_initialNote;
 };
 
 } // namespace daybook
