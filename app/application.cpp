@@ -110,6 +110,8 @@ void Application::connectWindow()
     connect(&m_window, &MainWindow::deleteEntriesRequested, this, &Application::remove);
     connect(&m_window, &MainWindow::retryRequested, this, &Application::retry);
     connect(&m_window, &MainWindow::retryCauseRequested, this, &Application::retryCause);
+    connect(&m_window, &MainWindow::undoDeletionRequested, this,
+            [this](const ClientEntryId &id) { tell(m_sessions.session()->store().undoDeletion(id)); });
     connect(&m_window, &MainWindow::sendAsNewRequested, this,
             [this](const ClientEntryId &id) { tell(m_sessions.session()->store().sendAsNew(id)); });
     connect(&m_window, &MainWindow::undoRequested, this,

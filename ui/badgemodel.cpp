@@ -8,7 +8,7 @@ namespace daybook {
 
 namespace {
 
-/// What is deleted here is listed only where somebody has to decide about that.
+/// Returns a strikeout font if the deletion of \p entry is pending.
 QVariant fontOf(const QVariant &entry)
 {
     if (!entry.isValid() || !entry.value<Entry>().deleted)
@@ -44,12 +44,18 @@ QVariant BadgeModel::data(const QModelIndex &index, int role) const
     if (!value.isValid())
         return {};
     const auto status = value.value<SyncStatus>();
+    const bool isDeleted =
+        QIdentityProxyModel::data(index, EntryTableModel::EntryRole).value<Entry>().deleted;
+    const bool needsUser = status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict;
     switch (role) {
-    case Qt::DisplayRole: return badgeWords(status, m_clock.now(), m_hold);
+    case Qt::DisplayRole:
+        return isDeleted && !needsUser ? tr("Deletion pending") : badgeWords(status, m_clock.now(), m_hold);
     case Qt::DecorationRole: return badgeIcon(status.state);
     case CountsDownRole: return nextTryAt(status, m_hold) > m_clock.now();
-    default: return badgeSentence(status, m_clock.now(), m_hold);
+    default: break;
     }
+    const QString sentence = badgeSentence(status, m_clock.now(), m_hold);
+    return isDeleted ? tr("The deletion of this entry is not synced. %1").arg(sentence) : sentence;
 }
 
 } // namespace daybook

@@ -17,8 +17,15 @@ EntryChoices choicesFor(const EntryDetails &details, const SendingHold &hold)
     const bool isQuarantined = state == OperationState::Quarantined;
     const bool isParked = isContested || isQuarantined;
     const bool isDiscarded = head->operation.discardWanted && std::next(head) == details.operations.end();
-    return {isRefused || (!isParked && !hold.lasts), isRefused, isContested,
-            isQuarantined || (!isContested && !isDiscarded), isContested || !details.entry.deleted};
+    const auto last =
+        std::find_if(details.operations.rbegin(), details.operations.rend(),
+                     [](const OperationDetails &each) { return isUnfinished(each.operation.state); });
+    return {isRefused || (!isParked && !hold.lasts),
+            isRefused,
+            isContested,
+            isQuarantined || (!isContested && !isDiscarded),
+            isContested || !details.entry.deleted,
+            !isContested && isPendingDeletion(last->operation)};
 }
 
 } // namespace daybook

@@ -13,6 +13,7 @@ struct EntryChoices
     bool decide = false; ///< a conflict, which nothing else ends before both sides were seen
     bool discard = false;
     bool change = true; ///< or delete: there is nothing to change where the refused change deletes it
+    bool undoDeletion = false;
 };
 
 EntryChoices choicesFor(const EntryDetails &details, const SendingHold &hold);

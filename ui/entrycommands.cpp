@@ -44,6 +44,7 @@ EntryCommands::EntryCommands(const WindowActions &actions, EntryBrowser &browser
     };
     does(actions.edit, [this] { edit(); });
     does(actions.remove, [this] { remove(); });
+    does(actions.undoDeletion, [this] { forward(&EntryCommands::undoDeletionRequested); });
     does(actions.copyEntries, [this] { copyEntries(); });
     does(actions.pasteEntries, [this] { Q_EMIT pasteRequested(QGuiApplication::clipboard()->text()); });
     does(actions.decide, [this] { decide(); });
@@ -62,6 +63,7 @@ void EntryCommands::connectWhyPanel()
     connect(panel, &WhyPanel::editRequested, this, &EntryCommands::edit);
     connect(panel, &WhyPanel::decisionRequested, this, &EntryCommands::decide);
     connect(panel, &WhyPanel::putBackRequested, this, &EntryCommands::putBackRequested);
+    connect(panel, &WhyPanel::undoDeletionRequested, this, &EntryCommands::undoDeletionRequested);
     connect(panel, &WhyPanel::retryRequested, this, &EntryCommands::retryRequested);
     connect(panel, &WhyPanel::sendAsNewRequested, this, &EntryCommands::sendAsNewRequested);
     connect(panel, &WhyPanel::discardRequested, this, &EntryCommands::discard);
@@ -110,7 +112,7 @@ void EntryCommands::remove()
         return;
     }
     QList<Entry> entries = selectedEntries();
-    entries.removeIf([](const Entry &entry) { return entry.deleted; }); // which the server has refused
+    entries.removeIf([](const Entry &entry) { return entry.deleted; });
     if (entries.isEmpty())
         return;
     QList<ClientEntryId> ids;

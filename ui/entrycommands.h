@@ -28,6 +28,7 @@ public:
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::ClientEntryId> &ids);
     void retryRequested(const daybook::ClientEntryId &id);
+    void undoDeletionRequested(const daybook::ClientEntryId &id);
     void sendAsNewRequested(const daybook::ClientEntryId &id);
     void discardRequested(const daybook::ClientEntryId &id);
     void decisionRequested(const daybook::ConflictDecision &decision);

@@ -54,7 +54,7 @@ QString connectionHint(const WindowFacts &facts)
     return sentenceOf(problem.what, problem.whatToDo);
 }
 
-/// Changes, not entries: a deletion waits too, of an entry that is no longer listed.
+/// Counts pending operations. One entry can have several.
 QString waitingText(const QueueSummary &queue, Instant now)
 {
     const qint64 count = queue.waiting();

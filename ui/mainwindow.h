@@ -100,6 +100,7 @@ Q_SIGNALS:
     void deleteEntriesRequested(const QList<daybook::ClientEntryId> &ids);
     void retryRequested(const daybook::ClientEntryId &id);   ///< once more as it is, and now
     void discardRequested(const daybook::ClientEntryId &id); ///< give up the change, as the person confirmed
+    void undoDeletionRequested(const daybook::ClientEntryId &id);
     void sendAsNewRequested(const daybook::ClientEntryId &id); ///< what is shown, under a new id
     void retryCauseRequested(const QString &errorCode);        ///< all entries refused for this cause
     void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< of the selected entry

@@ -70,6 +70,8 @@ struct WhyPanel::Private
     IconLabel *icon = new IconLabel;
     QLabel *sentence = wrappingLabel();
     QLabel *whatToDo = wrappingLabel();
+    QPushButton *undoDeletion =
+        glyphButton(QLatin1StringView("undo"), tr("Undo Deletion"), tr("Restore the deleted entry"));
     QPushButton *retry =
         glyphButton(QLatin1StringView("sync-now"), tr("Retry now"), tr("Send it now, whatever it waits for"));
     QPushButton *edit =
@@ -137,8 +139,9 @@ void WhyPanel::Private::layOut()
     state->addWidget(icon, 0, 0, Qt::AlignTop);
     state->addWidget(sentence, 0, 1);
     state->addWidget(whatToDo, 1, 1);
+    undoDeletion->setObjectName(QStringLiteral("undoDeletionButton"));
     auto *buttons = new FlowLayout;
-    for (QPushButton *each : {decide, retry, edit, sendAsNew, discard, copy})
+    for (QPushButton *each : {decide, undoDeletion, retry, edit, sendAsNew, discard, copy})
         buttons->addWidget(each);
     auto *column = new QVBoxLayout(page);
     // In line with the table on one side and the edge of the window on the other.
@@ -184,6 +187,7 @@ void WhyPanel::Private::connectButtons()
                 Q_EMIT(panel->*request)(details->entry.id);
         });
     };
+    asks(undoDeletion, &WhyPanel::undoDeletionRequested);
     asks(retry, &WhyPanel::retryRequested);
     asks(edit, &WhyPanel::editRequested);
     asks(decide, &WhyPanel::decisionRequested);
@@ -247,6 +251,7 @@ void WhyPanel::Private::offer(const EntryChoices &choices)
             copy->setFocus();
         each->setVisible(possible);
     };
+    set(undoDeletion, choices.undoDeletion);
     set(retry, choices.retry);
     set(decide, choices.decide);
     set(edit, choices.resend && choices.change);

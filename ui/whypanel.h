@@ -34,6 +34,7 @@ Q_SIGNALS:
     void retryRequested(const daybook::ClientEntryId &id); ///< refused, or still to be sent
     void editRequested(const daybook::ClientEntryId &id);
     void decisionRequested(const daybook::ClientEntryId &id); ///< in conflict
+    void undoDeletionRequested(const daybook::ClientEntryId &id);
     void sendAsNewRequested(const daybook::ClientEntryId &id);
     void discardRequested(const daybook::ClientEntryId &id); ///< not confirmed yet
     void putBackRequested(const daybook::EntryEdit &edit);   ///< what the entry was before

@@ -108,6 +108,8 @@ WindowActions::WindowActions(QMainWindow *window)
       edit(action(window, "edit", Menus::tr("&Edit…"), Menus::tr("Edit the selected entry"), Qt::Key_F2)),
       remove(action(window, "delete", Menus::tr("&Delete"), Menus::tr("Delete the selected entries"),
                     QKeySequence::Delete)),
+      undoDeletion(
+          action(window, "undo", Menus::tr("&Undo Deletion"), Menus::tr("Restore the deleted entry"))),
       decide(action(window, "conflict", Menus::tr("De&cide conflict…"),
                     Menus::tr("See both sides of a conflict and choose what stays"), Qt::CTRL | Qt::Key_J)),
       retry(action(window, "sync-now", Menus::tr("&Retry now"), Menus::tr("Send the change once more, now"),
@@ -151,6 +153,7 @@ WindowActions::WindowActions(QMainWindow *window)
       themes(choices(window, themeTexts)),
       languages(choices(window, languageTexts))
 {
+    undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
     for (size_t i = 0; i < filters.size(); ++i)
         filters[i]->setShortcut(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i));
     keepRunning->setCheckable(true);
@@ -237,7 +240,8 @@ void WindowActions::addMenus(QMainWindow *window) const
     };
     menu(Menus::tr("&File"), {{newEntry}, {importEntries, exportEntries}, {keepRunning, quit}});
     menu(Menus::tr("&Edit"), {{undo, redo}, {copyEntries, pasteEntries}, {find}});
-    menu(Menus::tr("Ent&ry"), {{edit, remove}, {decide, retry, sendAsNew, discard}, {copyDetails}});
+    menu(Menus::tr("Ent&ry"),
+         {{edit, remove, undoDeletion}, {decide, retry, sendAsNew, discard}, {copyDetails}});
     QMenu *view = menu(Menus::tr("Vie&w"), {{why, chart}, QList<QAction *>(filters.begin(), filters.end())});
     view->setObjectName(QStringLiteral("viewMenu"));
     view->addSeparator();
@@ -293,6 +297,7 @@ void WindowActions::adaptToSelection(int count, const std::optional<EntryChoices
     const bool canChange = !choices || choices->change;
     edit->setEnabled(count == 1 && canChange);
     remove->setEnabled(count > 0 && canChange);
+    undoDeletion->setEnabled(choices && choices->undoDeletion);
     copyEntries->setEnabled(count > 0);
     retry->setEnabled(choices && choices->retry);
     decide->setEnabled(choices && choices->decide);

@@ -43,6 +43,7 @@ struct WindowActions
     QAction *find;
     QAction *edit;
     QAction *remove;
+    QAction *undoDeletion;
     QAction *decide;
     QAction *retry;
     QAction *sendAsNew;

@@ -121,9 +121,9 @@ void WindowParts::layOut()
     const int titleBar = window->style()->pixelMetric(QStyle::PM_TitleBarHeight);
     window->resize(QSize(960, 640).boundedTo(window->screen()->availableSize() - QSize(0, titleBar)));
 
-    browser->table().addActions({actions.edit, actions.remove, actions.copyEntries, actions.pasteEntries,
-                                 actions.decide, actions.retry, actions.sendAsNew, actions.discard,
-                                 actions.copyDetails, actions.why});
+    browser->table().addActions({actions.edit, actions.remove, actions.undoDeletion, actions.copyEntries,
+                                 actions.pasteEntries, actions.decide, actions.retry, actions.sendAsNew,
+                                 actions.discard, actions.copyDetails, actions.why});
     // Keys for the list are keys of the list: Del in a field deletes a character there.
     actions.edit->setShortcutContext(Qt::WidgetShortcut);
     actions.remove->setShortcutContext(Qt::WidgetShortcut);
@@ -252,6 +252,8 @@ void WindowParts::connectCommands()
     QObject::connect(commands, &EntryCommands::putBackRequested, window, &MainWindow::editEntryRequested);
     QObject::connect(commands, &EntryCommands::deleteRequested, window, &MainWindow::deleteEntriesRequested);
     QObject::connect(commands, &EntryCommands::retryRequested, window, &MainWindow::retryRequested);
+    QObject::connect(commands, &EntryCommands::undoDeletionRequested, window,
+                     &MainWindow::undoDeletionRequested);
     QObject::connect(commands, &EntryCommands::sendAsNewRequested, window, &MainWindow::sendAsNewRequested);
     QObject::connect(commands, &EntryCommands::discardRequested, window, &MainWindow::discardRequested);
     QObject::connect(commands, &EntryCommands::pasteRequested, files, &FileDialogs::importRows);

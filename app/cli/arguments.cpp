@@ -41,6 +41,7 @@ const std::map<QString, Command> &commands()
         {QStringLiteral("add"), {1, "VALUE", o({"at", "category", "note"})}},
         {QStringLiteral("edit"), {1, "ENTRY-ID", o({"value", "at", "category", "note"})}},
         {QStringLiteral("delete"), {1, "ENTRY-ID", {}}},
+        {QStringLiteral("undelete"), {1, "ENTRY-ID  (undoes a deletion that is not synced yet)", {}}},
         {QStringLiteral("list"),
          {0, "(entries with their ENTRY-ID; with --json that is clientEntryId)",
           o({"show", "cause", "category", "search", "limit"})}},

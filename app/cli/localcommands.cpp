@@ -312,6 +312,8 @@ ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, C
         return edit(context);
     if (arguments.command == QLatin1String("delete"))
         return remove(context);
+    if (arguments.command == QLatin1String("undelete"))
+        return decide(context, &AccountStore::undoDeletion);
     if (arguments.command == QLatin1String("list"))
         return list(context);
     if (arguments.command == QLatin1String("show"))

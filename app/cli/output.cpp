@@ -128,6 +128,8 @@ QString toLine(const Entry &entry)
                        .arg(entry.fields.recordedAt.toRfc3339(), -25)
                        .arg(entry.fields.value.toString(), 12)
                        .arg(entry.id.toString());
+    if (entry.deleted)
+        line += QStringLiteral("  [deleted]");
     if (!entry.fields.category.isEmpty())
         line += QStringLiteral("  ") + entry.fields.category;
     if (!entry.fields.note.isEmpty())

@@ -45,7 +45,8 @@ struct EntryStretch
     bool operator==(const EntryStretch &) const = default;
 };
 
-/// Where the item models read entries from: the list of one account, newest first, without deleted ones.
+/// Where the item models read entries from: the list of one account, newest first.
+/// Every filter except All includes entries whose deletion is pending.
 /// **Thread:** the one that made it.
 class EntrySource
 {

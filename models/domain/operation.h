@@ -103,6 +103,13 @@ struct Operation
     bool operator==(const Operation &) const = default;
 };
 
+/// Returns true if \p operation is a deletion that is not finished, canceled or quarantined.
+inline bool isPendingDeletion(const Operation &operation)
+{
+    return operation.type == OperationType::DeleteEntry && isUnfinished(operation.state) &&
+           !operation.discardWanted && operation.state != OperationState::Quarantined;
+}
+
 } // namespace daybook
 
 Q_DECLARE_METATYPE(daybook::Operation)

@@ -217,6 +217,20 @@ Result<void> AccountStore::redo() { return takeBack(UndoHistory::Way::Redo); }
 
 const UndoState &AccountStore::undoState() const { return d->history.state(); }
 
+Result<void> AccountStore::undoDeletion(const ClientEntryId &id)
+{
+    const auto undone = inTransaction(*d->tables->connection, [&](Transaction &transaction) {
+        return d->undoWriter.undoDeletion(transaction, id);
+    });
+    if (!undone)
+        return undone.error();
+    if (const auto outcome = undone->outcome(1); !outcome)
+        return outcome;
+    record(IntentKind::Add, undone->made);
+    announce({id});
+    return {};
+}
+
 Result<void> AccountStore::takeBack(UndoHistory::Way way)
 {
     const QList<EntryChange> wanted = d->history.next(way);

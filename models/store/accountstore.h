@@ -79,6 +79,10 @@ public:
     Result<void> undo();
     Result<void> redo(); ///< as undo(), of what it took back
     const UndoState &undoState() const;
+    /// Restores entry \p id, including unsent edits, if its deletion is pending; otherwise fails with Stale.
+    /// Follows the rules of undo() but needs no undo history, so it also works after a restart. The history
+    /// records the restored entry as an addition.
+    Result<void> undoDeletion(const ClientEntryId &id);
 
     /// Another object of this account has done that, and this one can take it back.
     void record(IntentKind kind, const QList<EntryChange> &changes);

@@ -40,7 +40,7 @@ QString badgeCondition(EntryFilter::Sync sync)
 {
     switch (sync) {
     case EntryFilter::Sync::All: return QStringLiteral("deleted = 0");
-    case EntryFilter::Sync::NotSynced: return QStringLiteral("deleted = 0 AND sync_state BETWEEN 1 AND 6");
+    case EntryFilter::Sync::NotSynced: return QStringLiteral("sync_state BETWEEN 1 AND 6");
     case EntryFilter::Sync::NeedsAttention: return QStringLiteral("sync_state = 5");
     case EntryFilter::Sync::Conflicts: return QStringLiteral("sync_state = 6");
     }

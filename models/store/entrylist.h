@@ -8,8 +8,8 @@ namespace daybook {
 
 class Connection;
 
-/// The list of one account's entries, newest first, page by page. The filters NeedsAttention and Conflicts
-/// also show entries that are to be deleted: a refused or contested deletion needs the person too. Signs are
+/// The list of one account's entries, newest first, page by page. Every filter except All
+/// includes entries whose deletion the server has not acknowledged. Signs are
 /// no words: a search of nothing else shows everything. **Thread:** that of its connection.
 class EntryList final : public EntrySource
 {

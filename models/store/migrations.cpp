@@ -38,8 +38,8 @@ Result<void> changeMuch(Connection &connection, Transaction &transaction, int ve
 using Migration = Result<void> (*)(Connection &, Transaction &, int version);
 
 /// The N-th leads to user_version N. Released ones never change; new ones are appended.
-constexpr std::array<Migration, 7> migrations = {createSchema, changeMuch,   changeSchema, changeSchema,
-                                                 changeMuch,   changeSchema, changeSchema};
+constexpr std::array<Migration, 8> migrations = {createSchema, changeMuch,   changeSchema, changeSchema,
+                                                 changeMuch,   changeSchema, changeSchema, changeSchema};
 
 } // namespace
 

@@ -257,9 +257,14 @@ AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', '
     // For each row of a file that may have come before.
     R"(CREATE INDEX history_by_time ON entry_history (account_id, recorded_at))"};
 
-constexpr std::array<std::span<const char *const>, 7> allSchemaChanges = {
+/// Extends the index of the "Not synced" filter to entries whose deletion is pending.
+const char *const pendingDeletionsIndex[] = {
+    R"(DROP INDEX entries_not_synced)",
+    R"(CREATE INDEX entries_not_synced ON entries (account_id) WHERE sync_state BETWEEN 1 AND 6)"};
+
+constexpr std::array<std::span<const char *const>, 8> allSchemaChanges = {
     firstTables,     positionsAndSearch, wishesAndRetention, epochsOfServers,
-    shortBeginnings, beginningsOfBlocks, indexesToCountBy};
+    shortBeginnings, beginningsOfBlocks, indexesToCountBy,   pendingDeletionsIndex};
 
 } // namespace
 

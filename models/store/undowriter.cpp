@@ -64,6 +64,19 @@ Result<TakenBack> UndoWriter::takeBack(Transaction &transaction, const QList<Ent
     return taken;
 }
 
+Result<TakenBack> UndoWriter::undoDeletion(Transaction &transaction, const ClientEntryId &id)
+{
+    const auto entry = m_tables.entries.find(id);
+    if (!entry)
+        return entry.error();
+    const auto operations = m_tables.queue.unfinished(id);
+    if (!operations)
+        return operations.error();
+    if (!*entry || operations->isEmpty() || !isPendingDeletion(operations->last()))
+        return stale(QStringLiteral("the entry has no pending deletion"));
+    return takeBack(transaction, {EntryChange{id, (*entry)->fields, std::nullopt}});
+}
+
 Result<void> UndoWriter::takeBack(Transaction &transaction, const EntryChange &change, TakenBack &taken)
 {
     const auto found = m_tables.entries.find(change.id);

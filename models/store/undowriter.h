@@ -28,6 +28,8 @@ public:
     UndoWriter(AccountTables &tables, IntentWriter &writer) : m_tables(tables), m_writer(writer) {}
 
     Result<TakenBack> takeBack(Transaction &transaction, const QList<EntryChange> &changes);
+    /// Undoes the pending deletion of entry \p id. Fails with Stale if there is none.
+    Result<TakenBack> undoDeletion(Transaction &transaction, const ClientEntryId &id);
 
 private:
     Result<void> takeBack(Transaction &transaction, const EntryChange &change, TakenBack &taken);

@@ -973,6 +973,14 @@
         <source>&amp;Redo importing</source>
         <translation>가져오기 다시 실행(&amp;R)</translation>
     </message>
+    <message>
+        <source>&amp;Undo Deletion</source>
+        <translation>삭제 취소(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Restore the deleted entry</source>
+        <translation>삭제한 기록을 복원합니다</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -1489,6 +1497,17 @@ Last told: %2</source>
     <message>
         <source>%1 entries were changed here and elsewhere. Decide what stays.</source>
         <translation>기록 %1개가 여기와 다른 곳에서 모두 변경되었습니다. 남길 것을 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::BadgeModel</name>
+    <message>
+        <source>Deletion pending</source>
+        <translation>삭제 대기 중</translation>
+    </message>
+    <message>
+        <source>The deletion of this entry is not synced. %1</source>
+        <translation>이 기록의 삭제가 아직 동기화되지 않았습니다. %1</translation>
     </message>
 </context>
 <context>
@@ -3411,6 +3430,14 @@ Select one to see why it is, or is not, synced.</source>
     <message>
         <source>Note: %1</source>
         <translation>메모: %1</translation>
+    </message>
+    <message>
+        <source>Undo Deletion</source>
+        <translation>삭제 취소</translation>
+    </message>
+    <message>
+        <source>Restore the deleted entry</source>
+        <translation>삭제한 기록을 복원합니다</translation>
     </message>
 </context>
 <context>

@@ -21,8 +21,8 @@ public:
     }
 
 private:
-    /// edit, delete, undo, redo, retry, discard, resend; mine, theirs and both end a conflict; undo! and
-    /// redo! where nothing may come of it.
+    /// edit, delete, undelete, undo, redo, retry, discard, resend; mine, theirs and both end a conflict;
+    /// undo! and redo! where nothing may come of it.
     bool byPerson(const QString &step)
     {
         AccountStore &store = *m_world.store;
@@ -33,6 +33,8 @@ private:
             must(m_world.edit(m_id, fieldsWith(++m_value)));
         else if (step == QLatin1String("delete"))
             must(store.deleteEntries({m_id}));
+        else if (step == QLatin1String("undelete"))
+            must(store.undoDeletion(m_id));
         else if (step == QLatin1String("undo"))
             must(store.undo());
         else if (step == QLatin1String("redo"))

@@ -114,20 +114,20 @@ void TestEntryList::filters_data()
         return EntryFilter{Sync::All, QString::fromUtf8(search), {}};
     };
     row("all", {}, {5, 3, 2, 1});
-    row("not synced", {Sync::NotSynced, {}, {}}, {5, 3, 2});
+    row("not synced", {Sync::NotSynced, {}, {}}, {5, 4, 3, 2});
     // A deletion that was refused needs the person as well.
     row("needs attention", {Sync::NeedsAttention, {}, {}}, {4, 3});
     row("conflicts", {Sync::Conflicts, {}, {}}, {2});
     row("category", {Sync::All, {}, QStringLiteral("Weight")}, {3, 1});
     row("no category", {Sync::All, {}, QString()}, {5});
-    row("category and chip", {Sync::NotSynced, {}, QStringLiteral("Weight")}, {3});
+    row("category and chip", {Sync::NotSynced, {}, QStringLiteral("Weight")}, {4, 3});
     row("cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("VALIDATION_FAILED")}, {3});
     row("another cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, {4});
     row("no such cause", {Sync::NeedsAttention, {}, {}, QString()}, {});
     row("search the note", text("run"), {1});
     row("search the category, other case", text("glu"), {2});
     row("search both", text("wei run"), {1});
-    row("search with chip", {Sync::NotSynced, QStringLiteral("w"), {}}, {3});
+    row("search with chip", {Sync::NotSynced, QStringLiteral("w"), {}}, {4, 3});
     row("search with chip, deleted", {Sync::NeedsAttention, QStringLiteral("w"), {}}, {4, 3});
     row("search with category", {Sync::All, QStringLiteral("a"), QStringLiteral("Weight")}, {1});
     row("search with the category only noted", {Sync::All, QStringLiteral("a"), QStringLiteral("run")}, {});
@@ -179,7 +179,7 @@ void TestEntryList::filters()
     std::sort(shown.begin(), shown.end(), std::greater<>());
     QCOMPARE(shown, expected);
 
-    QCOMPARE(must(m_list->counts()), (EntryCounts{3, 2, 1}));
+    QCOMPARE(must(m_list->counts()), (EntryCounts{4, 2, 1}));
     const QList<AttentionCause> causes = {{QStringLiteral("FORBIDDEN"), 1},
                                           {QStringLiteral("VALIDATION_FAILED"), 1}};
     QCOMPARE(must(m_list->attentionCauses()), causes);

@@ -145,6 +145,13 @@ void TestUndo::takesBack_data()
         "C:done D:done U:superseded U:conflict", "100 conflict");
     row("lease no-answer due refuse edit lease absent delete undo",
         "C:superseded U:superseded C:superseded C:pending", "101 waiting");
+    // undoDeletion() follows the same rules and can itself be undone.
+    row("lease ok delete undelete", "C:done D:superseded", "100 synced");
+    row("lease ok delete undelete undo", "C:done D:superseded D:pending", "deleted waiting");
+    row("lease ok edit delete undelete", "C:done U:superseded D:superseded U:pending", "101 waiting");
+    row("lease ok edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
+    row("lease ok delete lease refuse undelete", "C:done D:superseded", "100 synced");
+    row("lease ok delete lease undelete ok lease ok", "C:done D:done U:done", "100 synced");
     // In conflict: the other side stays.
     row("lease conflict undo", "C:superseded", "7 synced");
     row("lease ok edit lease conflict undo", "C:done U:superseded", "7 synced");
