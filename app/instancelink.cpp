@@ -4,8 +4,14 @@
 #include "models/domain/logging.h"
 
 #include <QDir>
+#include <QFile>
 #include <QLocalSocket>
-#include <QLockFile>
+
+#ifdef Q_OS_UNIX
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+#endif
 
 namespace daybook {
 
@@ -13,7 +19,48 @@ namespace {
 
 constexpr int patienceMilliseconds = 500;
 
+#ifdef Q_OS_UNIX
+/// Returns true if \p path is a directory, not a symbolic link, that only the current user can access.
+bool isPrivateDirectory(const QString &path)
+{
+    struct stat info = {};
+    return ::lstat(QFile::encodeName(path).constData(), &info) == 0 && S_ISDIR(info.st_mode) &&
+           info.st_uid == ::geteuid() && (info.st_mode & (S_IRWXG | S_IRWXO)) == 0;
 }
+#endif
+
+/// Returns the socket path for \p folder, or an empty string if no private directory is available.
+QString instanceSocketPath(const DataFolder &folder)
+{
+    const QString name = QLatin1Char('/') + folder.socketName();
+#ifdef Q_OS_UNIX
+    const auto isValidLocation = [&name](const QString &directory) {
+        return QDir::isAbsolutePath(directory) &&
+               QFile::encodeName(directory + name).size() < qsizetype{sizeof(sockaddr_un::sun_path)};
+    };
+    // QStandardPaths prints a warning if XDG_RUNTIME_DIR is unset, as in a cron job. Such a job finds the
+    // runtime directory of the desktop session under /run/user.
+    const QString user = QString::number(::geteuid());
+    for (const QString &directory :
+         {qEnvironmentVariable("XDG_RUNTIME_DIR"), QStringLiteral("/run/user/%1").arg(user)}) {
+        if (isValidLocation(directory) && isPrivateDirectory(directory))
+            return directory + name;
+    }
+    for (const QString &parent : {QDir::tempPath(), QStringLiteral("/tmp")}) {
+        const QString directory = parent + QStringLiteral("/daybook-") + user;
+        if (!isValidLocation(directory))
+            continue;
+        QDir().mkdir(directory, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        if (isPrivateDirectory(directory))
+            return directory + name;
+    }
+    return {};
+#else
+    return QDir::tempPath() + name;
+#endif
+}
+
+} // namespace
 
 InstanceLink::InstanceLink(QObject *parent) : QObject(parent)
 {
@@ -23,21 +70,27 @@ InstanceLink::InstanceLink(QObject *parent) : QObject(parent)
 
 bool InstanceLink::listen(const DataFolder &folder)
 {
-    // Two programs that start at the same moment: one asks, replaces and listens at a time.
-    QLockFile lock(QDir::tempPath() + QLatin1Char('/') + folder.socketName() + QStringLiteral(".lock"));
+    const QString path = instanceSocketPath(folder);
+    if (path.isEmpty()) {
+        qCWarning(lcApp, "cannot detect other instances: set XDG_RUNTIME_DIR to a private directory");
+        return true;
+    }
+    // Only the lock identifies a running instance; an open socket may belong to any process. Other lock
+    // errors, such as a full disk, must not prevent startup.
+    QLockFile &lock = m_lock.emplace(path + QStringLiteral(".lock"));
     if (!lock.tryLock(patienceMilliseconds) && lock.error() == QLockFile::LockFailedError)
-        return false; // any other failure says nothing about another program
-    QLocalSocket probe;
-    probe.connectToServer(folder.socketName());
-    if (probe.waitForConnected(patienceMilliseconds))
         return false;
-    QLocalServer::removeServer(folder.socketName());
-    if (!m_server.listen(folder.socketName()))
+    QLocalServer::removeServer(path);
+    if (!m_server.listen(path))
         qCWarning(lcApp, "cannot listen for other programs: %ls", qUtf16Printable(m_server.errorString()));
     return true;
 }
 
-void InstanceLink::close() { m_server.close(); }
+void InstanceLink::close()
+{
+    m_server.close();
+    m_lock.reset();
+}
 
 void InstanceLink::acceptConnections()
 {
@@ -58,8 +111,11 @@ void InstanceLink::acceptConnections()
 
 bool tellInstance(const DataFolder &folder, InstanceMessage message)
 {
+    const QString path = instanceSocketPath(folder);
+    if (path.isEmpty())
+        return false;
     QLocalSocket socket;
-    socket.connectToServer(folder.socketName());
+    socket.connectToServer(path);
     if (!socket.waitForConnected(patienceMilliseconds))
         return false;
     const char text = static_cast<char>(message);

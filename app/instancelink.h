@@ -1,7 +1,10 @@
 #pragma once
 
 #include <QLocalServer>
+#include <QLockFile>
 #include <QObject>
+
+#include <optional>
 
 namespace daybook {
 
@@ -21,7 +24,8 @@ class InstanceLink final : public QObject
 public:
     explicit InstanceLink(QObject *parent = nullptr);
 
-    /// False where a living program listens already. What a dead one left behind is replaced.
+    /// Acquires the instance lock for \p folder and listens until close(). Returns false only if another
+    /// instance holds the lock. Replaces the lock and socket of a crashed instance.
     bool listen(const DataFolder &folder);
     void close();
 
@@ -32,6 +36,7 @@ Q_SIGNALS:
 private:
     void acceptConnections();
 
+    std::optional<QLockFile> m_lock; ///< Declared first, so that it is released after the socket is removed.
     QLocalServer m_server;
 };
 
