@@ -3,6 +3,7 @@
 #include "app/storehelp.h"
 #include "app/terminationsignals.h"
 #include "models/domain/outputcheck.h"
+#include "models/domain/text.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -20,7 +21,10 @@ namespace {
 constexpr int exitFailed = 1;
 constexpr int exitUsage = 2;
 
-void complain(const QString &sentence) { QTextStream(stderr) << "daybook: " << sentence << "\n"; }
+void complain(const QString &sentence)
+{
+    QTextStream(stderr) << "daybook: " << escapeControlCharacters(sentence) << "\n";
+}
 
 /// What the command line asks for.
 struct Options

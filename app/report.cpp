@@ -1,6 +1,7 @@
 #include "app/report.h"
 
 #include "models/domain/entry.h"
+#include "models/domain/text.h"
 #include "models/store/audit.h"
 #include "models/store/queuemetrics.h"
 #include "models/store/storefacts.h"
@@ -57,7 +58,7 @@ QString toLine(const Attempt &attempt)
         words += attempt.errorCode;
     if (attempt.replayed)
         words += QStringLiteral("replayed");
-    return QStringLiteral("  %1\n").arg(words.join(QLatin1StringView(", ")));
+    return QStringLiteral("  %1\n").arg(toSingleLine(words.join(QLatin1StringView(", "))));
 }
 
 QString programLines(const StoreFacts &facts, Instant now)

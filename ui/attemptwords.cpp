@@ -2,6 +2,7 @@
 
 #include "models/items/attemptmodel.h"
 #include "ui/attempttext.h"
+#include "ui/widgets.h"
 
 namespace daybook {
 
@@ -18,7 +19,7 @@ QVariant operationData(const Operation &operation, Instant now, int role)
             AttemptWords::tr("Operation %1, the same in every attempt").arg(operation.id.toString());
         return operation.lastErrorDetail.isEmpty()
                    ? id
-                   : AttemptWords::tr("%1\nLast told: %2").arg(id, operation.lastErrorDetail);
+                   : plainToolTip(AttemptWords::tr("%1\nLast told: %2").arg(id, operation.lastErrorDetail));
     }
     default: return {};
     }
@@ -28,7 +29,10 @@ QVariant attemptData(const Attempt &attempt, Instant now, int role)
 {
     switch (role) {
     case Qt::DisplayRole:
-    case Qt::ToolTipRole: return attemptLine(attempt, now) + QLatin1Char('\n') + resultWords(attempt);
+    case Qt::ToolTipRole: {
+        const QString text = attemptLine(attempt, now) + QLatin1Char('\n') + resultWords(attempt);
+        return role == Qt::ToolTipRole ? plainToolTip(text) : text;
+    }
     case Qt::AccessibleTextRole:
         return AttemptWords::tr("Attempt %1. %2.").arg(attemptLine(attempt, now), resultWords(attempt));
     case Qt::DecorationRole: return resultIcon(attempt);

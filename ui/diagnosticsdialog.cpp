@@ -7,6 +7,7 @@
 #include "ui/quietdelegate.h"
 #include "ui/savefile.h"
 #include "ui/treerows.h"
+#include "ui/widgets.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -183,7 +184,7 @@ void DiagnosticsDialog::Private::fill(QTreeWidgetItem *group, const QList<Diagno
         item->setText(Name, rows[row].name);
         item->setTextAlignment(Value, Qt::AlignRight | Qt::AlignVCenter);
         for (const Column column : {Words, Name})
-            item->setToolTip(column, item->text(column));
+            item->setToolTip(column, plainToolTip(item->text(column)));
     }
 }
 

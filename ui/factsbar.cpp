@@ -6,6 +6,7 @@
 #include "ui/problemtext.h"
 #include "ui/syncbadge.h"
 #include "ui/timetext.h"
+#include "ui/widgets.h"
 
 #include <QHBoxLayout>
 #include <QTimer>
@@ -175,7 +176,7 @@ void FactsBar::set(QLabel *label, const QString &text, const QString &toolTip)
         label->setText(text);
         label->setAccessibleName(tr("%1: %2").arg(label->property("fact").toString(), text));
     }
-    label->setToolTip(toolTip.isEmpty() ? text : toolTip);
+    label->setToolTip(plainToolTip(toolTip.isEmpty() ? text : toolTip));
 }
 
 void FactsBar::setFacts(const WindowFacts &facts)

@@ -2,6 +2,7 @@
 
 #include "ui/faulttext.h"
 #include "ui/glyph.h"
+#include "ui/widgets.h"
 
 #include <QIcon>
 #include <QLocale>
@@ -62,7 +63,7 @@ QVariant HitLog::data(const QModelIndex &index, int role) const
     if (role == Qt::DecorationRole && index.column() == Fault)
         return glyph(faultGlyph(hit.fault), Tone::Caution);
     if (role == Qt::ToolTipRole)
-        return index.column() == Fault ? hit.fault : shown(hit, index.column());
+        return plainToolTip(index.column() == Fault ? hit.fault : shown(hit, index.column()));
     return {};
 }
 

@@ -6,6 +6,7 @@
 #include "ui/glyph.h"
 #include "ui/messageline.h"
 #include "ui/problemtext.h"
+#include "ui/widgets.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -65,7 +66,7 @@ ImportDialog::ImportDialog(const QString &path, const QStringList &categories, Q
       m_rules(new CsvRulesForm(categories)),
       m_tabs(new QTabWidget),
       m_skipsKnown(new QCheckBox(tr("&Skip entries that are here already"))),
-      m_summary(new QLabel),
+      m_summary(wrappingLabel()),
       m_progress(new QProgressBar),
       m_problem(new MessageLine),
       m_copy(new QPushButton(glyph(QLatin1StringView("copy")), tr("Copy &list"))),
@@ -90,7 +91,6 @@ void ImportDialog::layOut()
     m_rules->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
     m_tabs->setAccessibleName(tr("What stands in the file"));
     m_skipsKnown->setChecked(true);
-    m_summary->setWordWrap(true);
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the import"));
     QSizePolicy policy = m_progress->sizePolicy();
@@ -224,7 +224,7 @@ void ImportDialog::showRows()
     for (const EntryFields &fields : std::as_const(m_report.first)) {
         auto *item = new QTreeWidgetItem(m_first, cellsOf(fields, locale()));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-        item->setToolTip(3, fields.note);
+        item->setToolTip(3, plainToolTip(fields.note));
     }
     m_noneBad->setText(m_report.taken() + m_report.known > 0 ? tr("Every row can be read.")
                                                              : tr("No entry can be read yet."));

@@ -192,8 +192,8 @@ void SignInDialog::setKeptWork(const QList<KeptWork> &kept)
         if (work.isReplaced) {
             connect(button, &QPushButton::clicked, this, &SignInDialog::explainExport);
         } else {
-            button->setToolTip(
-                tr("Sign in as %1 at %2 to sync them").arg(account.username, account.serverOrigin));
+            button->setToolTip(plainToolTip(
+                tr("Sign in as %1 at %2 to sync them").arg(account.username, account.serverOrigin)));
             connect(button, &QPushButton::clicked, this, [this, account] { choose(account); });
         }
         commands += work.exportCommand;

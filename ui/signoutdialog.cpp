@@ -5,6 +5,7 @@
 #include "ui/problemtext.h"
 #include "ui/savefile.h"
 #include "ui/syncbadge.h"
+#include "ui/widgets.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -65,6 +66,7 @@ void SignOutDialog::layOut()
     auto *activity = new QHBoxLayout;
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of syncing"));
+    m_activity->setTextFormat(Qt::PlainText);
     activity->addWidget(m_activity);
     activity->addWidget(m_progress, 1);
     column->addLayout(activity);
@@ -109,9 +111,8 @@ void SignOutDialog::layOut()
 QRadioButton *SignOutDialog::addChoice(QVBoxLayout *column, const QString &text)
 {
     auto *choice = new QRadioButton(text);
-    auto *words = new QLabel;
+    auto *words = wrappingLabel();
     m_hints.insert(choice, words);
-    words->setWordWrap(true);
     words->setForegroundRole(QPalette::PlaceholderText);
     words->setContentsMargins(fontMetrics().height() * 3 / 2, 0, 0, 0);
     auto *both = new QVBoxLayout;

@@ -1,5 +1,7 @@
 #include "ui/storeproblem.h"
 
+#include "ui/widgets.h"
+
 #include <QDesktopServices>
 #include <QDir>
 #include <QLocale>
@@ -56,9 +58,9 @@ StoreProblem::StoreProblem(const Error &error, const QString &folder, QWidget *p
 {
     const Explanation explanation = explanationOf(error.kind, QDir::toNativeSeparators(folder));
     setIcon(QMessageBox::Warning);
-    setTextFormat(Qt::PlainText);
     setText(explanation.what);
     setInformativeText(explanation.whatToDo);
+    disableRichText(*this);
     if (error.kind == ErrorKind::StoreCorrupt)
         m_rescue = addButton(tr("Rescue entries"), QMessageBox::AcceptRole);
     else if (error.kind != ErrorKind::StoreTooNew)

@@ -3,6 +3,7 @@
 #include "ui/glyph.h"
 
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 
 namespace daybook {
@@ -21,6 +22,19 @@ QPushButton *glyphButton(QLatin1StringView icon, const QString &text, const QStr
     button->setToolTip(hint);
     button->setAutoDefault(false);
     return button;
+}
+
+QString plainToolTip(const QString &text)
+{
+    if (!text.contains(u'<') && !text.contains(u'&'))
+        return text;
+    return QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text.toHtmlEscaped());
+}
+
+void disableRichText(QMessageBox &box)
+{
+    for (QLabel *label : box.findChildren<QLabel *>())
+        label->setTextFormat(Qt::PlainText);
 }
 
 } // namespace daybook

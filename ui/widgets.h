@@ -3,6 +3,7 @@
 #include <QString>
 
 class QLabel;
+class QMessageBox;
 class QPushButton;
 
 namespace daybook {
@@ -13,5 +14,12 @@ namespace daybook {
 QLabel *wrappingLabel();
 /// A button that Enter does not press from elsewhere in a dialog; \p hint is its tooltip.
 QPushButton *glyphButton(QLatin1StringView icon, const QString &text, const QString &hint);
+
+/// Returns a tooltip that displays \p text literally. Qt interprets tooltips that look like HTML, so use this
+/// function for all text from entries, files or the server.
+QString plainToolTip(const QString &text);
+/// Makes \p box display its texts literally. Call it after setInformativeText(): in Qt 6.4,
+/// QMessageBox::setTextFormat() does not apply to the informative text.
+void disableRichText(QMessageBox &box);
 
 } // namespace daybook

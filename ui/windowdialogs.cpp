@@ -5,6 +5,7 @@
 #include "ui/glyph.h"
 #include "ui/signindialog.h"
 #include "ui/signoutdialog.h"
+#include "ui/widgets.h"
 
 #include <QLocale>
 #include <QPushButton>
@@ -75,6 +76,7 @@ void WindowDialogs::openQuestion(QMessageBox *question)
     dismiss(m_question, this);
     m_question = question;
     question->setAttribute(Qt::WA_DeleteOnClose);
+    disableRichText(*question);
     question->open();
 }
 
@@ -84,7 +86,6 @@ QDialog *WindowDialogs::confirm(const QString &question, const QString &details,
     // In one text: that for details is wrapped where there is room.
     const QString text = details.isEmpty() ? question : question + QStringLiteral("\n\n") + details;
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    box->setTextFormat(Qt::PlainText);
     connect(box->addButton(yes, QMessageBox::AcceptRole), &QPushButton::clicked, this, then);
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
     openQuestion(box);
@@ -100,7 +101,6 @@ void WindowDialogs::askAboutCertificate(const ServerCertificate &certificate)
             : tr("This system does not trust the certificate of %1.").arg(certificate.server);
     auto *box = new QMessageBox(QMessageBox::Warning, m_window->windowTitle(), what, {},
                                 m_signIn ? static_cast<QWidget *>(m_signIn) : m_window);
-    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(
         tr("Somebody on the way may pretend to be the server, so nothing was sent. Trust it only if whoever "
            "runs the server tells you the same fingerprint (SHA-256):\n\n%1")
@@ -134,7 +134,6 @@ void WindowDialogs::askAboutLocalEntries(const Account &account, qint64 count, b
                              ? tr("1 entry here belongs to no account.")
                              : tr("%1 entries here belong to no account.").arg(QLocale().toString(count));
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(
         (count == 1 ? tr("Shall it move into the account of %1 and be synced? Otherwise it stays on this "
                          "computer, and the menu Account can move it later.")
@@ -157,7 +156,6 @@ void WindowDialogs::tell(const QString &title, const QString &text)
 {
     auto *box =
         new QMessageBox(QMessageBox::NoIcon, m_window->windowTitle(), title, QMessageBox::Ok, m_window);
-    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(text);
     box->setIconPixmap(programIcon().pixmap(64));
     openQuestion(box);

@@ -4,10 +4,10 @@
 #include "app/entryfile.h"
 #include "app/importfile.h"
 #include "app/instancelink.h"
+#include "models/domain/text.h"
 
 #include <QCommandLineParser>
 #include <QJsonArray>
-#include <QTextStream>
 
 #include <algorithm>
 #include <cstdio>
@@ -137,8 +137,8 @@ void tell(const ImportReport &report, const Arguments &arguments)
                                 {QStringLiteral("why"), QString(name(row.why))},
                                 {QStringLiteral("text"), row.text}});
         if (!arguments.json)
-            QTextStream(stderr) << "line " << row.line << ": " << name(row.why) << ": "
-                                << row.text.simplified() << '\n';
+            printError(
+                QStringLiteral("line %1: %2: %3\n").arg(row.line).arg(name(row.why), row.text.simplified()));
     }
     const QString rules = report.isTable ? toText(report.rules) : QString();
     if (arguments.json)
@@ -184,7 +184,7 @@ ExitCode exportAll(const Arguments &arguments, const DataFolder &folder, const A
         print(QStringLiteral("exported: %1\n").arg(*count));
     if (!arguments.json && !account.isLocalOnly() && !account.signedIn)
         print(QStringLiteral("what still waits here for %1 is removed by: %2\n")
-                  .arg(account.username,
+                  .arg(toSingleLine(account.username),
                        commandLine(folder, QStringLiteral("sign-out --discard"), arguments.account)));
     return ExitCode::Success;
 }

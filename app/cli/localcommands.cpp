@@ -8,6 +8,7 @@
 #include "app/credentialstore.h"
 #include "app/datafolder.h"
 #include "app/instancelink.h"
+#include "models/domain/text.h"
 #include "models/store/accountrepository.h"
 #include "models/store/accountstore.h"
 #include "models/store/connection.h"
@@ -193,7 +194,7 @@ QString inWords(const Account &account)
     if (account.isLocalOnly())
         return QStringLiteral("on this computer only");
     return QStringLiteral("%1 at %2%3")
-        .arg(account.username, account.serverOrigin,
+        .arg(toSingleLine(account.username), account.serverOrigin,
              account.signedIn ? QString() : QStringLiteral(" (no session; use sign-in to resume syncing)"));
 }
 
@@ -202,10 +203,10 @@ QString inWords(const KeptWork &work)
     return (work.entries == 1 ? QStringLiteral("%1 entry of %2 at %3 waits here%4\n")
                               : QStringLiteral("%1 entries of %2 at %3 wait here%4\n"))
                .arg(work.entries)
-               .arg(work.account.username, work.account.serverOrigin,
+               .arg(toSingleLine(work.account.username), work.account.serverOrigin,
                     work.isReplaced ? QStringLiteral(", but that account is no more")
                                     : QStringLiteral(" until they sign in again")) +
-           QStringLiteral("  into a file, without signing in: %1\n").arg(work.exportCommand);
+           QStringLiteral("  into a file, without signing in: %1\n").arg(toSingleLine(work.exportCommand));
 }
 
 QJsonObject toJson(const Account &account)

@@ -7,6 +7,7 @@
 #include "app/entryfile.h"
 #include "app/instancelink.h"
 #include "app/sessionend.h"
+#include "models/domain/text.h"
 #include "models/store/accountstore.h"
 #include "sync/client/signin.h"
 
@@ -161,7 +162,8 @@ private:
                               {QStringLiteral("server"), m_account.serverOrigin},
                               {QStringLiteral("localEntries"), m_localEntries}});
         else
-            print(QStringLiteral("signed in as %1 at %2\n").arg(m_account.username, m_account.serverOrigin) +
+            print(QStringLiteral("signed in as %1 at %2\n")
+                      .arg(toSingleLine(m_account.username), m_account.serverOrigin) +
                   adviceAbout(m_localEntries));
         return ExitCode::Success;
     }
@@ -251,13 +253,12 @@ private:
         const auto there = summary();
         if (!there || there->unfinished() == 0)
             return there ? Result<void>() : there.error();
-        QTextStream(stderr) << QStringLiteral(
-                                   "Of %1 this is unsynced and goes for good: %2 waiting, %3 refused, "
-                                   "%4 in conflict.\nType the user name to confirm: ")
-                                   .arg(m_account.username)
-                                   .arg(there->waiting())
-                                   .arg(there->needAttention())
-                                   .arg(there->conflict);
+        printError(QStringLiteral("Of %1 this is unsynced and goes for good: %2 waiting, %3 refused, "
+                                  "%4 in conflict.\nType the user name to confirm: ")
+                       .arg(toSingleLine(m_account.username))
+                       .arg(there->waiting())
+                       .arg(there->needAttention())
+                       .arg(there->conflict));
         if (QTextStream(stdin).readLine().trimmed() == m_account.username)
             return {};
         return Error{
@@ -293,8 +294,8 @@ private:
 
     ExitCode staySignedIn(ExitCode code) const
     {
-        QTextStream(stderr) << "daybook-cli: not everything is synced, so " << m_account.username
-                            << " stays signed in.\n";
+        printError(QStringLiteral("daybook-cli: not everything is synced, so %1 stays signed in.\n")
+                       .arg(toSingleLine(m_account.username)));
         return code;
     }
 
@@ -313,7 +314,7 @@ private:
             print((left->unfinished() == 1
                        ? QStringLiteral("signed out %1; %2 unsynced change stays here for this account\n")
                        : QStringLiteral("signed out %1; %2 unsynced changes stay here for this account\n"))
-                      .arg(m_account.username)
+                      .arg(toSingleLine(m_account.username))
                       .arg(left->unfinished()) +
                   adviceAboutHeld(*left));
         return ExitCode::Success;

@@ -1,6 +1,7 @@
 #include "app/cli/output.h"
 
 #include "app/entryfile.h"
+#include "models/domain/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -43,7 +44,7 @@ QString toText(const Attempt &attempt)
     if (attempt.httpStatus != 0)
         words += QStringLiteral("HTTP %1").arg(attempt.httpStatus);
     if (!attempt.errorCode.isEmpty())
-        words += attempt.errorCode;
+        words += toSingleLine(attempt.errorCode);
     if (attempt.replayed)
         words += QStringLiteral("replayed");
     if (attempt.finishedAt)
@@ -131,10 +132,9 @@ QString toLine(const Entry &entry)
     if (entry.deleted)
         line += QStringLiteral("  [deleted]");
     if (!entry.fields.category.isEmpty())
-        line += QStringLiteral("  ") + entry.fields.category;
+        line += QStringLiteral("  ") + toSingleLine(entry.fields.category);
     if (!entry.fields.note.isEmpty())
-        line +=
-            QStringLiteral("  ") + QString(entry.fields.note).replace(QLatin1Char('\n'), QLatin1Char(' '));
+        line += QStringLiteral("  ") + toSingleLine(entry.fields.note);
     return line + QLatin1Char('\n');
 }
 
@@ -146,7 +146,8 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts)
     if (operation.discardWanted)
         text += QStringLiteral("  given up");
     if (!operation.lastErrorCode.isEmpty())
-        text += QStringLiteral("  %1: %2").arg(operation.lastErrorCode, operation.lastErrorDetail);
+        text +=
+            toSingleLine(QStringLiteral("  %1: %2").arg(operation.lastErrorCode, operation.lastErrorDetail));
     if (operation.supersededBy)
         text += QStringLiteral("  by %1").arg(operation.supersededBy->toString());
     text += QLatin1Char('\n');
@@ -195,16 +196,19 @@ QString toLine(const FaultHit &hit)
     return line + QLatin1Char('\n');
 }
 
-void print(const QString &text) { QTextStream(stdout) << text; }
+void print(const QString &text) { QTextStream(stdout) << escapeControlCharacters(text); }
+
+void printError(const QString &text) { QTextStream(stderr) << escapeControlCharacters(text); }
 
 void print(const QJsonObject &object) { QTextStream(stdout) << QJsonDocument(object).toJson(); }
 
 ExitCode fail(const Error &error)
 {
-    QString detail = error.detail;
+    QString detail = toSingleLine(error.detail);
     if (!detail.isEmpty() && !detail.startsWith(QLatin1String("http")))
         detail[0] = detail[0].toUpper();
-    QTextStream(stderr) << "daybook-cli: " << detail << (detail.endsWith(QLatin1Char('.')) ? "\n" : ".\n");
+    printError(QStringLiteral("daybook-cli: ") + detail +
+               QLatin1StringView(detail.endsWith(QLatin1Char('.')) ? "\n" : ".\n"));
     switch (error.kind) {
     case ErrorKind::InvalidArgument: return ExitCode::Usage;
     case ErrorKind::Credentials: return ExitCode::SignInNeeded;

@@ -26,7 +26,11 @@ QString toLine(const FaultHit &hit);
 /// The badge in one word, such as `waiting`; the same in text and JSON.
 QLatin1StringView name(SyncState state);
 
+/// Writes \p text to standard output and escapes all control characters except line feeds. Pass fields from
+/// entries, files or the server through toSingleLine() first.
 void print(const QString &text);
+/// Writes \p text to standard error, escaped as in print().
+void printError(const QString &text);
 void print(const QJsonObject &object);
 /// Says on standard error what went wrong, in one sentence, and what the exit code is.
 ExitCode fail(const Error &error);

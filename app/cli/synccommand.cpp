@@ -4,6 +4,7 @@
 #include "app/cli/output.h"
 #include "app/datafolder.h"
 #include "app/instancelink.h"
+#include "models/domain/text.h"
 #include "models/store/accountstore.h"
 
 #include <QTextStream>
@@ -56,7 +57,7 @@ void SyncCommand::start()
 void SyncCommand::takeHit(const FaultHit &hit)
 {
     m_hits.append(toJson(hit));
-    QTextStream(stderr) << toLine(hit);
+    printError(toLine(hit));
 }
 
 void SyncCommand::end()
@@ -87,7 +88,7 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
                "retried within 90 seconds.\n";
     if (summary->waiting() > 0) {
         if (!facts.lastErrorDetail.isEmpty())
-            QTextStream(stderr) << "daybook-cli: " << facts.lastErrorDetail << "\n";
+            printError(QStringLiteral("daybook-cli: %1\n").arg(toSingleLine(facts.lastErrorDetail)));
         return ExitCode::StillWaiting;
     }
     const bool isUpToDate =

@@ -57,4 +57,29 @@ QString withoutUnstorable(const QString &text)
     return kept;
 }
 
+QString escapeControlCharacters(const QString &text)
+{
+    QString escaped;
+    escaped.reserve(text.size());
+    for (const QChar character : text) {
+        const uint code = character.unicode();
+        // The characters with the Unicode property Bidi_Control (UAX #9, section 2).
+        const bool isBidiControl = code == 0x061C || code == 0x200E || code == 0x200F ||
+                                   (code >= 0x202A && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
+        if (isBidiControl || (character.category() == QChar::Other_Control && character != u'\n'))
+            escaped += QString::asprintf("<U+%04X>", code);
+        else
+            escaped += character;
+    }
+    return escaped;
+}
+
+QString toSingleLine(QString text)
+{
+    text.replace(QLatin1StringView("\r\n"), QLatin1StringView(" "));
+    for (const QChar separator : QStringView(u"\t\n\r\u2028\u2029"))
+        text.replace(separator, u' ');
+    return text;
+}
+
 } // namespace daybook

@@ -17,4 +17,11 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
 /// nobody typed them.
 QString withoutUnstorable(const QString &text);
 
+/// Replaces C0, C1 and bidirectional control characters in \p text with a visible form such as `<U+001B>`, so
+/// that a terminal does not interpret them. Keeps line feeds; see toSingleLine().
+QString escapeControlCharacters(const QString &text);
+
+/// Replaces each line break and tab in \p text with a space, so that a field cannot forge a line of output.
+QString toSingleLine(QString text);
+
 } // namespace daybook

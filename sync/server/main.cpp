@@ -1,5 +1,6 @@
 #include "models/domain/outputcheck.h"
 #include "sync/server/check.h"
+#include "models/domain/text.h"
 #include "sync/server/http.h"
 #include "sync/server/logs.h"
 #include "sync/server/options.h"
@@ -26,7 +27,7 @@ constexpr std::chrono::seconds drainTime(30);
 
 int fail(ExitStatus status, const Error &error)
 {
-    std::fprintf(stderr, "daybook-server: %s\n", qPrintable(error.detail));
+    std::fprintf(stderr, "daybook-server: %s\n", qPrintable(escapeControlCharacters(error.detail)));
     return status;
 }
 
