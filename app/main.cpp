@@ -26,6 +26,18 @@ void complain(const QString &sentence)
     QTextStream(stderr) << "daybook: " << escapeControlCharacters(sentence) << "\n";
 }
 
+/// Drops the warning that QGuiApplication prints in Qt 6.4 if XDG_RUNTIME_DIR is unset. Daybook does not need
+/// the variable, and setting it here would change how D-Bus and Wayland find their sockets.
+void suppressRuntimeDirectoryWarning()
+{
+    static QtMessageHandler previous = nullptr;
+    previous =
+        qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &context, const QString &message) {
+            if (!message.startsWith(QLatin1StringView("QStandardPaths: XDG_RUNTIME_DIR not set")))
+                previous(type, context, message);
+        });
+}
+
 /// What the command line asks for.
 struct Options
 {
@@ -127,6 +139,7 @@ int main(int argc, char **argv)
             "there is no display to open a window on; daybook-cli does the same on a terminal"));
         return exitFailed;
     }
+    suppressRuntimeDirectoryWarning();
     TerminationSignals::reserve();
     QApplication qt(argc, argv);
 
