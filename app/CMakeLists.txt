@@ -9,6 +9,7 @@ add_library(daybook_profile STATIC
   instancelink.cpp instancelink.h
   jsonpieces.cpp jsonpieces.h
   keychain.h
+  platform.cpp platform.h
   report.cpp report.h
   sessionend.cpp sessionend.h
   terminationsignals.cpp terminationsignals.h)

@@ -98,8 +98,10 @@ void Application::connectDesktop()
 {
     connect(&m_window, &MainWindow::arranged, this,
             [this] { m_preferences.setArrangement(m_window.arrangement()); });
+#ifdef DAYBOOK_NOTIFICATIONS
     connect(&m_window, &MainWindow::noticeChanged, &m_notifier, &Notifier::setText);
     connect(&m_notifier, &Notifier::chosen, &m_window, &MainWindow::bringUp);
+#endif
 }
 
 void Application::connectWindow()

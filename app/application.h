@@ -85,7 +85,9 @@ private:
     BulkWork m_bulk;
     UndoHistory m_beforeImport; ///< what is done while it runs is taken back first
     TrendReader m_trends;
+#ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
+#endif
     bool m_isDamageTold = false;
     qint64 m_localEntries = 0; ///< that belong to no account
     /// Of HandoverWork, while somebody signs out who has confirmed that what is unsynced is given up.

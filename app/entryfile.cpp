@@ -1,6 +1,7 @@
 #include "app/entryfile.h"
 
 #include "app/datafolder.h"
+#include "app/platform.h"
 #include "models/domain/csvreader.h"
 #include "models/store/entrywalk.h"
 #include "sync/protocol/entrymembers.h"
@@ -10,9 +11,6 @@
 #include <QFileInfo>
 #include <QSaveFile>
 
-#include <cerrno>
-#include <fcntl.h>
-#include <unistd.h>
 #include <utility>
 
 namespace daybook {
@@ -100,19 +98,6 @@ Error cannotWrite(const QString &path, const QString &reason)
             EntryFile::tr("the entries cannot be written to %1: %2").arg(path, reason)};
 }
 
-/// Not all file systems can do this; those that cannot say so.
-bool sync(int handle) { return fsync(handle) == 0 || errno == EINVAL; }
-
-bool syncFolder(const QString &path)
-{
-    const int folder = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder < 0)
-        return errno == EACCES; // one may write into it, not list it
-    const bool synced = sync(folder);
-    ::close(folder);
-    return synced;
-}
-
 /// What gives the text of a file piece by piece, and nothing once it has ended.
 using Pieces = std::function<Result<QByteArray>()>;
 
@@ -136,7 +121,8 @@ Result<void> writeDurably(const QString &path, const Pieces &next)
         if (file.write(*piece) != piece->size())
             return failed();
     }
-    if (file.flush() && sync(file.handle()) && file.commit() && syncFolder(QFileInfo(path).canonicalPath()))
+    if (file.flush() && syncFile(file.handle()) && file.commit() &&
+        syncFolder(QFileInfo(path).canonicalPath()))
         return {};
     return failed();
 }

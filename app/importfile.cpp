@@ -114,6 +114,13 @@ private:
     bool readTable(const Take &take)
     {
         TextDecoder decoder(*m_report.rules.encoding);
+        if (!decoder.isValid()) {
+            m_report.error =
+                Error{ErrorKind::InvalidArgument,
+                      FileToImport::tr(
+                          "this build does not support the encoding of the file; save the file as UTF-8")};
+            return false;
+        }
         CsvReader reader(*m_report.rules.separator);
         const auto takeAll = [&take](const QList<CsvRow> &rows) {
             for (const CsvRow &row : rows)
@@ -137,7 +144,7 @@ private:
                 return false;
             rules.encoding = guess.encoding();
         }
-        if (!rules.separator) {
+        if (!rules.separator && TextDecoder(*rules.encoding).isValid()) {
             m_source.seek(0);
             rules.separator = guessSeparator(TextDecoder(*rules.encoding).decode(m_source.read(pieceLength)));
         }

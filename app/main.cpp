@@ -1,5 +1,6 @@
 #include "app/application.h"
 #include "app/guidedtour.h"
+#include "app/platform.h"
 #include "app/storehelp.h"
 #include "app/terminationsignals.h"
 #include "models/domain/outputcheck.h"
@@ -9,7 +10,6 @@
 #include <QCommandLineParser>
 #include <QTextStream>
 
-#include <csignal>
 #include <cstdio>
 #include <memory>
 #include <optional>
@@ -26,14 +26,15 @@ void complain(const QString &sentence)
     QTextStream(stderr) << "daybook: " << escapeControlCharacters(sentence) << "\n";
 }
 
-/// Drops the warning that QGuiApplication prints in Qt 6.4 if XDG_RUNTIME_DIR is unset. Daybook does not need
-/// the variable, and setting it here would change how D-Bus and Wayland find their sockets.
-void suppressRuntimeDirectoryWarning()
+/// Drops two Qt warnings that the user cannot act on: an unset XDG_RUNTIME_DIR, which Daybook does not need,
+/// and window manager features that the offscreen platform plugin lacks.
+void suppressPlatformWarnings()
 {
     static QtMessageHandler previous = nullptr;
     previous =
         qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &context, const QString &message) {
-            if (!message.startsWith(QLatin1StringView("QStandardPaths: XDG_RUNTIME_DIR not set")))
+            if (!message.startsWith(QLatin1StringView("QStandardPaths: XDG_RUNTIME_DIR not set")) &&
+                !message.startsWith(QLatin1StringView("This plugin does not support")))
                 previous(type, context, message);
         });
 }
@@ -125,13 +126,12 @@ bool helpAfter(const Result<int> &ended, const DataFolder &folder, const Termina
 int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook");
-    std::signal(SIGXFSZ, SIG_IGN); // a limit on files is a full disk, not the end
+    ignoreFileSizeSignal();
     QApplication::setApplicationName(QStringLiteral("daybook"));
     QApplication::setApplicationDisplayName(QStringLiteral("Daybook"));
     QApplication::setDesktopFileName(QStringLiteral("org.daybook.Daybook"));
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
-    if (qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
-        qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) {
+    if (!hasDisplay()) {
         const QCoreApplication qt(argc, argv);
         if (!readOptions())
             return exitUsage;
@@ -139,9 +139,9 @@ int main(int argc, char **argv)
             "there is no display to open a window on; daybook-cli does the same on a terminal"));
         return exitFailed;
     }
-    suppressRuntimeDirectoryWarning();
-    TerminationSignals::reserve();
+    suppressPlatformWarnings();
     QApplication qt(argc, argv);
+    const TerminationSignals termination;
 
     const std::optional<Options> options = readOptions();
     if (!options)
@@ -150,7 +150,6 @@ int main(int argc, char **argv)
     const Preferences preferences(folder);
     applyLanguage(preferences.language()); // both before there is a window
     applyTheme(preferences.theme());
-    const TerminationSignals termination;
     // Closed is closed: no other window that is still busy holds the end up, and none ends what is in the
     // tray.
     QApplication::setQuitOnLastWindowClosed(false);

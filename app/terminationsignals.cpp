@@ -1,60 +1,44 @@
 #include "app/terminationsignals.h"
 
+#ifdef Q_OS_UNIX
+#include <QSocketNotifier>
+
+#include <cerrno>
 #include <csignal>
-#include <pthread.h>
-#include <sys/signalfd.h>
+#include <fcntl.h>
 #include <unistd.h>
+#endif
 
 namespace daybook {
 
-namespace {
-
-sigset_t endingSignals()
+TerminationSignals::TerminationSignals(QObject *parent) : QObject(parent)
 {
-    sigset_t ends;
-    sigemptyset(&ends);
-    for (const int signal : {SIGTERM, SIGINT, SIGHUP})
-        sigaddset(&ends, signal);
-    return ends;
-}
-
-/// They are read from the descriptor; -1 where that cannot be had, and they end the program as ever.
-int openTerminationSignals()
-{
-    const sigset_t ends = endingSignals();
-    const int descriptor = signalfd(-1, &ends, SFD_CLOEXEC | SFD_NONBLOCK);
-    if (descriptor < 0)
-        pthread_sigmask(SIG_UNBLOCK, &ends, nullptr);
-    return descriptor;
-}
-
-} // namespace
-
-void TerminationSignals::reserve()
-{
-    const sigset_t ends = endingSignals();
-    pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-}
-
-TerminationSignals::TerminationSignals(QObject *parent) : QObject(parent), m_notifier(QSocketNotifier::Read)
-{
-    const int descriptor = openTerminationSignals();
-    if (descriptor < 0)
-        return;
-    m_notifier.setSocket(descriptor);
-    m_notifier.setEnabled(true);
-    connect(&m_notifier, &QSocketNotifier::activated, this, [this] {
-        signalfd_siginfo signal{};
-        if (read(static_cast<int>(m_notifier.socket()), &signal, sizeof signal) == sizeof signal)
+#ifdef Q_OS_UNIX
+    // A signal handler cannot call Qt, so it writes to a pipe that the event loop watches. The pipe stays
+    // open until the process exits, so that a second signal does not interrupt the shutdown.
+    static int descriptors[2];
+    if (::pipe(descriptors) != 0)
+        return; // The signals keep their default action.
+    for (const int descriptor : descriptors) {
+        ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+        ::fcntl(descriptor, F_SETFL, O_NONBLOCK);
+    }
+    auto *notifier = new QSocketNotifier(descriptors[0], QSocketNotifier::Read, this);
+    connect(notifier, &QSocketNotifier::activated, this, [this] {
+        if (char byte = 0; ::read(descriptors[0], &byte, 1) == 1)
             Q_EMIT received();
     });
-}
 
-TerminationSignals::~TerminationSignals()
-{
-    m_notifier.setEnabled(false);
-    if (m_notifier.isValid())
-        close(static_cast<int>(m_notifier.socket()));
+    struct sigaction action = {};
+    action.sa_flags = SA_RESTART;
+    action.sa_handler = [](int) {
+        const int savedErrno = errno;
+        [[maybe_unused]] const ssize_t written = ::write(descriptors[1], "", 1);
+        errno = savedErrno;
+    };
+    for (const int number : {SIGTERM, SIGINT, SIGHUP})
+        ::sigaction(number, &action, nullptr);
+#endif
 }
 
 } // namespace daybook

@@ -46,7 +46,7 @@ QDateTime plainWallClock(const RecordedAt &recordedAt)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QTime time = wallClock.time();
-    return {wallClock.date(), QTime(time.hour(), time.minute()), Qt::UTC};
+    return {wallClock.date(), QTime(time.hour(), time.minute()), utcZone};
 }
 
 } // namespace
@@ -60,9 +60,13 @@ TimeEdit::TimeEdit(const Clock &clock, QWidget *parent)
       m_now(new QToolButton),
       m_ticks(new QTimer(this))
 {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
+    m_edit->setTimeZone(utcZone);
+#else
     m_edit->setTimeSpec(Qt::UTC);
+#endif
     // The field is as wide as its last time. Dates alone would end east of Greenwich before 10 o'clock.
-    m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(Qt::UTC), QDate(9999, 12, 31).endOfDay(Qt::UTC));
+    m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(utcZone), QDate(9999, 12, 31).endOfDay(utcZone));
     m_edit->setDisplayFormat(dateTimeFormat(locale()));
     m_edit->setCalendarPopup(true);
     connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimeEdit::leaveClock);

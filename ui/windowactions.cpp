@@ -153,7 +153,6 @@ WindowActions::WindowActions(QMainWindow *window)
       themes(choices(window, themeTexts)),
       languages(choices(window, languageTexts))
 {
-    undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
     for (size_t i = 0; i < filters.size(); ++i)
         filters[i]->setShortcut(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i));
     keepRunning->setCheckable(true);
@@ -196,6 +195,7 @@ void WindowActions::setObjectNames() const
     find->setObjectName(QStringLiteral("findAction"));
     edit->setObjectName(QStringLiteral("editAction"));
     remove->setObjectName(QStringLiteral("removeAction"));
+    undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
     decide->setObjectName(QStringLiteral("decideAction"));
     retry->setObjectName(QStringLiteral("retryAction"));
     sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));

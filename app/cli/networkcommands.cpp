@@ -6,6 +6,7 @@
 #include "app/datafolder.h"
 #include "app/entryfile.h"
 #include "app/instancelink.h"
+#include "app/platform.h"
 #include "app/sessionend.h"
 #include "models/domain/text.h"
 #include "models/store/accountstore.h"
@@ -14,42 +15,20 @@
 #include <QTextStream>
 
 #include <cstdio>
-#include <termios.h>
-#include <unistd.h>
 
 namespace daybook {
 
 namespace {
 
-/// One line of standard input; a terminal is asked without showing what is typed.
-QString readPassword()
-{
-    const bool terminal = isatty(STDIN_FILENO) != 0;
-    termios shown{};
-    if (terminal) {
-        QTextStream(stderr) << "Password: " << Qt::flush;
-        tcgetattr(STDIN_FILENO, &shown);
-        termios hidden = shown;
-        hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-        tcsetattr(STDIN_FILENO, TCSANOW, &hidden);
-    }
-    QString line = QTextStream(stdin).readLine();
-    if (terminal) {
-        tcsetattr(STDIN_FILENO, TCSANOW, &shown);
-        QTextStream(stderr) << "\n";
-    }
-    return line;
-}
-
 void warnIfNotRevoked(const Account &account, const SessionEnd::Outcome &outcome)
 {
     if (outcome.isRevoked)
         return;
-    QTextStream(stderr) << "daybook-cli: warning: the session of " << account.username
-                        << " may still be valid, because "
-                        << (outcome.hadTokens ? "the server did not confirm the sign-out"
-                                              : "its tokens were not found")
-                        << ". To end all sessions, ask the server administrator to reset the password.\n";
+    printError(QStringLiteral("daybook-cli: warning: the session of %1 may still be valid, because %2. To "
+                              "end all sessions, ask the server administrator to reset the password.\n")
+                   .arg(toSingleLine(account.username),
+                        QLatin1StringView(outcome.hadTokens ? "the server did not confirm the sign-out"
+                                                            : "its tokens were not found")));
 }
 
 /// `sign-up` and `sign-in`: get a session, keep it, make its account the current one.
@@ -146,7 +125,7 @@ private:
         m_end = std::make_unique<SessionEnd>(m_folder, left, placeOf(left, m_folder));
         connect(m_end.get(), &SessionEnd::finished, this, [left](const SessionEnd::Outcome &outcome) {
             if (!outcome.removal)
-                QTextStream(stderr) << "daybook-cli: warning: " << outcome.removal.error().detail << ".\n";
+                printError(QStringLiteral("daybook-cli: warning: %1.\n").arg(outcome.removal.error().detail));
             warnIfNotRevoked(left, outcome);
         });
         connect(m_end.get(), &SessionEnd::finished, this, &SignInCommand::endNextSession,

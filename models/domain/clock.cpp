@@ -4,7 +4,7 @@ namespace daybook {
 
 QDateTime toUtcDateTime(Instant at)
 {
-    return QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(at), Qt::UTC);
+    return QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(at), utcZone);
 }
 
 Instant SystemClock::now() const

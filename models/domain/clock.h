@@ -1,10 +1,19 @@
 #pragma once
 
 #include <QDateTime>
+#include <QTimeZone>
 
 #include <chrono>
 
 namespace daybook {
+
+/// Selects UTC in QDateTime functions. Qt 6.5 added QTimeZone::UTC, and later versions deprecate Qt::UTC
+/// there.
+#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
+inline constexpr auto utcZone = QTimeZone::UTC;
+#else
+inline constexpr auto utcZone = Qt::UTC;
+#endif
 
 using Milliseconds = std::chrono::milliseconds;
 

@@ -5,7 +5,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <string>
-#include <unistd.h>
 #include <utility>
 #endif
 
@@ -76,7 +75,7 @@ void crashPoint(CrashPoint point)
     static const Target target = readTarget();
     static std::atomic<int> passages = 0;
     if (target.name == crashPointName(point) && ++passages == target.passage)
-        _exit(crashPointExitCode);
+        std::_Exit(crashPointExitCode);
 }
 #endif
 

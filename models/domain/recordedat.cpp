@@ -163,7 +163,7 @@ RecordedAt recordedHere(Instant instant)
 
 QList<RecordedAt> momentsHere(const QDateTime &wallClock)
 {
-    const QDateTime plain(wallClock.date(), wallClock.time(), Qt::UTC);
+    const QDateTime plain(wallClock.date(), wallClock.time(), utcZone);
     const Instant shown = fromEpochMilliseconds(plain.toMSecsSinceEpoch());
     QList<RecordedAt> moments;
     for (const hours around : {-24h, 24h}) { // before and after whatever change is near

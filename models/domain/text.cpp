@@ -29,7 +29,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
             return Error{ErrorKind::InvalidText,
                          QStringLiteral("the %1 holds a character that cannot be stored (U+%2)")
                              .arg(name)
-                             .arg(text[i].unicode(), 4, 16, QLatin1Char('0'))};
+                             .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
         if (unit == Unit::Pair)
             ++i;
     }

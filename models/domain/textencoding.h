@@ -34,6 +34,8 @@ class TextDecoder
 {
 public:
     explicit TextDecoder(TextEncoding encoding);
+    /// Returns false if this Qt build lacks the encoding. Windows-949 requires Qt with ICU.
+    bool isValid() const { return m_decoder.isValid(); }
     QString decode(QByteArrayView bytes);
 
 private:

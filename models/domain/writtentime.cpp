@@ -135,7 +135,7 @@ Result<RecordedAt> WrittenTime::recordedAt(DateOrder order, std::optional<Instan
         return notOnAnyClock();
     RecordedAt at;
     if (m_offset) {
-        const QDateTime wallClock(*day, m_timeOfDay, Qt::UTC);
+        const QDateTime wallClock(*day, m_timeOfDay, utcZone);
         at = {fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - *m_offset, *m_offset};
     } else {
         const QList<RecordedAt> moments =

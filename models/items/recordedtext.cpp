@@ -57,7 +57,7 @@ QString recordedText(const RecordedAt &recordedAt, const QLocale &locale)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QString text =
-        locale.toString(QDateTime(wallClock.date(), wallClock.time(), Qt::UTC), dateTimeFormat(locale));
+        locale.toString(QDateTime(wallClock.date(), wallClock.time(), utcZone), dateTimeFormat(locale));
     return withOffset(text, recordedAt);
 }
 

@@ -144,7 +144,7 @@ Result<void> Connection::makeStore(const QString &path)
     if (made)
         made->reset(); // its journal would keep the other name
     // Refuses to replace: then another process was faster, and its store is as good.
-    if (made && QFile::rename(file.fileName(), path))
+    if (made && file.rename(path))
         file.setAutoRemove(false);
     else if (!QFileInfo::exists(path))
         return made ? Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be made").arg(path)}
@@ -205,6 +205,7 @@ Result<void> Connection::prepareForUse()
     // drains: from now on it only sleeps a millisecond, and Statement asks again.
     for (const auto &setting :
          {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
+          QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
           QStringLiteral("PRAGMA secure_delete = ON"), // what was given up must not stay in free pages
           QStringLiteral("PRAGMA busy_timeout = 1")})
         if (const auto set = execute(*this, setting); !set)

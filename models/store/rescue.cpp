@@ -311,9 +311,7 @@ Result<Copied> copyWhatever(const QTemporaryDir &place, const QString &damaged)
 /// which would be a fresh start.
 Result<QString> replace(const QString &path, const QString &store, Instant now)
 {
-    const auto native = [](const QString &name) {
-        return std::filesystem::path(QFile::encodeName(name).toStdString());
-    };
+    const auto native = [](const QString &name) { return QFileInfo(name).filesystemFilePath(); };
     const QFileInfo file(path);
     const QString kept = QStringLiteral("%1/%2-damaged-%3.%4")
                              .arg(file.absolutePath(), file.completeBaseName(),

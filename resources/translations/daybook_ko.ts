@@ -575,6 +575,10 @@
         <source>the file %1 cannot be read: %2</source>
         <translation>%1 파일을 읽을 수 없습니다: %2</translation>
     </message>
+    <message>
+        <source>this build does not support the encoding of the file; save the file as UTF-8</source>
+        <translation>이 빌드는 파일의 인코딩을 지원하지 않습니다. 파일을 UTF-8로 저장하세요</translation>
+    </message>
 </context>
 <context>
     <name>Language</name>

@@ -36,7 +36,7 @@ std::optional<Instant> instant(int year, const QByteArray &monthName, const QByt
     const QTime clockTime = QTime::fromString(QString::fromLatin1(time), QStringLiteral("HH:mm:ss"));
     if (month == months.end() || !date.isValid() || !clockTime.isValid())
         return std::nullopt;
-    return fromEpochMilliseconds(QDateTime(date, clockTime, Qt::UTC).toMSecsSinceEpoch());
+    return fromEpochMilliseconds(QDateTime(date, clockTime, utcZone).toMSecsSinceEpoch());
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 #include "models/domain/outputcheck.h"
-#include "sync/server/check.h"
 #include "models/domain/text.h"
+#include "sync/server/check.h"
 #include "sync/server/http.h"
 #include "sync/server/logs.h"
 #include "sync/server/options.h"

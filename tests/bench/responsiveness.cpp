@@ -94,7 +94,7 @@ Result<QList<TableRow>> measureImport(const QString &folder, qint64 rowCount)
     if (!file.open(QIODevice::WriteOnly))
         return Error{ErrorKind::Internal, file.errorString()};
     file.write("Date;Amount;Kind;Text\r\n");
-    const QDateTime last(QDate(2026, 1, 13), QTime(9, 10), Qt::UTC);
+    const QDateTime last(QDate(2026, 1, 13), QTime(9, 10), utcZone);
     for (qint64 i = 0; i < rowCount; ++i)
         file.write(QStringLiteral("%1;%2,%3;category %4;number %5 of many\r\n")
                        .arg(last.addSecs(-600 * i).toString(QStringLiteral("dd.MM.yyyy HH:mm")))

@@ -53,7 +53,6 @@ void connectTo(const QUrl &server, QTcpSocket *client)
 
 int main(int count, char **arguments)
 {
-    TerminationSignals::reserve();
     const QCoreApplication application(count, arguments);
     const QStringList options = QCoreApplication::arguments().mid(2);
     PostgresqlServer postgresql;
@@ -68,8 +67,7 @@ int main(int count, char **arguments)
             connectTo(servers[next++ % servers.size()]->url(), client);
     });
     front.listen(QHostAddress::LocalHost);
-    const TerminationSignals
-        signals; // behind the start of the servers, which would inherit that they are blocked
+    const TerminationSignals signals;
     QObject::connect(&signals, &TerminationSignals::received, &application, &QCoreApplication::quit);
     QTextStream(stdout) << "listening on http://127.0.0.1:" << front.serverPort() << Qt::endl;
     QCoreApplication::exec();

@@ -186,7 +186,7 @@ private:
     void save() { m_editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click(); }
     void setTime(QDate date, QTime time)
     {
-        m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, Qt::UTC));
+        m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, utcZone));
     }
     QComboBox *which() const { return m_editor->findChild<QComboBox *>(); }
     EntryEdit edit() const { return m_saved->last().first().value<EntryEdit>(); }

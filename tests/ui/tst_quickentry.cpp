@@ -193,7 +193,7 @@ private Q_SLOTS:
         QVERIFY(saved().recordedAt == recordedHere(m_clock.now()));
 
         auto *time = m_row->findChild<QDateTimeEdit *>();
-        time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), Qt::UTC));
+        time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), utcZone));
         m_clock.advance(1h);
         press(Qt::Key_Return);
         QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
@@ -229,7 +229,7 @@ private Q_SLOTS:
         const TimeEdit time(m_clock);
         qputenv("TZ", "UTC");
         auto *edit = time.findChild<QDateTimeEdit *>();
-        edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), Qt::UTC));
+        edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));
         QCOMPARE(edit->time(), QTime(23, 59));
     }
 

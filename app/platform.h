@@ -1,0 +1,28 @@
+#pragma once
+
+#include <QString>
+
+// System-specific functions for which Qt has no equivalent. Only the Linux behavior is tested.
+
+namespace daybook {
+
+/// Makes a write beyond the file size limit fail with an error instead of raising SIGXFSZ.
+void ignoreFileSizeSignal();
+
+/// Returns false if this system uses X11 or Wayland and the environment names no display or platform plugin.
+bool hasDisplay();
+
+/// Returns false if Qt would alter the command-line \p argument while decoding it. Unix requires UTF-8.
+bool isDecodableArgument(const char *argument);
+
+/// Reads one line from standard input. On a Unix terminal, prints a prompt and hides the input.
+QString readPassword();
+
+/// Flushes the open file \p descriptor to disk. Returns false and sets errno on an I/O error.
+/// Returns true without flushing if the system or file system does not support fsync().
+bool syncFile(int descriptor);
+
+/// Flushes the directory entries of the folder at \p path to disk. Reports errors like syncFile().
+bool syncFolder(const QString &path);
+
+} // namespace daybook
