@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <optional>
 
 using namespace daybook;
 
@@ -56,24 +57,33 @@ int play(const ServerOrigin &origin, const Seeds &seeds, Coverage &coverage)
 }
 
 #ifdef DAYBOOK_MUTANTS
-/// Whether one of the seeds fails while the program makes the mistake.
+/// Returns true if one of the seeds fails with the mutant named \p mistake and passes without it.
 bool isNoticed(const ServerOrigin &origin, const Seeds &seeds, const QString &mistake)
 {
     const auto mutant = std::find_if(allMutants.begin(), allMutants.end(),
                                      [&mistake](Mutant one) { return mistake == QLatin1String(name(one)); });
     if (mutant == allMutants.end())
         qFatal("there is no mutant %s", qUtf8Printable(mistake));
-    setMutant(*mutant);
-    Coverage coverage;
-    for (quint64 seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
+    const auto findFailure = [&](quint64 seed, Mutant active) {
+        setMutant(active);
+        Coverage coverage;
         World world(origin, seed, coverage, seeds.withPassages);
         world.run();
-        if (world.story().goesOn())
+        return world.story().goesOn() ? std::nullopt : std::optional(world.story().failure());
+    };
+    for (quint64 seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
+        const auto failure = findFailure(seed, *mutant);
+        if (!failure)
             continue;
-        print(QStringLiteral("noticed by seed %1: %2").arg(seed).arg(world.story().failure()));
+        if (const auto unrelated = findFailure(seed, Mutant::None)) {
+            print(QStringLiteral("seed %1 also fails without the mutant: %2").arg(seed).arg(*unrelated));
+            return false;
+        }
+        print(QStringLiteral("detected by seed %1: %2").arg(seed).arg(*failure));
         return true;
     }
-    print(QStringLiteral("NOT noticed"));
+    print(QStringLiteral(
+        "The mutant was not detected. To search for a new seed, pass --first-seed 1 --seeds 500."));
     return false;
 }
 #else

@@ -40,7 +40,7 @@ QString PostgresqlServer::newDatabase(const QString &like)
     const QString name = QStringLiteral("daybook%1").arg(++m_databases);
     run(QStringLiteral("createdb"),
         {QStringLiteral("--host=127.0.0.1"), QStringLiteral("--port"), m_port, QStringLiteral("--username"),
-         owner, QStringLiteral("--template"),
+         owner, QStringLiteral("--strategy=file_copy"), QStringLiteral("--template"),
          like.isEmpty() ? QStringLiteral("template0") : like.section(QLatin1Char('/'), -1), name});
     return QStringLiteral("postgresql://%1@127.0.0.1:%2/%3").arg(owner, m_port, name);
 }

@@ -4,6 +4,9 @@
 
 #include <QFileInfo>
 #include <QMap>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTranslator>
 
 #ifdef QT_WIDGETS_LIB
 #include <QApplication>
@@ -32,6 +35,8 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
 {
     if (type != QtWarningMsg && type != QtCriticalMsg)
         return qtTestMessageHandler(type, context, message);
+    if (message.startsWith(u"This plugin does not support"))
+        return;                        // The offscreen platform has no window manager.
     static std::recursive_mutex mutex; // failOnWarning() is not thread-safe.
     const std::lock_guard lock(mutex);
     if (!QByteArrayView(context.category).startsWith("daybook.")) {
@@ -40,6 +45,24 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
     }
     qtTestMessageHandler(type, context, message);
 }
+
+/// Replaces the vowels in each of Daybook's UI strings, so that a test that depends on wording fails.
+class PseudoTranslator final : public QTranslator
+{
+public:
+    bool isEmpty() const override { return false; }
+
+    QString translate(const char *context, const char *sourceText, const char *, int) const override
+    {
+        static const QRegularExpression qtContext(QStringLiteral("^Q[A-Z]"));
+        // The pattern skips file name filters, markup and mnemonics.
+        static const QRegularExpression vowel(
+            QStringLiteral("(\\*\\.\\w+|<[^>]*>|&\\w)(*SKIP)(*FAIL)|[aeou]"));
+        if (QString::fromUtf8(context).contains(qtContext))
+            return {};
+        return QString::fromUtf8(sourceText).replace(vowel, QStringLiteral("é"));
+    }
+};
 
 } // namespace
 
@@ -63,6 +86,8 @@ int main(int argc, char **argv)
     }
     if (!isFullRun() && !qgetenv("RC_PARAMS").contains("seed="))
         qputenv("RC_PARAMS", "seed=1 " + qgetenv("RC_PARAMS"));
+    const QTemporaryDir runtimeFolder; // Isolates the test from the sockets of the desktop session.
+    qputenv("XDG_RUNTIME_DIR", QFile::encodeName(runtimeFolder.path()));
 
 #ifdef QT_WIDGETS_LIB
     const QApplication application(argc, argv);
@@ -70,6 +95,9 @@ int main(int argc, char **argv)
     const QCoreApplication application(argc, argv);
 #endif
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
+    PseudoTranslator translator;
+    if (qEnvironmentVariableIsSet("DAYBOOK_TEST_PSEUDO_TRANSLATION"))
+        QCoreApplication::installTranslator(&translator);
     const std::unique_ptr<QObject> test = factory();
     QTest::qInit(test.get(), argc - 1, argv + 1);
     qtTestMessageHandler = qInstallMessageHandler(failOnQtWarning);

@@ -78,7 +78,6 @@ private Q_SLOTS:
     void revertedTypingKeepsOriginalText()
     {
         auto *category = m_editor->findChild<CategoryEdit *>();
-        category->setCompleter(nullptr);
         for (QWidget *field : QWidgetList{category, m_editor->findChild<QPlainTextEdit *>()}) {
             QTest::keyClick(field, Qt::Key_X);
             QTest::keyClick(field, Qt::Key_Backspace);
