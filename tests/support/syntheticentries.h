@@ -2,6 +2,7 @@
 
 #include "models/domain/entrysource.h"
 
+#include <QHashFunctions>
 #include <QSet>
 
 #include <algorithm>
@@ -18,7 +19,11 @@ public:
 
     static ClientEntryId idOf(int number)
     {
-        return ClientEntryId(QUuid(static_cast<uint>(number + 1), 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
+        // Qt 6.4 hashes a QUuid by XORing its fields. Consecutive ids would form long probe sequences in
+        // QHash.
+        const auto scatter = static_cast<ushort>(::qHash(number));
+        return ClientEntryId(
+            QUuid(static_cast<uint>(number + 1), scatter, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
     }
 
     /// Entry \p number as it was made; row \p number of the untouched list.
