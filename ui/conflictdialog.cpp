@@ -214,7 +214,7 @@ void ConflictDialog::submit()
 void ConflictDialog::adaptHeight()
 {
     const int needed = m_grid->layout()->totalHeightForWidth(m_area->viewport()->width());
-    m_area->setMinimumHeight(std::min(needed, fontMetrics().height() * mostLinesInSight));
+    m_area->setMinimumHeight(std::clamp(needed, 0, fontMetrics().height() * mostLinesInSight));
     makeRoom(*this);
 }
 
