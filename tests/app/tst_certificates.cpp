@@ -52,8 +52,9 @@ private:
     {
         NetworkTransport transport(trusted);
         std::optional<TransportReply> reply;
-        const auto call = transport.send({"POST", url, {{"Authorization", "Bearer secret"}}, "body"},
-                                         [&reply](const TransportReply &end) { reply = end; });
+        const auto call = transport.send(
+            {"POST", url, {{"Authorization", "Bearer secret"}, {"Content-Type", "text/plain"}}, "body"},
+            [&reply](const TransportReply &end) { reply = end; });
         return QTest::qWaitFor([&reply] { return reply.has_value(); }, testTimeoutMs) ? *reply
                                                                                       : TransportReply();
     }

@@ -155,12 +155,11 @@ void TestCrash::r04_whileSending()
         crash(m, point, syncCommand);
         QVERIFY(!m.stateOf(id).isEmpty());
         expected.insert(id, {i * 1000, 1, false});
+        QCOMPARE(m.serverEntries().size(), acted ? i : i - 1);
+        verify(m);
+        syncAll(m); // Reclaims the lease of the crashed process without waiting for its expiry.
+        QCOMPARE(m.serverEntries(), expected);
     }
-    QCOMPARE(m.serverEntries().size(), acted ? repetitions : 0);
-    verify(m);
-    m.here.setClockOffset(pastTheLease);
-    syncAll(m);
-    QCOMPARE(m.serverEntries(), expected);
 }
 
 /// An edit takes over from what never left.

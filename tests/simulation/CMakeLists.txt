@@ -29,35 +29,50 @@ target_link_libraries(daybook-simulation PRIVATE
   daybook_service_fixture daybook_client daybook_store daybook_protocol daybook_options Qt6::Test)
 daybook_use_pch(core daybook-simulation)
 
-# What has to be met on the way is in expectations.cpp.
-add_test(NAME simulation COMMAND daybook-simulation --seeds 250 --everything)
-add_test(NAME simulation_more COMMAND daybook-simulation --first-seed 251 --seeds 250 --everything)
-add_test(NAME simulation_passages COMMAND daybook-simulation --seeds 60 --passages)
-set(simulations simulation simulation_more simulation_passages)
-# Found once, all about changes that were given up: the request came after that, what it had brought back was shown, the
-# second receipt brought it back, redo was in conflict with oneself.
+# add_simulation(<name> <argument>... [CONFIGURATIONS Full])
+function(add_simulation name)
+  add_test(NAME ${name} COMMAND daybook-simulation ${ARGN})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 1500 LABELS simulation)
+endfunction()
+
+add_simulation(simulation --seeds 30)
+add_simulation(simulation_passages --seeds 10 --passages)
+
+# For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
+add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_passages --seeds 60 --passages CONFIGURATIONS Full)
+set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
+
+# Seeds that once found defects in discarding and undoing changes.
 foreach(seed 10266 1402 2066 2499)
-  add_test(NAME simulation_found_${seed} COMMAND daybook-simulation --first-seed ${seed})
-  list(APPEND simulations simulation_found_${seed})
+  add_simulation(simulation_found_${seed} --first-seed ${seed})
 endforeach()
+# A rejected entry overwrote an edit from another device.
+add_simulation(simulation_found_10123 --first-seed 10123 --passages)
 
-# What another computer had made of a refused entry was written over unseen.
-add_test(NAME simulation_found_10123 COMMAND daybook-simulation --first-seed 10123 --passages)
-list(APPEND simulations simulation_found_10123)
+# add_mutant(<name> <seed> [--passages])
+#
+# The seed must fail with the mutant and pass without it. README.md explains how to find a new seed.
+function(add_mutant name seed)
+  if(DAYBOOK_MUTANTS)
+    add_simulation(mutant_${name} --mutant ${name} --first-seed ${seed} ${ARGN})
+  endif()
+endfunction()
 
-# Each mistake has to be noticed within the same seeds.
-if(DAYBOOK_MUTANTS)
-  foreach(mutant
-      new-id-per-attempt merge-by-attempt-count no-fencing older-reply-overwrites base-version-from-pull reconcile-in-two
-      lease-without-expiry foreign-refusal-believed discard-without-receipt wrong-owner-sent
-      cursor-before-page pull-overwrites-unsynced)
-    add_test(NAME mutant_${mutant} COMMAND daybook-simulation --seeds 500 --mutant ${mutant})
-    list(APPEND simulations mutant_${mutant})
-  endforeach()
-  foreach(mutant adopted-stays-behind unseen-given-up moved-in-twice restored-server-trusted)
-    add_test(NAME mutant_${mutant} COMMAND daybook-simulation --seeds 500 --passages --mutant ${mutant})
-    list(APPEND simulations mutant_${mutant})
-  endforeach()
-endif()
-set_tests_properties(${simulations} PROPERTIES TIMEOUT 1500)
-set_tests_properties(simulation simulation_more PROPERTIES COST 1000) # the longest begin first
+add_mutant(new-id-per-attempt 1)
+add_mutant(merge-by-attempt-count 1)
+add_mutant(no-fencing 93)
+add_mutant(older-reply-overwrites 3)
+add_mutant(base-version-from-pull 2)
+add_mutant(reconcile-in-two 1)
+add_mutant(lease-without-expiry 1)
+add_mutant(foreign-refusal-believed 8)
+add_mutant(discard-without-receipt 2)
+add_mutant(wrong-owner-sent 1)
+add_mutant(cursor-before-page 1)
+add_mutant(pull-overwrites-unsynced 2)
+add_mutant(adopted-stays-behind 1 --passages)
+add_mutant(unseen-given-up 13 --passages)
+add_mutant(moved-in-twice 1 --passages)
+add_mutant(restored-server-trusted 3 --passages)
