@@ -32,7 +32,6 @@ private Q_SLOTS:
 namespace {
 
 const int repetitions = testSize(2, 20);
-constexpr std::chrono::seconds pastTheLease{100};
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 
 template<typename Fact>
