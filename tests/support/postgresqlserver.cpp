@@ -60,8 +60,8 @@ void PostgresqlServer::start()
     while (!isReady()) {
         if (m_process.waitForFinished(10) || m_process.state() == QProcess::NotRunning) {
             QFile said(log);
-            said.open(QIODevice::ReadOnly);
-            qFatal("PostgreSQL does not start: %s", said.readAll().constData());
+            qFatal("PostgreSQL does not start: %s",
+                   said.open(QIODevice::ReadOnly) ? said.readAll().constData() : "no log");
         }
     }
 }

@@ -28,7 +28,8 @@ void Installation::setClockOffset(std::chrono::seconds offset)
 {
     QDir().mkpath(m_folder);
     QSaveFile clock(m_folder + QStringLiteral("/clock"));
-    clock.open(QIODevice::WriteOnly);
+    if (!clock.open(QIODevice::WriteOnly))
+        qFatal("Cannot write the clock offset: %s", qPrintable(clock.errorString()));
     clock.write((offset.count() < 0 ? "" : "+") + QByteArray::number(qint64(offset.count())) + "s\n");
     clock.commit();
     m_environment.insert(QStringLiteral("LD_PRELOAD"), QStringLiteral(DAYBOOK_FAKETIME));

@@ -205,7 +205,7 @@ private Q_SLOTS:
         for (const auto &[url, isFile] :
              {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
             dragged.setUrls({QUrl(QString::fromLatin1(url))});
-            QDragEnterEvent enter({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            QDragEnterEvent enter(QPoint{}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
             QCoreApplication::sendEvent(&window, &enter);
             QCOMPARE(enter.isAccepted(), isFile);
             QDropEvent drop({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
