@@ -5,7 +5,7 @@ include(support/TestGroup.cmake)
 daybook_test_group(domain LINK daybook_domain LABELS asan)
 daybook_test_group(protocol LINK daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store LINK daybook_store daybook_protocol rapidcheck LABELS asan)
-daybook_test_group(items LINK daybook_items LABELS asan)
+daybook_test_group(items WIDGETS LINK daybook_items LABELS asan) # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(client LINK daybook_client daybook_store daybook_protocol LABELS asan)
 daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol)
 daybook_test_group(bench SOURCES bench/statistics.cpp)

@@ -138,8 +138,9 @@ Result<RecordedAt> WrittenTime::recordedAt(DateOrder order, std::optional<Instan
         const QDateTime wallClock(*day, m_timeOfDay, utcZone);
         at = {fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - *m_offset, *m_offset};
     } else {
+        // A local QDateTime would silently move a time that the change to daylight saving time skips.
         const QList<RecordedAt> moments =
-            momentsHere(isMidnight() ? day->startOfDay() : QDateTime(*day, m_timeOfDay));
+            momentsHere(isMidnight() ? day->startOfDay() : QDateTime(*day, m_timeOfDay, utcZone));
         if (moments.isEmpty())
             return notOnAnyClock();
         const bool isLater = hasTimeOfDay() && before && moments.first().instant <= *before &&

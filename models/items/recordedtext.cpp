@@ -31,7 +31,7 @@ QString dayFormat(const QLocale &locale, bool withYear)
     format.replace(QLatin1String("MMMM"), QLatin1String("MMM"));
     static const QRegularExpression year(
         QStringLiteral(R"(^y+(?:'[^']*'|[^\w'])*)"
-                       R"(|[\s,\x{060C}]*(?:'[^']*'\s*)?y+\.?(?:\s*'[^']*'\.?)?(?=,?\s*(?:d+)?$))"));
+                       R"(|[\h,\x{060C}]*(?:'[^']*'\h*)?y+\.?(?:\h*'[^']*'\.?)?(?=,?\h*(?:d+)?$))"));
     return withYear ? format : format.remove(year);
 }
 

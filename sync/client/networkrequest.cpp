@@ -142,7 +142,8 @@ void NetworkRequest::finish(const TransportReply &reply)
 {
     m_deadline.stop();
     m_reply->disconnect(this);
-    m_reply->abort();
+    if (m_reply->error() == QNetworkReply::NoError) // Qt warns if a reply that has failed is aborted.
+        m_reply->abort();
     deleteLater();
     if (const Transport::Handler handler = std::exchange(m_handler, nullptr))
         handler(reply);

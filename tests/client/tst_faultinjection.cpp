@@ -99,7 +99,9 @@ void TestFaultInjection::cutsAsTheRealNetworkReportsIt()
     WAIT_COMPARE(lab.replies.size(), 1);
     QCOMPARE(lab.replies[0].end, real[0].end);
     QCOMPARE(lab.replies[0].status, real[0].status);
-    QCOMPARE(lab.replies[0].headers, real[0].headers);
+    QCOMPARE(lab.replies[0].headers.size(), real[0].headers.size());
+    for (const auto &line : std::as_const(real[0].headers)) // Newer Qt versions lowercase the names.
+        QCOMPARE(lab.replies[0].header(line.first), std::optional(line.second));
     QCOMPARE(lab.replies[0].body, real[0].body);
 }
 

@@ -355,7 +355,9 @@ void TestNetworkRequest::managerRepeatsByItself()
     WAIT_COMPARE(exchange.ends, 1);
     QCOMPARE(exchange.reply.end, End::NoReply);
     QFETCH(const qsizetype, mostTransmissions);
-    QVERIFY(server.requests().size() >= 2);
+    // Qt 6.4 repeats every method. Qt 6.12 repeats only GET and PUT.
+    const bool isRepeated = QT_VERSION < QT_VERSION_CHECK(6, 5, 0) || method == "GET" || method == "PUT";
+    QVERIFY(server.requests().size() >= (isRepeated ? 2 : 1));
     QVERIFY(server.requests().size() <= mostTransmissions);
     QCOMPARE(QSet<QByteArray>(server.requests().begin(), server.requests().end()).size(), 1);
 }

@@ -171,7 +171,7 @@ void TestMessages::refusesEntries_data()
         << QStringList(u"/schemaVersion"_s);
 
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})
-        row(json, json, {QString()});
+        row(QByteArray("body ").append(json).constData(), json, {QString()});
     row("no schemaVersion", '{' + usualMembers() + '}', {u"/schemaVersion"_s});
     row("schemaVersion is a text", R"({"schemaVersion":"1",)" + usualMembers() + '}', {u"/schemaVersion"_s});
     row("schemaVersion is null", R"({"schemaVersion":null,)" + usualMembers() + '}', {u"/schemaVersion"_s});
@@ -274,7 +274,7 @@ void TestMessages::refusesEntriesInReplies_data()
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
     const auto row = [](const char *from, const char *to) {
-        QTest::addRow("%s", to) << QByteArray(from) << QByteArray(to);
+        QTest::addRow("%s -> %s", from, to) << QByteArray(from) << QByteArray(to);
     };
     row(R"("entryId":"7",)", "");
     row(R"("entryId":"7")", R"("entryId":7)");
@@ -330,7 +330,7 @@ void TestMessages::refusesReceipts_data()
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
     const auto row = [](const char *from, const char *to) {
-        QTest::addRow("%s", to) << QByteArray(from) << QByteArray(to);
+        QTest::addRow("%s -> %s", from, to) << QByteArray(from) << QByteArray(to);
     };
     row(R"("completed")", R"("running")");
     row("201", "99");
@@ -433,7 +433,7 @@ void TestMessages::refusesSessions_data()
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
     const auto row = [](const char *from, const char *to) {
-        QTest::addRow("%s", to) << QByteArray(from) << QByteArray(to);
+        QTest::addRow("%s -> %s", from, to) << QByteArray(from) << QByteArray(to);
     };
     row("Bearer", "MAC");
     row("3600", "-1");

@@ -486,9 +486,9 @@ void TestEntryList::pagesComeFromAnIndex_data()
     QTest::addColumn<QString>("index");
     const QString category = QStringLiteral("Weight");
     QTest::newRow("all") << EntryFilter{} << "entries_shown";
-    QTest::newRow("search") << EntryFilter{Sync::All, QStringLiteral("x"), {}} << "INTEGER PRIMARY KEY";
+    QTest::newRow("search") << EntryFilter{Sync::All, QStringLiteral("x"), {}} << "rowid=?)";
     QTest::newRow("search and category")
-        << EntryFilter{Sync::All, QStringLiteral("x"), category} << "INTEGER PRIMARY KEY";
+        << EntryFilter{Sync::All, QStringLiteral("x"), category} << "rowid=?)";
     QTest::newRow("search and badge")
         << EntryFilter{Sync::NotSynced, QStringLiteral("x"), category} << "entries_not_synced";
     QTest::newRow("badge and category") << EntryFilter{Sync::NotSynced, {}, category} << "entries_not_synced";

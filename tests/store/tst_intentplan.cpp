@@ -19,6 +19,11 @@ ServerState serverState(qint64 version, bool deleted = false)
     return {QStringLiteral("s"), version, valued(version), deleted};
 }
 
+QByteArray rowName(const char *text, OperationState state)
+{
+    return text + (", " + QString(name(state)).toLatin1());
+}
+
 /// An update makes 3 of what it started from to \p wanted.
 Operation operation(OperationType type, OperationState state, bool left, qint64 wanted = 9)
 {
@@ -65,9 +70,9 @@ void TestIntentPlan::plans_data()
 
     const Intent edit{valued(71), valued(70), 5};
     const Intent remove{{}, valued(70), 5};
-    const auto row = [](const char *name, const Operations &unfinished, const Server &server,
+    const auto row = [](const QByteArray &name, const Operations &unfinished, const Server &server,
                         const Intent &intent, const IntentPlan &expected) {
-        QTest::newRow(name) << unfinished << server << intent << expected;
+        QTest::newRow(name.constData()) << unfinished << server << intent << expected;
     };
     const Operation freshCreate = operation(CreateEntry, Pending, false);
     const Operation freshUpdate = operation(UpdateEntry, Pending, false);
@@ -103,10 +108,12 @@ void TestIntentPlan::plans_data()
         const auto behind = [&](OperationType type) {
             return IntentPlan{Replaces::Nothing, type, {}, valued(70)};
         };
-        row("create that left: edit", {create}, {}, edit, behind(UpdateEntry));
-        row("create that left: delete", {create}, {}, remove, behind(DeleteEntry));
-        row("update that left, v5: edit", {update}, serverState(5), edit, behind(UpdateEntry));
-        row("update that left, v5: delete", {update}, serverState(5), remove, behind(DeleteEntry));
+        row(rowName("create that left: edit", state), {create}, {}, edit, behind(UpdateEntry));
+        row(rowName("create that left: delete", state), {create}, {}, remove, behind(DeleteEntry));
+        row(rowName("update that left, v5: edit", state), {update}, serverState(5), edit,
+            behind(UpdateEntry));
+        row(rowName("update that left, v5: delete", state), {update}, serverState(5), remove,
+            behind(DeleteEntry));
     }
     Operation waitsForReply = freshUpdate;
     waitsForReply.baseVersion.reset();
@@ -179,10 +186,10 @@ void TestIntentPlan::backToWhatWas_data()
     QTest::addColumn<bool>("mayHaveArrived");
     QTest::addColumn<qint64>("wanted");
     QTest::addColumn<Plans>("plans"); ///< of an edit, and of what takes one back
-    const auto row = [](const char *name, const QList<Operation> &unfinished,
+    const auto row = [](const QByteArray &name, const QList<Operation> &unfinished,
                         const std::optional<ServerState> &server, bool mayHaveArrived, qint64 wanted,
                         const Plans &plans) {
-        QTest::newRow(name) << unfinished << server << mayHaveArrived << wanted << plans;
+        QTest::newRow(name.constData()) << unfinished << server << mayHaveArrived << wanted << plans;
     };
     const IntentPlan withdrawn{Replaces::LastOperation, {}, {}, {}};
     const IntentPlan merged{Replaces::LastOperation, UpdateEntry, 3, valued(3)};
@@ -200,18 +207,23 @@ void TestIntentPlan::backToWhatWas_data()
     row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {made, made});
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
         const QList<Operation> behind = {operation(UpdateEntry, state, true, 8), update};
-        row("behind one that left, back to it", behind, serverState(5), true, 8, {withdrawn, withdrawn});
-        row("behind one that left, before it", behind, serverState(5), true, 5, {merged, merged});
-        row("delete behind a create that left", {operation(CreateEntry, state, true, 8), remove}, {}, true, 8,
+        row(rowName("behind one that left, back to it", state), behind, serverState(5), true, 8,
             {withdrawn, withdrawn});
+        row(rowName("behind one that left, before it", state), behind, serverState(5), true, 5,
+            {merged, merged});
+        row(rowName("delete behind a create that left", state),
+            {operation(CreateEntry, state, true, 8), remove}, {}, true, 8, {withdrawn, withdrawn});
         const IntentPlan queued{Replaces::Nothing, UpdateEntry, {}, valued(70)};
-        row("left", {operation(UpdateEntry, state, true)}, serverState(5), true, 5, {queued, queued});
+        row(rowName("left", state), {operation(UpdateEntry, state, true)}, serverState(5), true, 5,
+            {queued, queued});
     }
     for (const OperationState state : {RetryWaiting, Pending}) {
         const QList<Operation> late = {operation(UpdateEntry, state, true)};
         const IntentPlan queued{Replaces::Nothing, UpdateEntry, {}, valued(70)};
-        row("left but never arrived, server's", late, serverState(5), false, 5, {queued, decidedSilently});
-        row("left but never arrived, not the server's", late, serverState(5), false, 3, {queued, decided});
+        row(rowName("left but never arrived, server's", state), late, serverState(5), false, 5,
+            {queued, decidedSilently});
+        row(rowName("left but never arrived, not the server's", state), late, serverState(5), false, 3,
+            {queued, decided});
     }
     Operation givenUp = operation(UpdateEntry, Pending, true, 8);
     givenUp.discardWanted = true;

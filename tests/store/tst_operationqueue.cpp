@@ -219,9 +219,9 @@ void TestOperationQueue::nothingWalksOverAllRows()
                 return queryPlan(*connection, sql).join(QLatin1Char('\n')).contains(QLatin1String(index));
         return false;
     };
-    QVERIFY(branches("USING INDEX operations_pending (account_id=? AND is_head=?)"));
-    QVERIFY(branches("USING INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
-    QVERIFY(branches("USING INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
+    QVERIFY(branches("INDEX operations_pending (account_id=? AND is_head=?)"));
+    QVERIFY(branches("INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
+    QVERIFY(branches("INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
 }
 
 void TestOperationQueue::summaryAndMetricsCount()

@@ -205,7 +205,9 @@ private Q_SLOTS:
         for (const auto &[url, isFile] :
              {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
             dragged.setUrls({QUrl(QString::fromLatin1(url))});
-            QDragEnterEvent enter(QPoint{}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            // Newer Qt versions deprecate the QPoint overload, and Qt 6.4 has no other.
+            const std::conditional_t<(QT_VERSION >= QT_VERSION_CHECK(6, 12, 0)), QPointF, QPoint> position;
+            QDragEnterEvent enter(position, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
             QCoreApplication::sendEvent(&window, &enter);
             QCOMPARE(enter.isAccepted(), isFile);
             QDropEvent drop({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
