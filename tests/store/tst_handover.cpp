@@ -69,7 +69,7 @@ private Q_SLOTS:
     }
 
     /// In a copy of the folder they may have been moved before.
-    void anIdThatIsTakenIsReplaced()
+    void adoptionKeepsPendingChangeWithSameId()
     {
         const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
         must(m_handover->adoptSome());
@@ -80,8 +80,32 @@ private Q_SLOTS:
         must(transaction.commit());
         QCOMPARE(must(m_handover->adoptSome()), 1);
         const QList<Entry> all = must(m_world->store->entriesAfter({}, {}, 10));
-        QCOMPARE(all.size(), 2);
+        QCOMPARE(all.size(), 1);
         QCOMPARE(shown(*m_world, id), QStringLiteral("1 waiting"));
+        QCOMPARE(m_world->history(id).size(), 1);
+        QVERIFY(m_world->history(id).first().fields == fieldsWith(2));
+    }
+
+    void adoptionConflictsWithSyncedEntryWithSameId()
+    {
+        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
+        must(m_world->journal->takeChanges(must(m_world->journal->pullPlace()),
+                                           {{id, serverHas(5, fieldsWith(7))}}, QStringLiteral("next"),
+                                           true));
+        QCOMPARE(must(m_handover->adoptSome()), 1);
+        QCOMPARE(must(m_world->store->entriesAfter({}, {}, 10)).size(), 1);
+        play(*m_world, id, QStringLiteral("lease conflict"));
+        QCOMPARE(shown(*m_world, id), QStringLiteral("1 conflict"));
+        play(*m_world, id, QStringLiteral("theirs"));
+        QCOMPARE(shown(*m_world, id), QStringLiteral("7 synced"));
+    }
+
+    void deletionOfAdoptedEntryIsQueued()
+    {
+        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
+        must(m_handover->adoptSome());
+        play(*m_world, id, QStringLiteral("delete"));
+        QCOMPARE(m_world->operations(id), QStringLiteral("C:pending D:pending"));
     }
 
     /// The folder was restored, and the account's entry came from the server.

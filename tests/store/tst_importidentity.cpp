@@ -35,6 +35,51 @@ private Q_SLOTS:
         QVERIFY(must(w().store->entriesAfter({}, {}, 10)).size() <= 1);
     }
 
+    void changeOfImportedEntryReachesServer_data()
+    {
+        addStepColumns();
+        row("delete lease ok", "C:done D:pending", "deleted waiting");
+        row("delete undo", "C:pending D:superseded", "100 waiting");
+        row("edit edit", "C:pending U:superseded U:pending", "102 waiting");
+        row("delete lease conflict", "C:conflict D:pending", "deleted conflict");
+        row("delete lease conflict mine lease ok", "C:superseded D:superseded D:done", "gone");
+        row("delete lease vanished", "C:superseded D:superseded", "gone");
+        row("lease refuse delete", "C:superseded D:pending", "deleted waiting");
+        row("lease refuse edit delete", "C:superseded C:pending D:pending", "deleted waiting");
+    }
+    void changeOfImportedEntryReachesServer()
+    {
+        QFETCH(QString, steps);
+        const ClientEntryId id = importEntry();
+        // Checked early because the lease step aborts the test program if the queue is empty.
+        if (steps.startsWith("delete"_L1)) {
+            play(w(), id, u"delete"_s);
+            QCOMPARE(w().operations(id), u"C:pending D:pending"_s);
+            steps = steps.section(u' ', 1);
+        }
+        play(w(), id, steps);
+        QTEST(w().operations(id), "operations");
+        QTEST(shown(w(), id), "shown");
+    }
+
+    void discardDeletesOnlyEntryCreatedByImport_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QString>("shown");
+        QTest::newRow("existed") << 200 << u"100 synced"_s;
+        QTest::newRow("created") << 201 << u"deleted waiting"_s;
+    }
+    void discardDeletesOnlyEntryCreatedByImport()
+    {
+        QFETCH(int, status);
+        const ClientEntryId id = importEntry();
+        play(w(), id, u"lease no-answer discard"_s);
+        AttemptEnd end = attemptEnd(AttemptResult::Confirmed);
+        end.httpStatus = status;
+        must(w().journal->recordConfirmed({{w().lease(), end, serverHas(1, fieldsWith(100))}}));
+        QTEST(shown(w(), id), "shown");
+    }
+
     void keepsIdsOfEntriesWithEqualContent()
     {
         const ClientEntryId present = w().synced(1);
@@ -66,6 +111,12 @@ private Q_SLOTS:
     }
 
 private:
+    ClientEntryId importEntry()
+    {
+        const auto id = ClientEntryId::random(w().random);
+        must(writer(w().account)->add({{fieldsWith(100), id}}));
+        return id;
+    }
     std::unique_ptr<ImportWriter> writer(const Account &account)
     {
         return must(ImportWriter::open(w().path, account.id, true, w().clock, w().random));
