@@ -42,6 +42,17 @@ private Q_SLOTS:
         QVERIFY(client.cli({u"show"_s, text}).errors.contains(expected.toUtf8()));
     }
 
+    void escapesJsonOutput()
+    {
+        const QTemporaryDir folder;
+        Installation client(folder.path());
+        client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
+        const QString note = u"a"_s + QChar(0x9B) + QChar(0x202E);
+        QCOMPARE(client.cli({u"add"_s, u"1"_s, u"--note"_s, note}).exitCode, 0);
+        const QByteArray output = client.cli({u"list"_s, u"--json"_s}).output;
+        QVERIFY2(output.contains("a\\u009b\\u202e"), output);
+    }
+
     void escapesRejectedImportRows()
     {
         const QTemporaryDir folder;

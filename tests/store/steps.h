@@ -79,6 +79,9 @@ private:
             m_world.confirm(m_lease, executed());
         else if (step == QLatin1String("no-answer"))
             must(journal.recordRetry(m_lease, attemptEnd(AttemptResult::Unknown, clientcode::noReply), wait));
+        else if (step == QLatin1String("blocked")) // A proxy responds instead of the server.
+            must(journal.recordRetry(
+                m_lease, attemptEnd(AttemptResult::Unexpected, clientcode::unexpectedReply), wait));
         else if (step == QLatin1String("later"))
             must(journal.recordRetry(m_lease, attemptEnd(AttemptResult::NotNow), wait));
         else if (step == QLatin1String("busy"))

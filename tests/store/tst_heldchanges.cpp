@@ -30,6 +30,9 @@ private Q_SLOTS:
     void asksWhatMayHaveArrived();
     void discardKnowsWhatMayHaveArrived_data();
     void discardKnowsWhatMayHaveArrived();
+    void withdrawsBlockedOperation_data();
+    void withdrawsBlockedOperation() { playRow(w()); }
+    void keepsEditOfWithdrawnCreateIfEntryExists();
 
 private:
     StoreWorld &w() { return *m_world; }
@@ -280,6 +283,41 @@ void TestHeldChanges::discardKnowsWhatMayHaveArrived()
     must(w().store->discardChange(id));
     QCOMPARE(w().operations(id), discardable ? QStringLiteral("C:discarded") : QStringLiteral("C:pending"));
     QCOMPARE(w().lastOperation(id).discardWanted, !discardable);
+}
+
+void TestHeldChanges::withdrawsBlockedOperation_data()
+{
+    addStepColumns();
+    // Retried unchanged.
+    row("lease blocked due blocked", "C:retry_waiting", "100 unanswered");
+    row("lease edit blocked", "C:retry_waiting U:pending", "101 unanswered");
+    row("lease blocked edit due no-answer", "C:retry_waiting U:pending", "101 unanswered");
+    // The withdrawal itself backs off.
+    row("lease blocked edit due blocked due blocked", "C:retry_waiting U:pending", "101 unanswered");
+    // The server did not execute the operation.
+    row("lease blocked edit due blocked due absent", "C:superseded U:superseded C:pending", "101 waiting");
+    row("lease blocked delete due blocked due absent", "C:superseded D:superseded", "gone");
+    row("lease ok edit lease blocked edit due blocked due absent",
+        "C:done U:superseded U:superseded U:pending", "102 waiting");
+    // The server executed the operation.
+    row("lease blocked edit due blocked due ok lease ok", "C:done U:done", "101 synced");
+    row("lease blocked delete due blocked due ok lease ok", "C:done D:done", "gone");
+    // Undoing the successor keeps the entry.
+    row("lease blocked edit due blocked undo due ok", "C:done U:superseded U:superseded", "100 synced");
+    row("lease blocked delete due blocked undelete due absent",
+        "C:superseded D:superseded U:superseded C:pending", "100 waiting");
+}
+
+void TestHeldChanges::keepsEditOfWithdrawnCreateIfEntryExists()
+{
+    const ClientEntryId id = w().add(100);
+    const ServerState existing = serverHas(1, fieldsWith(100));
+    play(w(), id, u"lease blocked edit due blocked"_s);
+    must(w().journal->takeChanges(must(w().journal->pullPlace()), {{id, existing}}, u"1"_s, true));
+    play(w(), id, u"due absent"_s);
+    QCOMPARE(shown(w(), id), u"101 waiting"_s);
+    must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict), existing));
+    QCOMPARE(shown(w(), id), u"101 waiting"_s);
 }
 
 DAYBOOK_TEST(TestHeldChanges)
