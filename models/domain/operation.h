@@ -99,6 +99,8 @@ struct Operation
     bool discardWanted = false;
     Instant createdAt;
     std::optional<Instant> completedAt;
+    /// True for the create of an imported or adopted entry, whose id the server may already have.
+    bool mayExistOnServer = false;
 
     bool operator==(const Operation &) const = default;
 };

@@ -167,6 +167,9 @@ Result<void> HeldChanges::unblockDeletion(Transaction &transaction, const Client
         return {};
     if (queued->isRefused())
         return sendAsNew(transaction, id);
+    // The deletion targets the server's entry, so only the user may discard it.
+    if (queued->head()->mayExistOnServer)
+        return {};
     const bool isFailedCreate = queued->head()->type == OperationType::CreateEntry &&
                                 (queued->isContested() || queued->isQuarantined());
     // If the create may have been executed, discarding the deletion would bring the entry back.

@@ -77,7 +77,7 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> some)
             if (!restored)
                 return restored.error();
             if (!*restored)
-                if (const auto done = writer.add(transaction, target, entry.fields); !done)
+                if (const auto done = writer.add(transaction, target, entry.fields, !isNewId); !done)
                     return done.error();
             // If the server already has this id, undoing the import would delete an entry that predates it.
             if (isNewId || *restored || m_tables->account.isLocalOnly())

@@ -63,6 +63,8 @@ IntentPlan decide(const Intent &intent, const std::optional<ServerState> &server
                   const Unfinished &unfinished)
 {
     const Operation &head = unfinished.operations.first();
+    if (!server && head.mayExistOnServer && intent.deletes())
+        return changeOf(intent, Replaces::AllOperations, noVersion, intent.base);
     if (!server)
         return making(intent, Replaces::AllOperations);
     if (isMetBy(intent, *server))
@@ -152,7 +154,7 @@ bool isDecidable(const Intent &intent, const Unfinished &unfinished)
     case OperationState::Conflict: return true;
     case OperationState::Pending:
     case OperationState::RetryWaiting:
-        return intent.takesBack && !unfinished.mayHaveArrived && !neverLeft(head);
+        return intent.takesBack && !unfinished.mayHaveArrived && !neverLeft(head) && !head.mayExistOnServer;
     default: return false;
     }
 }
@@ -187,7 +189,8 @@ IntentPlan planIntent(const Intent &intent, const std::optional<ServerState> &se
     if (isDecidable(intent, unfinished))
         return decide(intent, server, unfinished);
     const Operation &last = operations.last();
-    if (neverLeft(last)) {
+    // If the entry may exist on the server, the change needs the version from the response to the create.
+    if (neverLeft(last) && !last.mayExistOnServer) {
         const bool isAlone = operations.size() == 1;
         const bool isUnknownThere = isAlone && !server;
         if (isAlone && intent.deletes() && server && server->deleted)

@@ -35,11 +35,13 @@ QList<EntryField> othersAmong(const QList<EntryField> &fields, const Entry &show
 
 // --- Intents ---------------------------------------------------------------------------------------------
 
-Result<void> IntentWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields)
+Result<void> IntentWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
+                               bool mayExistOnServer)
 {
     const bool localOnly = m_tables.account.isLocalOnly();
-    const Operation operation = makeOperation(OperationType::CreateEntry, id, &fields, std::nullopt,
-                                              std::nullopt, m_tables.random, m_tables.clock.now());
+    Operation operation = makeOperation(OperationType::CreateEntry, id, &fields, std::nullopt, std::nullopt,
+                                        m_tables.random, m_tables.clock.now());
+    operation.mayExistOnServer = mayExistOnServer;
     const auto unfinished = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
     const Entry entry{id, fields, false, {}, deriveSyncStatus(unfinished, localOnly)};
     if (const auto inserted = m_tables.entries.insert(transaction, entry); !inserted || localOnly)
@@ -172,6 +174,8 @@ Result<void> IntentWriter::queue(Transaction &transaction, const Entry &before, 
     if (plan.sends)
         operation = makeOperation(*plan.sends, before.id, intent.fields ? &*intent.fields : nullptr,
                                   plan.baseVersion, plan.base, m_tables.random, now);
+    if (operation && operation->type == OperationType::CreateEntry && unfinished.head() != nullptr)
+        operation->mayExistOnServer = unfinished.head()->mayExistOnServer;
     if (plan.replaces == IntentPlan::Replaces::AllOperations)
         return m_tables.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
     if (operation && unfinished.isRefused())

@@ -20,7 +20,8 @@ public:
     /// What an intent changed, as far as it can be taken back: nothing where it changed nothing, or what was
     /// in conflict, since that could write over the other side.
     using Undoable = std::optional<EntryChange>;
-    Result<void> add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields);
+    Result<void> add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
+                     bool mayExistOnServer = false);
     Result<Undoable> edit(Transaction &transaction, const EntryEdit &edit);
     Result<Undoable> remove(Transaction &transaction, const ClientEntryId &id);
     /// What is kept apart becomes the entry \p apart. Stale where the entry is not in conflict any more, or

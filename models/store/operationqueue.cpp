@@ -18,6 +18,10 @@ constexpr QLatin1StringView columns(
     "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
     "completed_at, discard_wanted");
 
+/// Stores Operation::mayExistOnServer in base_json, which a create does not otherwise use. Older clients
+/// ignore the value because it is not a valid merge base.
+constexpr char mayExistMarker[] = R"({"mayExistOnServer":true})";
+
 Result<Operation> readOperation(const Statement &row)
 {
     Operation operation;
@@ -29,7 +33,9 @@ Result<Operation> readOperation(const Statement &row)
     operation.payload = row.bytes(5);
     operation.fingerprint = row.bytes(6);
     operation.baseVersion = row.maybeNumber(7);
-    if (!row.isNull(8) && isKnownPayload(operation))
+    if (operation.type == OperationType::CreateEntry)
+        operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
+    else if (!row.isNull(8) && isKnownPayload(operation))
         if (const auto base = decodeBase(row.bytes(8))) // else isReadable() says so
             operation.base = *base;
     operation.state = static_cast<OperationState>(row.number(9));
@@ -131,8 +137,11 @@ Result<std::optional<Operation>> OperationQueue::head(const ClientEntryId &id) c
 
 Result<void> OperationQueue::append(Transaction &, const Operation &operation)
 {
-    const std::optional<QByteArray> base =
-        operation.base ? std::optional(encodeBase(*operation.base)) : std::nullopt;
+    std::optional<QByteArray> base;
+    if (operation.mayExistOnServer)
+        base = QByteArray(mayExistMarker);
+    else if (operation.base)
+        base = encodeBase(*operation.base);
     return execute(
         m_connection,
         QStringLiteral("INSERT INTO offline_operations (operation_id, account_id, local_entity_id, "

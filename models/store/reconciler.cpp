@@ -122,7 +122,7 @@ Result<void> Reconciler::confirm(Transaction &transaction, const Confirmation &c
         return finished.error();
     if (!*finished) {
         const auto found = m_tables.queue.find(operation.id);
-        return found ? confirmLate(transaction, id, *found, server) : found.error();
+        return found ? confirmLate(transaction, confirmation, *found) : found.error();
     }
     if (const auto taken = takeServerState(transaction, id, known(server)); !taken)
         return taken;
@@ -132,13 +132,18 @@ Result<void> Reconciler::confirm(Transaction &transaction, const Confirmation &c
 }
 
 /// \p operation is empty where it is forgotten.
-Result<void> Reconciler::confirmLate(Transaction &transaction, const ClientEntryId &id,
-                                     const std::optional<Operation> &operation, const ServerState &server)
+Result<void> Reconciler::confirmLate(Transaction &transaction, const Confirmation &confirmation,
+                                     const std::optional<Operation> &operation)
 {
+    const auto &[lease, end, server] = confirmation;
+    const ClientEntryId id = lease.operation.entryId;
     const auto found = m_tables.entries.find(id);
     if (!found)
         return found.error();
-    const bool unwanted = isUnwanted(operation, *found, server);
+    // Status 200 instead of 201 means that the create found an existing entry, so there is nothing to revert.
+    const bool existedBefore =
+        lease.operation.mayExistOnServer && end.receiptStatus.value_or(end.httpStatus) == 200;
+    const bool unwanted = !existedBefore && isUnwanted(operation, *found, server);
     // An entry that is out of sight here may still exist there: then it is kept as a deleted one.
     const Entry seen = found->value_or(Entry{id, server.fields, true, {}, {}});
     if (!*found && unwanted && !server.deleted)

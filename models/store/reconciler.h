@@ -27,8 +27,8 @@ private:
     Result<QSet<ClientEntryId>> confirmAsShown(Transaction &transaction,
                                                const QList<Confirmation> &confirmations);
     Result<void> confirm(Transaction &transaction, const Confirmation &confirmation);
-    Result<void> confirmLate(Transaction &transaction, const ClientEntryId &id,
-                             const std::optional<Operation> &operation, const ServerState &server);
+    Result<void> confirmLate(Transaction &transaction, const Confirmation &confirmation,
+                             const std::optional<Operation> &operation);
     Result<void> takeServerState(Transaction &transaction, const ClientEntryId &id,
                                  const std::optional<ServerState> &server);
     Result<bool> step(Transaction &transaction, Operation &operation, OperationState state);

@@ -35,6 +35,7 @@ struct AttemptEnd
     QString errorDetail; ///< what a person can be told (never a value or a note)
     bool replayed = false;
     bool charged = true;
+    std::optional<int> receiptStatus{}; ///< the operation's original HTTP status, if a receipt confirmed it
 };
 
 /// The server has an operation.

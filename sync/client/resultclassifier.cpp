@@ -316,8 +316,11 @@ Verdict classifyReceipt(const Operation &operation, const TransportReply &reply,
     const bool isAnswer = isSuccess(reply) && speaksProtocol(reply);
     const std::optional<Receipt> receipt = isAnswer ? decodeReceipt(reply.body) : std::nullopt;
     if (receipt && receipt->clientEntryId == operation.entryId && receipt->operationType == operation.type) {
-        if (isPossibleSuccess(operation, receipt->status, receipt->version))
-            return confirmed(Kind::Confirmed, reply, stateAfter(operation, receipt->version));
+        if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
+            Verdict success = confirmed(Kind::Confirmed, reply, stateAfter(operation, receipt->version));
+            success.end.receiptStatus = receipt->status;
+            return success;
+        }
         if (receipt->status >= 400)
             return verdict(Kind::Refused, AttemptResult::Absent, reply, {}, {});
     }

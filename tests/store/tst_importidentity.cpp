@@ -75,7 +75,8 @@ private Q_SLOTS:
         const ClientEntryId id = importEntry();
         play(w(), id, u"lease no-answer discard"_s);
         AttemptEnd end = attemptEnd(AttemptResult::Confirmed);
-        end.httpStatus = status;
+        end.httpStatus = 200;
+        end.receiptStatus = status;
         must(w().journal->recordConfirmed({{w().lease(), end, serverHas(1, fieldsWith(100))}}));
         QTEST(shown(w(), id), "shown");
     }
