@@ -115,13 +115,15 @@ Result<void> Handover::adopt(Transaction &transaction, AccountId from, const Ent
             EntryRepository(*m_tables->connection, from).forgetServerState(transaction, entry.id);
         !unknown)
         return unknown;
-    // Before the data folder was restored; only its past moves then.
-    const bool hasMoved = *taken && (*taken)->fields == entry.fields && !isMutant(Mutant::MovedInTwice);
-    if (hasMoved)
+    // An import or a restored data folder can put the same entry in both accounts. If the account's copy is
+    // being deleted, different content needs a new id to survive the deletion.
+    const bool isSameEntry =
+        *taken && (!(*taken)->deleted || (*taken)->fields == entry.fields) && !isMutant(Mutant::MovedInTwice);
+    if (isSameEntry)
         if (const auto gone = EntryRepository(*m_tables->connection, from).remove(transaction, entry.id);
             !gone)
             return gone;
-    const ClientEntryId id = *taken && !hasMoved ? ClientEntryId::random(m_tables->random) : entry.id;
+    const ClientEntryId id = *taken && !isSameEntry ? ClientEntryId::random(m_tables->random) : entry.id;
     for (const char *table : {"entries", "entry_history"}) {
         const auto moved = execute(*m_tables->connection,
                                    QStringLiteral("UPDATE %1 SET account_id = ?, local_id = ? "
@@ -131,15 +133,27 @@ Result<void> Handover::adopt(Transaction &transaction, AccountId from, const Ent
         if (!moved)
             return moved;
     }
-    if (hasMoved)
-        return {};
+    if (isSameEntry) {
+        const Entry &existing = **taken;
+        if (existing.fields == entry.fields)
+            return {};
+        // A conflict has only one local side, and the account's pending change takes precedence.
+        if (existing.sync.state != SyncState::Synced)
+            return m_tables->history.keep(transaction, {id, entry.fields, false, {}, {}},
+                                          HistoryReason::Merged, m_tables->clock.now());
+        // The server responds to the create below with a conflict.
+        if (const auto shown = m_tables->show(transaction, existing, entry.fields, HistoryReason::Edited);
+            !shown)
+            return shown;
+    }
     if (isMutant(Mutant::AdoptedStaysBehind))
         if (const auto copied = EntryRepository(*m_tables->connection, from).insert(transaction, entry);
             !copied)
             return copied;
     crashPoint(CrashPoint::EntryInserted);
-    const Operation operation = makeOperation(OperationType::CreateEntry, id, &entry.fields, std::nullopt,
-                                              std::nullopt, m_tables->random, m_tables->clock.now());
+    Operation operation = makeOperation(OperationType::CreateEntry, id, &entry.fields, std::nullopt,
+                                        std::nullopt, m_tables->random, m_tables->clock.now());
+    operation.mayExistOnServer = id == entry.id;
     if (const auto queued = m_tables->queue.append(transaction, operation); !queued)
         return queued;
     return m_tables->entries.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));

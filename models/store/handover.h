@@ -26,7 +26,8 @@ public:
 
     /// Takes the oldest of the entries that were recorded without an account, or with one that is no more
     /// (see AccountRepository::adoptable()), into this one: the entry, its past and a new operation in one
-    /// transaction, under a new id where its own is taken. Gives how many; 0 where none is left.
+    /// transaction. See queue.md for ids that the account already has.
+    /// \returns the number of adopted entries; 0 if none is left.
     Result<qint64> adoptSome();
 
     /// Entries that the server does not have as they are shown, also deleted ones, the oldest first. What was

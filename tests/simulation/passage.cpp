@@ -98,8 +98,12 @@ bool Passage::moveIn()
     const auto after = earlier();
     const auto store = storeOf(m_computer.accountOf(owner));
     for (const auto &[id, fields] : before) {
-        if (known.count(id) > 0)
+        if (known.count(id) > 0) {
+            // Adopted content that replaces a synced entry leads to a conflict.
+            if (known.at(id) != fields && shownFields(*store, id) == fields)
+                m_ledger[owner][id] = {fields, &m_computer, true};
             continue;
+        }
         const bool isMoved = after.count(id) == 0;
         if (shownFields(*store, id) != (isMoved ? std::optional(fields) : std::nullopt))
             m_story.fail(QStringLiteral("%1 is not in one place after moving").arg(id.toString()));
