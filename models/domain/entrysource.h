@@ -46,7 +46,7 @@ struct EntryStretch
 };
 
 /// Where the item models read entries from: the list of one account, newest first.
-/// Every filter except All includes entries whose deletion is pending.
+/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All.
 /// **Thread:** the one that made it.
 class EntrySource
 {

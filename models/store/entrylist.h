@@ -8,9 +8,10 @@ namespace daybook {
 
 class Connection;
 
-/// The list of one account's entries, newest first, page by page. Every filter except All
-/// includes entries whose deletion the server has not acknowledged. Signs are
-/// no words: a search of nothing else shows everything. **Thread:** that of its connection.
+/// The list of one account's entries, newest first, page by page.
+/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All.
+/// Signs are no words: a search of nothing else shows everything.
+/// **Thread:** that of its connection.
 class EntryList final : public EntrySource
 {
 public:

@@ -173,7 +173,8 @@ Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &
     }
     if (!isPresent)
         return std::optional(id);
-    // If an earlier row was mistaken for this entry because of equal content, that row is the missing one.
+    // This row matches a stored entry by id. If an earlier row with another id was skipped because its
+    // content matched the same stored entry, add the earlier row now.
     return m_skippedIds.contains(hash) ? std::optional(m_skippedIds.take(hash)) : skipped;
 }
 
@@ -206,7 +207,8 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId
     return written ? Result<bool>(true) : Result<bool>(written.error());
 }
 
-/// Returns true if the account has at least as many entries with this content as the file has had so far.
+/// Counts \p entry as read and returns true if it is a duplicate. The nth row with the same content is a
+/// duplicate if the account has at least n entries with that content.
 Result<bool> ImportWriter::isKnown(const ImportedEntry &entry)
 {
     const EntryFields &fields = entry.fields;
