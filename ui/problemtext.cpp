@@ -94,7 +94,7 @@ constexpr std::array rows = {
     Row{"NO_REPLY", QT_TRANSLATE_NOOP("ProblemText", "no answer came"), waitForIt},
     Row{"UNEXPECTED_REPLY",
         QT_TRANSLATE_NOOP("ProblemText",
-                          "the answer was not this server's, perhaps a network's sign-in page"),
+                          "the response may have come from a proxy, a firewall or a network sign-in page"),
         QT_TRANSLATE_NOOP("ProblemText",
                           "If this network asks you to sign in, do so in a browser; Daybook keeps trying.")},
     Row{"NOT_REACHABLE", QT_TRANSLATE_NOOP("ProblemText", "the server cannot be reached"), checkNetwork},

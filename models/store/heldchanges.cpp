@@ -145,8 +145,12 @@ Result<void> HeldChanges::sendAsNew(Transaction &transaction, const ClientEntryI
     if (!*found)
         return damagedRow(QStringLiteral("an operation without its entry"));
     const Entry &shown = **found;
-    const Intent intent{shown.deleted ? std::nullopt : std::optional(sentAsNew(shown, *queued)), shown.fields,
-                        serverVersion(shown), false, queued->isContested()};
+    Intent intent{shown.deleted ? std::nullopt : std::optional(sentAsNew(shown, *queued)), shown.fields,
+                  serverVersion(shown), false, queued->isContested()};
+    // If the server already has an imported entry, edits queued behind its create need a merge base.
+    if (!shown.deleted && queued->head()->type == OperationType::CreateEntry)
+        if (const auto created = payloadFields(*queued->head()))
+            intent.base = *created;
     return m_writer.write(transaction, shown, intent, *queued);
 }
 
@@ -156,6 +160,17 @@ Result<void> HeldChanges::replaceGivenUp(Transaction &transaction, const ClientE
     if (!queued)
         return queued.error();
     return queued->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
+}
+
+Result<void> HeldChanges::withdrawOutdated(Transaction &transaction, const ClientEntryId &id)
+{
+    const auto queued = m_tables.queue.unfinished(id);
+    if (!queued)
+        return queued.error();
+    if (queued->size() < 2 || queued->first().discardWanted)
+        return {};
+    const auto marked = m_writer.giveUp(transaction, queued->first());
+    return marked ? m_tables.settle(transaction, id, HistoryReason::Edited) : marked;
 }
 
 Result<void> HeldChanges::unblockDeletion(Transaction &transaction, const ClientEntryId &id)

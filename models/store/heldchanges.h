@@ -20,6 +20,8 @@ public:
     Result<bool> mayHaveArrived(const ClientEntryId &id) const;
     /// The server did not do what was given up: what the person wants by now takes over from it, if anything.
     Result<void> replaceGivenUp(Transaction &transaction, const ClientEntryId &id);
+    /// Marks the first operation of an entry for withdrawal if a successor is queued behind it. See queue.md.
+    Result<void> withdrawOutdated(Transaction &transaction, const ClientEntryId &id);
     /// Cancels the failed first operation of an entry if a deletion is queued behind it. See queue.md.
     Result<void> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
     /// Requeues quarantined operations that have become readable, and unblocks deletions.

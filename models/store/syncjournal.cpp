@@ -174,6 +174,13 @@ Result<ChangedEntries> SyncJournal::Private::end(const Lease &lease, const Attem
             return ended.error();
         if (state == OperationState::PermanentFailed)
             return unblockDeletion(transaction, lease.operation.entryId);
+        const bool isBlocked = attemptEnd.result == AttemptResult::Unexpected &&
+                               (*operation)->lastErrorCode == clientcode::unexpectedReply;
+        if (isBlocked)
+            if (const auto withdrawn =
+                    HeldChanges(*tables).withdrawOutdated(transaction, lease.operation.entryId);
+                !withdrawn)
+                return withdrawn.error();
         return ChangedEntries{lease.operation.entryId};
     });
 }

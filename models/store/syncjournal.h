@@ -135,6 +135,7 @@ public:
     /// nothing.
     Result<ChangedEntries> recordConfirmed(const QList<Confirmation> &confirmations);
     /// -> retry_waiting from now for \p wait.
+    /// After a repeated unexpected response, an operation with a successor is withdrawn instead.
     Result<ChangedEntries> recordRetry(const Lease &lease, const AttemptEnd &end, Milliseconds wait);
     /// -> pending, ready at once; for ends that are nobody's fault (not reachable, session refresh, quit).
     Result<ChangedEntries> recordUncharged(const Lease &lease, const AttemptEnd &end);

@@ -1197,8 +1197,8 @@
         <translation>응답이 없습니다</translation>
     </message>
     <message>
-        <source>the answer was not this server&apos;s, perhaps a network&apos;s sign-in page</source>
-        <translation>이 서버의 응답이 아닙니다. 네트워크의 로그인 페이지일 수 있습니다</translation>
+        <source>the response may have come from a proxy, a firewall or a network sign-in page</source>
+        <translation>프록시, 방화벽 또는 네트워크 로그인 페이지에서 온 응답일 수 있습니다</translation>
     </message>
     <message>
         <source>If this network asks you to sign in, do so in a browser; Daybook keeps trying.</source>
