@@ -86,7 +86,11 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
         QTextStream(stderr)
             << "daybook-cli: Another process is sending changes. If it does not finish, they can be "
                "retried within 90 seconds.\n";
-    if (summary->waiting() > 0) {
+    const auto entries = m_store->entryCounts();
+    if (!entries)
+        return fail(entries.error());
+    // Each failed operation blocks one entry, including the operations that are queued behind it.
+    if (entries->notSynced > summary->needAttention() + summary->conflict) {
         if (!facts.lastErrorDetail.isEmpty())
             printError(QStringLiteral("daybook-cli: %1\n").arg(toSingleLine(facts.lastErrorDetail)));
         return ExitCode::StillWaiting;
