@@ -195,7 +195,9 @@ QString inWords(const Account &account)
         return QStringLiteral("on this computer only");
     return QStringLiteral("%1 at %2%3")
         .arg(toSingleLine(account.username), account.serverOrigin,
-             account.signedIn ? QString() : QStringLiteral(" (no session; use sign-in to resume syncing)"));
+             account.signedIn
+                 ? QString()
+                 : QStringLiteral(" (no stored session; use sign-in to sync from the command line)"));
 }
 
 QString inWords(const KeptWork &work)

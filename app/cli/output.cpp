@@ -200,7 +200,11 @@ void print(const QString &text) { QTextStream(stdout) << escapeControlCharacters
 
 void printError(const QString &text) { QTextStream(stderr) << escapeControlCharacters(text); }
 
-void print(const QJsonObject &object) { QTextStream(stdout) << QJsonDocument(object).toJson(); }
+void print(const QJsonObject &object)
+{
+    QTextStream(stdout) << escapeControlCharacters(QString::fromUtf8(QJsonDocument(object).toJson()),
+                                                   EscapeStyle::Json);
+}
 
 ExitCode fail(const Error &error)
 {

@@ -57,7 +57,7 @@ QString withoutUnstorable(const QString &text)
     return kept;
 }
 
-QString escapeControlCharacters(const QString &text)
+QString escapeControlCharacters(const QString &text, EscapeStyle style)
 {
     QString escaped;
     escaped.reserve(text.size());
@@ -67,7 +67,7 @@ QString escapeControlCharacters(const QString &text)
         const bool isBidiControl = code == 0x061C || code == 0x200E || code == 0x200F ||
                                    (code >= 0x202A && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
         if (isBidiControl || (character.category() == QChar::Other_Control && character != u'\n'))
-            escaped += QString::asprintf("<U+%04X>", code);
+            escaped += QString::asprintf(style == EscapeStyle::Json ? "\\u%04x" : "<U+%04X>", code);
         else
             escaped += character;
     }

@@ -17,9 +17,14 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
 /// nobody typed them.
 QString withoutUnstorable(const QString &text);
 
+enum class EscapeStyle {
+    Text, ///< `<U+001B>`
+    Json, ///< `\u001b`, for serialized JSON
+};
+
 /// Replaces C0, C1 and bidirectional control characters in \p text with a visible form such as `<U+001B>`, so
 /// that a terminal does not interpret them. Keeps line feeds; see toSingleLine().
-QString escapeControlCharacters(const QString &text);
+QString escapeControlCharacters(const QString &text, EscapeStyle style = EscapeStyle::Text);
 
 /// Replaces each line break and tab in \p text with a space, so that a field cannot forge a line of output.
 QString toSingleLine(QString text);
