@@ -159,8 +159,8 @@ public:
     /// Charged attempts of an operation in a row without a success: the step of its backoff.
     Result<int> chargedAttempts(const OperationId &id) const;
     /// When the next operation becomes ready: now or earlier when one is, empty when nothing is unfinished
-    /// and sendable. A lease that another process holds counts with its end, or with the next check of
-    /// its owner.
+    /// and sendable. If another process holds a lease, the result is no later than the expiry of that lease
+    /// or the next check of whether that process is still running, unless the account is blocked for longer.
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 

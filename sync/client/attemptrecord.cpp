@@ -29,7 +29,8 @@ Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operat
     if (!charged)
         return charged.error();
     const int step = *charged + 1; // This attempt is not recorded yet.
-    // An unexpected response often means an outage, after which the operation must not wait up to an hour.
+    // An unexpected response often means an outage. Use the probe backoff (at most 5 minutes) instead of
+    // the operation backoff (at most 1 hour), so that syncing resumes soon after the outage ends.
     return verdict.kind == Kind::Unexpected ? probeWait(step, random) : operationWait(step, random);
 }
 
