@@ -23,7 +23,7 @@ QString timeCell(const RecordedAt &at)
 {
     const QDateTime wallClock = at.wallClock();
     const QTime time = wallClock.time();
-    const QList<RecordedAt> here = momentsHere(QDateTime(wallClock.date(), time));
+    const QList<RecordedAt> here = momentsHere(wallClock);
     if (here.isEmpty() || here.first() != at)
         return at.toRfc3339();
     return wallClock.toString(time.msec() != 0     ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")

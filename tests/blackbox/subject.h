@@ -1,5 +1,7 @@
 #pragma once
 
+#include "tests/support/childprocess.h"
+
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QUrl>
@@ -26,7 +28,7 @@ public:
 
 private:
     QTemporaryDir m_folder;
-    QProcess m_process;
+    ChildProcess m_process;
     QByteArray m_said;
     QUrl m_url;
 };

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "tests/support/childprocess.h"
+
 #include <QProcess>
 #include <QTemporaryDir>
 
@@ -14,7 +16,7 @@ public:
     explicit Certificate(const QString &address = QStringLiteral("127.0.0.1"),
                          const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
     {
-        QProcess openssl;
+        ChildProcess openssl;
         openssl.setProcessEnvironment(environment);
         openssl.start(QStringLiteral("openssl"),
                       QStringLiteral("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 "

@@ -2,11 +2,11 @@
 
 #include "sync/server/http.h"
 
-#include <QThreadPool>
 #include <QUrl>
 
 #include <atomic>
 #include <mutex>
+#include <thread>
 
 namespace daybook {
 
@@ -27,7 +27,8 @@ public:
     ~EchoServer()
     {
         release();
-        m_threads.waitForDone();
+        const std::lock_guard lock(m_mutex);
+        m_replyThread = {};
     }
 
     HttpServer &http() { return *m_http; }
@@ -84,7 +85,7 @@ private:
         if (m_holding)
             m_held.append(answer);
         else
-            m_threads.start(answer);
+            m_replyThread = std::jthread(answer); // Joins the thread of the previous reply.
     }
 
     mutable std::mutex m_mutex;
@@ -96,7 +97,7 @@ private:
     std::atomic<bool> m_holding = false;
     std::atomic<int> m_atOnce = 0;
     std::atomic<int> m_mostAtOnce = 0;
-    QThreadPool m_threads;
+    std::jthread m_replyThread; // ThreadSanitizer cannot follow QThreadPool.
     std::unique_ptr<HttpServer> m_http;
 };
 

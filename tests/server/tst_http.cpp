@@ -498,9 +498,8 @@ private Q_SLOTS:
         busy.send(get("/busy") + get("/behind"));
         WAIT_COMPARE(server.seen().size(), 1);
 
-        QThreadPool drainer;
         std::atomic<bool> drained = false;
-        drainer.start([&] {
+        std::jthread drainer([&] {
             server.http().drain(30s);
             drained = true;
         });

@@ -1,5 +1,6 @@
 #include "tests/server/certificate.h"
 #include "tests/server/rawclient.h"
+#include "tests/support/childprocess.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
@@ -33,7 +34,7 @@ struct Outcome
 
 Outcome run(const QStringList &arguments, const QByteArray &input = {})
 {
-    QProcess process;
+    ChildProcess process;
     process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), arguments);
     process.write(input);
     process.closeWriteChannel();
@@ -423,7 +424,7 @@ private Q_SLOTS:
         const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
         QVERIFY(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
         QTemporaryDir folder;
-        QProcess process;
+        ChildProcess process;
         process.setStandardInputFile(QString::fromLatin1(ptsname(terminal)));
         process.setReadChannel(QProcess::StandardError);
         process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),

@@ -76,8 +76,7 @@ private Q_SLOTS:
         RawClient client(server.url(), m_own.certificate());
         client.send(get("/"));
         WAIT_COMPARE(server.seen().size(), 1);
-        QThreadPool drainer;
-        drainer.start([&server] { server.http().drain(30s); });
+        std::jthread drainer([&server] { server.http().drain(30s); });
         server.release();
         QCOMPARE(client.receive().status, 200);
         QVERIFY(client.isClosedByServer());

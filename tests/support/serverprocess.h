@@ -1,12 +1,12 @@
 #pragma once
 
+#include "tests/support/childprocess.h"
 #include "tests/support/ownport.h"
 
 #include <QProcess>
 #include <QUrl>
 
 #include <csignal>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 
 namespace daybook {
@@ -24,7 +24,6 @@ public:
           m_moreOptions(moreOptions)
     {
         m_process.setProgram(QStringLiteral(DAYBOOK_SERVER_PROGRAM));
-        m_process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
         m_process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     }
     ~ServerProcess() { kill(); }
@@ -103,7 +102,7 @@ public:
     /// Works whether the server is running or not.
     int run(const QStringList &command, const QByteArray &input = {}) const
     {
-        QProcess process;
+        ChildProcess process;
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         process.setProcessEnvironment(m_environment);
         process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
@@ -123,7 +122,7 @@ public:
 private:
     static constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
 
-    QProcess m_process;
+    ChildProcess m_process;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
     QString m_database;
     QStringList m_moreOptions;

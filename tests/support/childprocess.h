@@ -1,0 +1,23 @@
+#pragma once
+
+#include <QProcess>
+
+#include <csignal>
+#include <sys/prctl.h>
+
+namespace daybook {
+
+/// A process that is killed when the thread that started it ends, even if the test crashes.
+///
+/// The modifier also makes Qt call fork() instead of clone(). After Qt's clone() call, ThreadSanitizer no
+/// longer tracks the locks and signals of the calling thread.
+class ChildProcess final : public QProcess
+{
+public:
+    ChildProcess()
+    {
+        setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
+    }
+};
+
+} // namespace daybook
