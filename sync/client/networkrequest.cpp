@@ -127,7 +127,11 @@ void NetworkRequest::deliver()
     TransportReply reply = head();
     if (error != QNetworkReply::NoError)
         reply.errorText = m_reply->errorString();
-    if (isComplete(error, reply.status)) {
+    // Qt 6.4 can report a truncated body as complete if the connection closes before Qt has read the body.
+    const bool isTruncated =
+        error == QNetworkReply::NoError && reply.status != 204 &&
+        m_reply->bytesAvailable() < m_reply->header(QNetworkRequest::ContentLengthHeader).toLongLong();
+    if (isComplete(error, reply.status) && !isTruncated) {
         reply.end = End::Complete;
         reply.body = m_reply->readAll();
     } else {
