@@ -28,6 +28,10 @@ add_library(daybook_server_process STATIC support/postgresqlserver.cpp)
 target_link_libraries(daybook_server_process PUBLIC daybook_options Qt6::Network Qt6::Test)
 target_compile_definitions(daybook_server_process PUBLIC
   DAYBOOK_SERVER_PROGRAM="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/daybook-server")
+if(DAYBOOK_SANITIZE MATCHES thread)
+  target_sources(daybook_server_process INTERFACE support/tsanclone.cpp)
+  set_source_files_properties(support/tsanclone.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 
 # Runs the server's request handlers in the test process.
 add_library(daybook_service_fixture STATIC server/conversation.cpp server/servicefixture.cpp)

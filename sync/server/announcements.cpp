@@ -34,13 +34,12 @@ Announcements::Announcements(const QString &address, Hear hear) : m_address(addr
 
 Announcements::~Announcements()
 {
-    const auto end = [this] {
+    QMetaObject::invokeMethod(&m_timer, [this] {
         m_timer.stop();
         tellAll();
         m_database.reset();
-    };
-    QMetaObject::invokeMethod(&m_timer, end, Qt::BlockingQueuedConnection);
-    m_thread.quit();
+        m_thread.quit();
+    });
     m_thread.wait();
 }
 

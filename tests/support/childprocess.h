@@ -8,9 +8,6 @@
 namespace daybook {
 
 /// A process that is killed when the thread that started it ends, even if the test crashes.
-///
-/// The modifier also makes Qt call fork() instead of clone(). After Qt's clone() call, ThreadSanitizer no
-/// longer tracks the locks and signals of the calling thread.
 class ChildProcess final : public QProcess
 {
 public:
