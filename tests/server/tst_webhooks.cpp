@@ -284,7 +284,7 @@ private Q_SLOTS:
     void whoeverEndsWaitsForTheSilentAtRest()
     {
         m_fixture->stop();
-        m_fixture->options.webhooks.patience = 1s;
+        m_fixture->options.webhooks.patience = 4s;
         m_fixture->start();
         ScriptedServer silent({Answer{}});
         QVERIFY(service().addWebhook(hook(silent), {}));
@@ -295,7 +295,7 @@ private Q_SLOTS:
         m_fixture->stop();
         const std::clock_t used = std::clock() - before;
         m_fixture->start();
-        QVERIFY(used < CLOCKS_PER_SEC / 4);
+        QVERIFY(used < CLOCKS_PER_SEC); // Busy waiting would use the processor for the whole timeout.
         QCOMPARE(waiting(), 1);
     }
 
