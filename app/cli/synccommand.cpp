@@ -90,7 +90,9 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
     if (!entries)
         return fail(entries.error());
     // Each failed operation blocks one entry, including the operations that are queued behind it.
-    if (entries->notSynced > summary->needAttention() + summary->conflict) {
+    // Another process may have written between the two reads, so the entry count only refines the summary.
+    const qint64 failed = summary->needAttention() + summary->conflict;
+    if (summary->waiting() > 0 && (failed == 0 || entries->notSynced > failed)) {
         if (!facts.lastErrorDetail.isEmpty())
             printError(QStringLiteral("daybook-cli: %1\n").arg(toSingleLine(facts.lastErrorDetail)));
         return ExitCode::StillWaiting;
