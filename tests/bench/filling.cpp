@@ -164,8 +164,9 @@ SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 
     const auto operations = inPieces(connection, account, count, QStringLiteral(R"(
 INSERT INTO offline_operations (operation_id, account_id, local_entity_id, operation_type, payload_version,
     payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at, completed_at)
-SELECT randomblob(16), account_id, local_id, 1, 1, zeroblob(180), randomblob(32), ?4, 1, ?5, ?6, ?7, ?8
-FROM entries WHERE account_id = ?1 AND recorded_at BETWEEN ?2 AND ?3 AND deleted = 0)"),
+WITH given (account, first, last) AS (VALUES (?, ?, ?))
+SELECT randomblob(16), account_id, local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
+FROM given, entries WHERE account_id = account AND recorded_at BETWEEN first AND last AND deleted = 0)"),
                                      state, waitStartedAt, waitLength, now, completedAt);
     return operations ? Result<void>() : operations.error();
 }

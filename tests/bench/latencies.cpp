@@ -86,6 +86,8 @@ Result<double> timeSaveDuringPurge(const QString &path)
     }
     if (const auto purged = purge.get(); !purged)
         return purged.error();
+    if (saves.count() == 0)
+        return Error{ErrorKind::Internal, QStringLiteral("the purge ended before the first save")};
     return saves.percentile(100);
 }
 
