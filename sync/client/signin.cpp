@@ -71,7 +71,7 @@ bool isTokenRejected(const TransportReply &reply)
 /// Shortens the timeout, because daybook-cli waits for the result of a sign-out before it exits.
 TransportRequest withSignOutTimeout(TransportRequest request)
 {
-    request.deadline = std::chrono::seconds(5);
+    request.deadline = std::chrono::milliseconds(2500);
     return request;
 }
 

@@ -40,7 +40,7 @@ public:
     /// Revokes the session of \p tokens, refreshing it first if the access token has expired.
     ///
     /// Emits signedOut() if the server revoked the session or no longer accepts its tokens, otherwise
-    /// failed(). Each request times out after 5 s.
+    /// failed(). Each request times out after 2.5 s.
     void signOut(const QString &serverOrigin, const TokenPair &tokens);
 
 Q_SIGNALS:
