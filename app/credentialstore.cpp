@@ -1,8 +1,7 @@
 #include "app/credentialstore.h"
 
-#include "app/keychain.h"
-
 #include <QCryptographicHash>
+#include <QDebug>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -71,7 +70,6 @@ CredentialStore::CredentialStore(CredentialPlace place, QObject *parent)
 
 void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> done)
 {
-    m_mayBeInKeychain = false;
     // Memory and file hold something only where the keychain took the latest pair no more: an older one in it
     // would be refused, and its use end the session.
     const std::optional<TokenPair> remembered = m_place.memory->tokens();
@@ -81,45 +79,74 @@ void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)>
             this, [kept, done = std::move(done)] { done(kept); }, Qt::QueuedConnection);
         return;
     }
-    readFromKeychain(this, m_key, [this, done = std::move(done)](const KeychainAnswer &answer) {
-        m_mayBeInKeychain = answer.ok || answer.isDenied;
+    m_place.keychain.read(this, m_key, [this, done = std::move(done)](const KeychainAnswer &answer) {
+        if (answer.ok)
+            createKeychainMarker();
         done(answer.ok ? fromBytes(answer.secret, m_place.serverAccountId) : std::nullopt);
     });
 }
 
 void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<void>)> done)
 {
-    writeToKeychain(this, m_key, toBytes(tokens, m_place.serverAccountId),
-                    [this, tokens, done = std::move(done)](const KeychainAnswer &answer) {
-                        m_persistent = answer.ok;
-                        if (answer.ok) {
-                            m_place.memory->setTokens(std::nullopt);
-                            QFile::remove(m_filePath);
-                            done({});
-                        } else if (m_place.fileAllowed || QFileInfo::exists(m_filePath)) {
-                            const auto stored = storeInFile(tokens);
-                            m_persistent = stored.ok();
-                            done(stored);
-                        } else {
-                            m_place.memory->setTokens(tokens);
-                            done({});
-                        }
-                    });
+    m_place.keychain.write(this, m_key, toBytes(tokens, m_place.serverAccountId),
+                           [this, tokens, done = std::move(done)](const KeychainAnswer &answer) {
+                               m_persistent = answer.ok;
+                               if (answer.ok) {
+                                   createKeychainMarker();
+                                   m_place.memory->setTokens(std::nullopt);
+                                   QFile::remove(m_filePath);
+                                   done({});
+                               } else if (m_place.fileAllowed || QFileInfo::exists(m_filePath)) {
+                                   const auto stored = storeInFile(tokens);
+                                   m_persistent = stored.ok();
+                                   done(stored);
+                               } else {
+                                   m_place.memory->setTokens(tokens);
+                                   done({});
+                               }
+                           });
 }
 
 void CredentialStore::clear(std::function<void(Result<void>)> done)
 {
     m_place.memory->setTokens(std::nullopt);
-    const bool removed = !QFileInfo::exists(m_filePath) || QFile::remove(m_filePath);
-    removeFromKeychain(this, m_key, [this, removed, done = std::move(done)](const KeychainAnswer &answer) {
-        if (!removed)
-            done(Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)});
-        else if (!answer.ok && m_mayBeInKeychain)
-            done(
-                Error{ErrorKind::Credentials, QStringLiteral("cannot remove the session from the keychain")});
-        else
-            done({});
+    Result<void> fileRemoval;
+    if (QFileInfo::exists(m_filePath) && !QFile::remove(m_filePath))
+        fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)};
+    const auto removeEntry = [this, fileRemoval, done] {
+        m_place.keychain.remove(this, m_key,
+                                [fileRemoval, done](const KeychainAnswer &) { done(fileRemoval); });
+    };
+    if (!QFileInfo::exists(keychainMarkerPath())) {
+        removeEntry();
+        return;
+    }
+    // Overwrite the tokens first. If the keychain is locked, libsecret reports an error for a write but not
+    // for a removal.
+    m_place.keychain.write(this, m_key, "{}", [this, removeEntry, done](const KeychainAnswer &answer) {
+        if (!answer.ok) {
+            done(Error{ErrorKind::Credentials,
+                       QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
+                                      "then start Daybook or sign in to retry the removal")});
+            return;
+        }
+        QFile::remove(keychainMarkerPath());
+        removeEntry();
     });
+}
+
+void CredentialStore::createKeychainMarker() const
+{
+    QFile marker(keychainMarkerPath());
+    QDir().mkpath(QFileInfo(marker).absolutePath());
+    // The session is usable without the marker, and the next load() tries again.
+    if (!marker.exists() && !marker.open(QIODevice::WriteOnly))
+        qWarning() << "Cannot create" << marker.fileName() << marker.errorString();
+}
+
+QString CredentialStore::keychainMarkerPath() const
+{
+    return QFileInfo(m_filePath).dir().filePath(m_key + QStringLiteral(".keychain"));
 }
 
 QString CredentialStore::refreshLockPath() const

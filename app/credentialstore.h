@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/keychain.h"
 #include "sync/client/credentials.h"
 
 #include <QObject>
@@ -29,6 +30,7 @@ struct CredentialPlace
     QString serverAccountId;
     bool fileAllowed = false; ///< the person agreed to a file where there is no keychain
     std::shared_ptr<TokenMemory> memory = std::make_shared<TokenMemory>();
+    Keychain keychain = {};
 };
 
 /// Keeps the session of one account: in the system's keychain; where there is none, in a 0600 file outside
@@ -43,8 +45,8 @@ public:
 
     void load(std::function<void(Result<std::optional<TokenPair>>)> done) override;
     void store(const TokenPair &tokens, std::function<void(Result<void>)> done) override;
-    /// Removes the tokens. Call load() first: its result distinguishes a failed keychain deletion, which is
-    /// an error, from a system without a keychain.
+    /// Removes the tokens. Fails if the file cannot be removed, or if the tokens were stored in a keychain
+    /// that is now locked or unreachable.
     void clear(std::function<void(Result<void>)> done) override;
     QString refreshLockPath() const override;
 
@@ -54,13 +56,15 @@ public:
 private:
     Result<std::optional<TokenPair>> loadFromFile() const;
     Result<void> storeInFile(const TokenPair &tokens);
+    /// Creates an empty file which records that the keychain holds this session. The keychain cannot provide
+    /// this information while it is locked or unreachable.
+    void createKeychainMarker() const;
+    QString keychainMarkerPath() const;
 
     CredentialPlace m_place;
     QString m_key;
     QString m_filePath;
     bool m_persistent = false;
-    /// True if the last load() found tokens in the keychain, or needed the keychain and was denied access.
-    bool m_mayBeInKeychain = false;
 };
 
 } // namespace daybook

@@ -33,9 +33,7 @@ void ask(QObject *context, const KeychainHandler &done, MakeJob makeJob, Read re
         auto *job = makeJob();
         QObject::connect(job, &QKeychain::Job::finished, job, [relay, job, read] {
             const bool ok = job->error() == QKeychain::NoError;
-            const bool isDenied =
-                job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser;
-            Q_EMIT relay->answered({ok, ok ? read(*job) : QByteArray(), isDenied});
+            Q_EMIT relay->answered({ok, ok ? read(*job) : QByteArray()});
         });
         job->start();
     };

@@ -14,9 +14,6 @@ struct KeychainAnswer
 {
     bool ok = false;
     QByteArray secret; ///< of a reading
-    /// True if a keychain exists and denied the request. A failure without this flag is ambiguous, because
-    /// some backends report a missing keychain service as a generic error.
-    bool isDenied = false;
 };
 
 using KeychainHandler = std::function<void(const KeychainAnswer &)>;
@@ -28,5 +25,13 @@ void readFromKeychain(QObject *context, const QString &key, const KeychainHandle
 void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
                      const KeychainHandler &done);
 void removeFromKeychain(QObject *context, const QString &key, const KeychainHandler &done);
+
+/// The keychain operations. The defaults use the system keychain; tests replace them.
+struct Keychain
+{
+    std::function<decltype(readFromKeychain)> read = readFromKeychain;
+    std::function<decltype(writeToKeychain)> write = writeToKeychain;
+    std::function<decltype(removeFromKeychain)> remove = removeFromKeychain;
+};
 
 } // namespace daybook

@@ -22,7 +22,8 @@ namespace {
 
 void warnIfNotRevoked(const Account &account, const SessionEnd::Outcome &outcome)
 {
-    if (outcome.isRevoked)
+    // The caller reports tokens that could be neither read nor removed.
+    if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
         return;
     printError(QStringLiteral("daybook-cli: warning: the session of %1 may still be valid, because %2. To "
                               "end all sessions, ask the server administrator to reset the password.\n")

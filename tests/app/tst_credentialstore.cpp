@@ -10,7 +10,7 @@
 
 namespace daybook::tst_credentialstore {
 
-/// Without a keychain, as on a server or in CI: the file and the memory.
+/// Tests token storage in memory, in a file and in a fake keychain.
 class TestCredentialStore : public QObject
 {
     Q_OBJECT
@@ -23,6 +23,10 @@ private Q_SLOTS:
     void keepsAccountsApart();
     void anotherAccountsSessionIsNotUsed();
     void forgets();
+    void clearFailsUntilKeychainIsUnlocked_data();
+    void clearFailsUntilKeychainIsUnlocked();
+    void clearSucceedsIfUserDeletedKeychainEntry();
+    void clearIgnoresLockedKeychainThatWasNeverUsed();
     void saysWhyTheFileCannotBeWritten();
     void answersSeveralThreadsAtOnce();
 
@@ -30,6 +34,7 @@ private:
     CredentialPlace place(const char *accountId, bool fileAllowed) const;
     static std::optional<TokenPair> load(CredentialStore &store);
     static Result<void> keep(CredentialStore &store, const TokenPair &tokens);
+    static Result<void> clear(CredentialStore &store);
     QStringList files() const;
 
     std::unique_ptr<QTemporaryDir> m_home;
@@ -39,6 +44,33 @@ namespace {
 
 const TokenPair first{QStringLiteral("access-1"), QStringLiteral("refresh-1")};
 const TokenPair second{QStringLiteral("access-2"), QStringLiteral("refresh-2")};
+
+/// Behaves like QtKeychain with GNOME Keyring. While the keychain is locked, reading finds nothing, writing
+/// fails, and removing reports success without removing the secret.
+struct FakeKeychain
+{
+    bool isLocked = false;
+    QHash<QString, QByteArray> secrets;
+
+    CredentialPlace attachTo(CredentialPlace place)
+    {
+        place.keychain.read = [this](QObject *, const QString &key, const KeychainHandler &done) {
+            done(isLocked ? KeychainAnswer{} : KeychainAnswer{secrets.contains(key), secrets.value(key)});
+        };
+        place.keychain.write = [this](QObject *, const QString &key, const QByteArray &secret,
+                                      const KeychainHandler &done) {
+            if (!isLocked)
+                secrets.insert(key, secret);
+            done({!isLocked, {}});
+        };
+        place.keychain.remove = [this](QObject *, const QString &key, const KeychainHandler &done) {
+            if (!isLocked)
+                secrets.remove(key);
+            done({true, {}});
+        };
+        return place;
+    }
+};
 
 } // namespace
 
@@ -69,6 +101,14 @@ Result<void> TestCredentialStore::keep(CredentialStore &store, const TokenPair &
     store.store(tokens, [&answer](const Result<void> &stored) { answer = stored; });
     [&answer] { WAIT_VERIFY(answer.has_value()); }();
     return answer.value_or(Result<void>(Error{}));
+}
+
+Result<void> TestCredentialStore::clear(CredentialStore &store)
+{
+    std::optional<Result<void>> result;
+    store.clear([&result](const Result<void> &cleared) { result = cleared; });
+    [&result] { WAIT_VERIFY(result.has_value()); }();
+    return result.value_or(Result<void>(Error{}));
 }
 
 QStringList TestCredentialStore::files() const
@@ -151,10 +191,59 @@ void TestCredentialStore::forgets()
 {
     CredentialStore store(place("a", true));
     QVERIFY(keep(store, first));
-    bool cleared = false;
-    store.clear([&cleared](const Result<void> &done) { cleared = done.ok(); });
-    WAIT_VERIFY(cleared);
+    QVERIFY(clear(store));
     QCOMPARE(load(store), std::nullopt);
+    QVERIFY(files().isEmpty());
+}
+
+void TestCredentialStore::clearFailsUntilKeychainIsUnlocked_data()
+{
+    QTest::addColumn<bool>("hasMarker");
+    QTest::newRow("new session") << true;
+    QTest::newRow("session stored without a marker file") << false;
+}
+
+void TestCredentialStore::clearFailsUntilKeychainIsUnlocked()
+{
+    QFETCH(bool, hasMarker);
+    FakeKeychain keychain;
+    CredentialStore store(keychain.attachTo(place("a", false)));
+    QVERIFY(keep(store, first));
+    if (!hasMarker) {
+        QVERIFY(QDir(m_home->path()).removeRecursively());
+        QCOMPARE(load(store), first);
+    }
+
+    keychain.isLocked = true;
+    CredentialStore restarted(keychain.attachTo(place("a", false)));
+    QCOMPARE(load(restarted), std::nullopt);
+    QVERIFY(!clear(restarted));
+    QVERIFY(!clear(restarted));
+
+    keychain.isLocked = false;
+    QCOMPARE(load(restarted), first);
+    QVERIFY(clear(restarted));
+    QVERIFY(keychain.secrets.isEmpty());
+    QVERIFY(files().isEmpty());
+}
+
+void TestCredentialStore::clearSucceedsIfUserDeletedKeychainEntry()
+{
+    FakeKeychain keychain;
+    CredentialStore store(keychain.attachTo(place("a", false)));
+    QVERIFY(keep(store, first));
+    keychain.secrets.clear();
+    QVERIFY(clear(store));
+    QVERIFY(keychain.secrets.isEmpty());
+}
+
+void TestCredentialStore::clearIgnoresLockedKeychainThatWasNeverUsed()
+{
+    FakeKeychain keychain;
+    keychain.isLocked = true;
+    CredentialStore store(keychain.attachTo(place("a", true)));
+    QVERIFY(keep(store, first));
+    QVERIFY(clear(store));
     QVERIFY(files().isEmpty());
 }
 
