@@ -4,9 +4,9 @@
 
 #include <QFile>
 
-#include <grp.h>
 #include <pwd.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 namespace daybook {
@@ -72,8 +72,11 @@ void PostgresqlServer::prepare(QProcess &process, const QString &program, const 
     process.setArguments(arguments);
     process.setWorkingDirectory(m_folder.path());
     process.setChildProcessModifier([user = unprivilegedUser()] {
+        // Use the system calls directly. The glibc wrappers lock the thread list, and deadlock if another
+        // thread held that lock when QProcess cloned the process.
         if (user != nullptr &&
-            (setgroups(0, nullptr) != 0 || setgid(user->pw_gid) != 0 || setuid(user->pw_uid) != 0))
+            (syscall(SYS_setgroups, 0, nullptr) != 0 || syscall(SYS_setgid, user->pw_gid) != 0 ||
+             syscall(SYS_setuid, user->pw_uid) != 0))
             _exit(1);
         prctl(PR_SET_PDEATHSIG, SIGQUIT);
     });
