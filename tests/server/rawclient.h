@@ -36,6 +36,8 @@ public:
         : m_socket(std::make_unique<QTcpSocket>()),
           m_patience(patience)
     {
+        // Without a limit, the socket reads a whole response whenever the test runs the event loop.
+        m_socket->setReadBufferSize(64 * 1024);
         m_socket->connectToHost(url.host(), static_cast<quint16>(url.port()));
         m_connected = m_socket->waitForConnected(patience);
     }

@@ -359,7 +359,7 @@ private Q_SLOTS:
         server.answerWith({200, "text/plain", {}, QByteArray(size, 'a')});
         RawClient client(server.url());
         client.send(get("/"));
-        WAIT_COMPARE(server.seen().size(), 1);
+        QVERIFY(client.waitForInput(testTimeoutMs));
         server.http().drain(1h); // returns only after the write timeout has closed the connection
         QVERIFY(client.receive().body.size() < size);
     }
