@@ -251,13 +251,14 @@ private Q_SLOTS:
             QStringList note{text()};
             while (isSynced && note.size() < 100) // what stays needs more than one piece
                 note += text();
-            const ClientEntryId id =
-                must(m_world->store->addEntry(fieldsWith(i, note.join(QLatin1Char(' ')))));
+            const EntryFields fields = fieldsWith(i, note.join(QLatin1Char(' ')));
+            must(m_world->store->addEntry(fields));
             if (isSynced)
-                play(*m_world, id, QStringLiteral("lease ok"));
+                m_world->confirm(m_world->lease(), serverHas(1, fields));
             else
                 words += note.first().toLatin1().last(8); // the index leaves out how its neighbour begins
         }
+        QCOMPARE(m_world->audited(), QString());
         QVERIFY(!found(words).isEmpty());
         QCOMPARE(must(m_handover->discard(must(m_handover->unsynced()))), words.size());
         QVERIFY(!found(words).isEmpty());
