@@ -10,14 +10,13 @@ namespace daybook {
 
 namespace {
 
-constexpr qsizetype pageSize = 4096; // SQLite's own, which every store has
 constexpr qsizetype firstPageHeader = 100;
 constexpr char tableLeaf = 0x0d;
 /// What a cell has of a longer payload stays on its page; the rest follows on pages that begin with the
 /// number of the next one.
-constexpr qint64 mostOnPage = pageSize - 35;
-constexpr qint64 leastOnPage = (pageSize - 12) * 32 / 255 - 23;
-constexpr qint64 onNextPage = pageSize - 4;
+constexpr qint64 mostOnPage = databasePageSize - 35;
+constexpr qint64 leastOnPage = (databasePageSize - 12) * 32 / 255 - 23;
+constexpr qint64 onNextPage = databasePageSize - 4;
 
 /// Reads numbers one after the other, and nothing beyond the end.
 class Cursor
@@ -113,7 +112,7 @@ LeafPages::LeafPages(const QString &path) : m_file(path)
 
 QByteArray LeafPages::page(qint64 number)
 {
-    return m_file.seek((number - 1) * pageSize) ? m_file.read(pageSize) : QByteArray();
+    return m_file.seek((number - 1) * databasePageSize) ? m_file.read(databasePageSize) : QByteArray();
 }
 
 /// Empty where a part of it is missing.
@@ -126,7 +125,7 @@ QByteArray LeafPages::payload(const QByteArray &page, qsizetype at, qint64 size)
     qint64 next = qint64(Cursor(page, at + all.size()).big(4));
     while (next > 0 && all.size() < size) {
         const QByteArray more = this->page(next);
-        if (more.size() < pageSize)
+        if (more.size() < databasePageSize)
             return {};
         next = qint64(Cursor(more, 0).big(4));
         all += more.mid(4, size - all.size());
@@ -136,13 +135,13 @@ QByteArray LeafPages::payload(const QByteArray &page, qsizetype at, qint64 size)
 
 void LeafPages::read(const std::function<void(qint64, const QVariantList &)> &take)
 {
-    for (qint64 number = 1; number <= m_file.size() / pageSize; ++number) {
+    for (qint64 number = 1; number <= m_file.size() / databasePageSize; ++number) {
         const QByteArray page = this->page(number);
         const qsizetype start = number == 1 ? firstPageHeader : 0;
-        if (page.size() < pageSize || page[start] != tableLeaf)
+        if (page.size() < databasePageSize || page[start] != tableLeaf)
             continue;
         const auto cells = qsizetype(Cursor(page, start + 3).big(2));
-        for (qsizetype cell = 0; cell < cells && start + 8 + 2 * cell < pageSize; ++cell) {
+        for (qsizetype cell = 0; cell < cells && start + 8 + 2 * cell < databasePageSize; ++cell) {
             Cursor cursor(page, qsizetype(Cursor(page, start + 8 + 2 * cell).big(2)));
             const qint64 size = cursor.variable();
             const qint64 row = cursor.variable();

@@ -7,6 +7,9 @@
 
 namespace daybook {
 
+/// The page size of every Daybook database in bytes, which is SQLite's default.
+inline constexpr qsizetype databasePageSize = 4096;
+
 /// The rows of tables as the pages of an SQLite file hold them, found without whatever leads to them
 /// (https://www.sqlite.org/fileformat2.html): what is left where that is damaged.
 class LeafPages

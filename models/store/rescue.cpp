@@ -20,7 +20,6 @@ namespace daybook {
 
 namespace {
 
-constexpr qsizetype pageSize = 4096; // SQLite's own, which every store has
 /// Where the first page says for which change its number of pages holds.
 constexpr qsizetype validFor = 92;
 
@@ -174,7 +173,8 @@ Result<void> keepStrangers(Connection &connection)
 /// Holds the damaged file for itself until the connection ends; which schema it has.
 Result<int> attach(Connection &connection, const QString &damaged)
 {
-    if (QFileInfo(damaged).size() < pageSize) // SQLite would begin a new one, and throw its journal away
+    if (QFileInfo(damaged).size() <
+        databasePageSize) // SQLite would begin a new one, and throw its journal away
         return damagedRow(QStringLiteral("%1 was emptied").arg(damaged));
     if (const auto attached = execute(connection, QStringLiteral("ATTACH ? AS damaged"), damaged); !attached)
         return attached.error();
@@ -249,10 +249,10 @@ bool copyPages(const QString &from, const QString &to)
     QFile target(to);
     if (!source.open(QIODevice::ReadOnly | QIODevice::Unbuffered) || !target.open(QIODevice::WriteOnly))
         return false;
-    for (qint64 place = 0; place < source.size(); place += pageSize) {
-        QByteArray page = source.seek(place) ? source.read(pageSize) : QByteArray();
+    for (qint64 place = 0; place < source.size(); place += databasePageSize) {
+        QByteArray page = source.seek(place) ? source.read(databasePageSize) : QByteArray();
         if (page.isEmpty())
-            page = QByteArray(pageSize, '\0');
+            page = QByteArray(databasePageSize, '\0');
         if (target.write(page) != page.size())
             return false;
     }
@@ -277,8 +277,8 @@ Result<void> copyWithNewBeginning(const QString &damaged, const QString &copy)
     if (!from.open(QIODevice::ReadOnly) || !to.open(QIODevice::ReadWrite))
         return noRoom;
     const qint64 size = to.size();
-    for (qint64 place = 0; place < from.size(); place += pageSize) {
-        QByteArray page = from.read(pageSize);
+    for (qint64 place = 0; place < from.size(); place += databasePageSize) {
+        QByteArray page = from.read(databasePageSize);
         if (place == 0)
             page.replace(validFor, 4, QByteArray(4, '\0')); // its length is that of another file
         if (place == 0 || place >= size || page.contains("CREATE ")) {

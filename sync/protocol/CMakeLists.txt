@@ -9,11 +9,10 @@ add_library(daybook_protocol STATIC
   fingerprint.cpp fingerprint.h
   jsonreader.cpp jsonreader.h
   jsonwriter.cpp jsonwriter.h
+  membernames.h
   memberreader.cpp memberreader.h
   messages.h
   problem.cpp problem.h
   sessionmessages.cpp)
 target_link_libraries(daybook_protocol PUBLIC daybook_domain Qt6::Core PRIVATE Boost::json)
-# Each of these files names the members of its messages for itself.
-set_target_properties(daybook_protocol PROPERTIES UNITY_BUILD OFF)
 daybook_use_pch(core daybook_protocol)

@@ -1,6 +1,7 @@
 #include "sync/protocol/batchmessages.h"
 
 #include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/membernames.h"
 #include "sync/protocol/memberreader.h"
 
 namespace daybook {
@@ -13,8 +14,6 @@ constexpr QLatin1StringView operationId("operationId");
 constexpr QLatin1StringView method("method");
 constexpr QLatin1StringView path("path");
 constexpr QLatin1StringView ifMatch("ifMatch");
-constexpr QLatin1StringView clientEntryId("clientEntryId");
-constexpr QLatin1StringView status("status");
 constexpr QLatin1StringView headers("headers");
 constexpr QLatin1StringView content("body");
 
@@ -37,7 +36,7 @@ QByteArray readBody(MemberReader &members)
 ClientEntryId entryNamedBy(const JsonValue &text)
 {
     MemberReader members(text);
-    return members.entryId(clientEntryId);
+    return members.entryId(member::clientEntryId);
 }
 
 BatchElement readOperation(const JsonValue &value)
@@ -69,7 +68,7 @@ BatchResult readResult(MemberReader &members)
 {
     BatchResult result;
     result.operationId = readOptional(members, operationId);
-    result.status = static_cast<int>(members.integer(status, 100, 599));
+    result.status = static_cast<int>(members.integer(member::status, 100, 599));
     if (const JsonValue *object = members.object(headers)) {
         for (const JsonMember &line : std::get<JsonObject>(object->content))
             if (const auto *text = std::get_if<QString>(&line.value.content))
@@ -122,7 +121,7 @@ QByteArray encodeBatchResults(const std::vector<BatchResult> &batch)
         elements.append(
             JsonWriter()
                 .json(operationId, result.operationId.isNull() ? none : jsonString(result.operationId))
-                .number(status, result.status)
+                .number(member::status, result.status)
                 .json(headers, headerObject(result))
                 .json(content, result.body.isEmpty() ? none : result.body)
                 .object());

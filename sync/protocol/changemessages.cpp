@@ -2,6 +2,7 @@
 
 #include "sync/protocol/entrymembers.h"
 #include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/membernames.h"
 #include "sync/protocol/memberreader.h"
 
 namespace daybook {
@@ -11,8 +12,6 @@ namespace {
 constexpr QLatin1StringView changes("changes");
 constexpr QLatin1StringView nextCursor("nextCursor");
 constexpr QLatin1StringView hasMore("hasMore");
-constexpr QLatin1StringView clientEntryId("clientEntryId");
-constexpr QLatin1StringView version("version");
 constexpr QLatin1StringView deleted("deleted");
 
 RemoteChange readChange(MemberReader &members)
@@ -23,8 +22,8 @@ RemoteChange readChange(MemberReader &members)
         change.entry = readEntry(members);
         return change;
     }
-    change.entry.clientEntryId = members.entryId(clientEntryId);
-    change.entry.version = members.integer(version, 1);
+    change.entry.clientEntryId = members.entryId(member::clientEntryId);
+    change.entry.version = members.integer(member::version, 1);
     return change;
 }
 
@@ -34,8 +33,8 @@ QByteArray encodeChange(const RemoteChange &change)
 {
     JsonWriter writer;
     if (change.deleted)
-        writer.text(clientEntryId, change.entry.clientEntryId.toString())
-            .number(version, change.entry.version);
+        writer.text(member::clientEntryId, change.entry.clientEntryId.toString())
+            .number(member::version, change.entry.version);
     else
         writeEntry(writer, change.entry);
     return writer.flag(deleted, change.deleted).object();

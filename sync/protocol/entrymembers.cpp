@@ -1,6 +1,7 @@
 #include "sync/protocol/entrymembers.h"
 
 #include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/membernames.h"
 #include "sync/protocol/memberreader.h"
 
 namespace daybook {
@@ -8,8 +9,6 @@ namespace daybook {
 namespace {
 
 constexpr QLatin1StringView entryId("entryId");
-constexpr QLatin1StringView clientEntryId("clientEntryId");
-constexpr QLatin1StringView version("version");
 constexpr QLatin1StringView createdAt("createdAt");
 constexpr QLatin1StringView updatedAt("updatedAt");
 constexpr QLatin1StringView value("value");
@@ -41,8 +40,8 @@ EntryResource readEntry(MemberReader &members)
 {
     EntryResource entry;
     entry.entryId = members.text(entryId);
-    entry.clientEntryId = members.entryId(clientEntryId);
-    entry.version = members.integer(version, 1);
+    entry.clientEntryId = members.entryId(member::clientEntryId);
+    entry.version = members.integer(member::version, 1);
     entry.fields = readFields(members);
     entry.createdAt = members.time(createdAt).instant;
     entry.updatedAt = members.time(updatedAt).instant;
@@ -52,8 +51,8 @@ EntryResource readEntry(MemberReader &members)
 void writeEntry(JsonWriter &writer, const EntryResource &entry)
 {
     writer.text(entryId, entry.entryId);
-    writer.text(clientEntryId, entry.clientEntryId.toString());
-    writer.number(version, entry.version);
+    writer.text(member::clientEntryId, entry.clientEntryId.toString());
+    writer.number(member::version, entry.version);
     writeFields(writer, entry.fields);
     writer.time(createdAt, entry.createdAt);
     writer.time(updatedAt, entry.updatedAt);

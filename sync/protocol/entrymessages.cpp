@@ -1,5 +1,6 @@
 #include "sync/protocol/entrymembers.h"
 #include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/membernames.h"
 #include "sync/protocol/memberreader.h"
 #include "sync/protocol/messages.h"
 
@@ -11,9 +12,6 @@ namespace daybook {
 namespace {
 
 constexpr QLatin1StringView schemaVersion("schemaVersion");
-constexpr QLatin1StringView clientEntryId("clientEntryId");
-constexpr QLatin1StringView version("version");
-constexpr QLatin1StringView status("status");
 constexpr QLatin1StringView state("state");
 constexpr QLatin1StringView completed("completed");
 constexpr QLatin1StringView operationType("operationType");
@@ -39,7 +37,7 @@ QByteArray encodeCreateEntry(const ClientEntryId &id, const EntryFields &fields)
 {
     JsonWriter writer;
     writer.number(schemaVersion, currentPayloadVersion);
-    writer.text(clientEntryId, id.toString());
+    writer.text(member::clientEntryId, id.toString());
     writeFields(writer, fields);
     return writer.object();
 }
@@ -56,7 +54,7 @@ Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body)
 {
     return decodeRequest(body, [](MemberReader &members) {
         members.schemaVersion(currentPayloadVersion);
-        const ClientEntryId id = members.entryId(clientEntryId);
+        const ClientEntryId id = members.entryId(member::clientEntryId);
         return EntryRequest{id, readFields(members)};
     });
 }
@@ -90,10 +88,10 @@ QByteArray encodeReceipt(const Receipt &receipt)
 {
     JsonWriter writer;
     writer.text(state, completed);
-    writer.number(status, receipt.status);
+    writer.number(member::status, receipt.status);
     writer.text(operationType, name(receipt.operationType));
-    writer.text(clientEntryId, receipt.clientEntryId.toString());
-    writer.number(version, receipt.version);
+    writer.text(member::clientEntryId, receipt.clientEntryId.toString());
+    writer.number(member::version, receipt.version);
     writer.time(completedAt, receipt.completedAt);
     writer.time(responseExpiresAt, receipt.responseExpiresAt);
     return writer.object();
@@ -105,10 +103,10 @@ std::optional<Receipt> decodeReceipt(const QByteArray &body)
         if (members.text(state) != completed)
             members.refuse(state, QStringLiteral("is not known"));
         Receipt receipt;
-        receipt.status = static_cast<int>(members.integer(status, 100, 599));
+        receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
         receipt.operationType = readOperationType(members);
-        receipt.clientEntryId = members.entryId(clientEntryId);
-        receipt.version = members.integer(version);
+        receipt.clientEntryId = members.entryId(member::clientEntryId);
+        receipt.version = members.integer(member::version);
         receipt.completedAt = members.time(completedAt).instant;
         receipt.responseExpiresAt = members.time(responseExpiresAt).instant;
         return receipt;
