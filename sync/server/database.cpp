@@ -44,6 +44,8 @@ QSqlQuery *Database::prepared(const char *sql, QSqlError &error)
 
 QSqlError Database::runOnce(const QString &sql) const
 {
+    if (!isOpen()) // QSqlQuery::exec() would fail without setting an error.
+        return QSqlError(QStringLiteral("The connection is closed"), {}, QSqlError::ConnectionError);
     QSqlQuery query(m_database);
     return query.exec(sql) ? QSqlError() : query.lastError();
 }

@@ -65,7 +65,7 @@ public:
 protected:
     Database(const char *driver, bool isShared);
 
-    /// Neither keeps the statement.
+    /// Executes \p sql without caching the statement. Returns an invalid QSqlError on success.
     QSqlError runOnce(const QString &sql) const;
     /// The first value of the first row.
     std::optional<int> readNumber(const char *sql) const;

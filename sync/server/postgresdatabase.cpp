@@ -102,7 +102,8 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
         return error(QStringLiteral("PostgreSQL cannot be reached: %1")
                          .arg(database->m_database.lastError().databaseText().simplified()));
     if (const QSqlError refused = database->runOnce(QLatin1StringView(session)); refused.isValid())
-        return error(QStringLiteral("PostgreSQL refuses a setting: %1.").arg(refused.nativeErrorCode()));
+        return error(
+            QStringLiteral("Cannot configure the PostgreSQL session: %1").arg(refused.text().simplified()));
     return database;
 }
 

@@ -26,6 +26,7 @@ private Q_SLOTS:
     void aLockedAccountIsToldAndNothingIsRemembered();
     void whatIsInTheWayOfOthersIsRunAgain();
     void aCrowdOfOneSessionHoldsNobodyUp();
+    void commitFailsOnClosedConnection();
     void aLostCommitIsLookedUp();
     void aCommitThatCannotBeLookedUpIsNotDenied();
     void twoMayPurgeAtOnce();
@@ -238,6 +239,14 @@ ServerReply TestPostgresql::answerWithoutTheWord(const std::function<void()> &go
         qFatal("No COMMIT waits.");
     goes();
     return answer.get();
+}
+
+void TestPostgresql::commitFailsOnClosedConnection()
+{
+    const auto database = rival("SELECT 1");
+    QVERIFY(!database->run("SELECT pg_terminate_backend(pg_backend_pid())"));
+    QVERIFY(!database->isOpen());
+    QVERIFY(database->execute("COMMIT") == Failure::Again);
 }
 
 void TestPostgresql::aLostCommitIsLookedUp()
