@@ -48,6 +48,7 @@ private:
     std::unique_ptr<Database> rival(const char *sql) const;
     ServerReply answerWithoutTheWord(const std::function<void()> &goes) const;
     void waitForLock() const;
+    void stopServer();
 
     // What waits for a standby waits for ever where a database asks for it: there is none.
     PostgresqlServer m_server{{QStringLiteral("deadlock_timeout=10ms"),
@@ -115,6 +116,14 @@ void TestPostgresql::waitForLock() const
     const QString waiting =
         QStringLiteral("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
     WAIT_COMPARE(m_one->read(waiting), QStringLiteral("1"));
+}
+
+/// The services connect on background threads, and the QPSQL driver logs libpq's errors as Qt warnings if
+/// PostgreSQL stops while a connection is being opened.
+void TestPostgresql::stopServer()
+{
+    allowQtWarnings();
+    m_server.stop();
 }
 
 void TestPostgresql::manyMayBeginOnANewDatabase()
@@ -263,7 +272,7 @@ void TestPostgresql::aLostCommitIsLookedUp()
 /// Whoever was told that nothing was done would go on without it.
 void TestPostgresql::aCommitThatCannotBeLookedUpIsNotDenied()
 {
-    verifyIsToComeAgain(answerWithoutTheWord([this] { m_server.stop(); }), "OPERATION_IN_PROGRESS");
+    verifyIsToComeAgain(answerWithoutTheWord([this] { stopServer(); }), "OPERATION_IN_PROGRESS");
     m_server.start();
     const ServerReply reply = m_one->ask(request(create("k1", "1")));
     QCOMPARE(reply.status, 201);
@@ -274,7 +283,7 @@ void TestPostgresql::theDatabaseMayGoAndComeBack()
 {
     const ServerRequest ready{"GET", "/readyz", {}, {}, {}};
     QCOMPARE(m_one->ask(ready).status, 200);
-    m_server.stop();
+    stopServer();
     verifyIsToComeAgain(m_one->ask(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
     verifyIsToComeAgain(m_one->ask(ready), "STORAGE_UNAVAILABLE");
     m_server.start();

@@ -26,6 +26,8 @@ QMap<QString, TestFactory> &registeredTests()
 }
 
 QtMessageHandler qtTestMessageHandler = nullptr;
+std::recursive_mutex warningMutex;   // failOnWarning() is not thread-safe.
+QByteArray functionAllowingWarnings; // Guarded by warningMutex.
 
 /// Fails the current test function on a Qt warning, unless the test has called QTest::ignoreMessage() for it.
 ///
@@ -36,10 +38,11 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
     if (type != QtWarningMsg && type != QtCriticalMsg)
         return qtTestMessageHandler(type, context, message);
     if (message.startsWith(u"This plugin does not support"))
-        return;                        // The offscreen platform has no window manager.
-    static std::recursive_mutex mutex; // failOnWarning() is not thread-safe.
-    const std::lock_guard lock(mutex);
-    if (!QByteArrayView(context.category).startsWith("daybook.")) {
+        return; // The offscreen platform has no window manager.
+    const std::lock_guard lock(warningMutex);
+    const bool isAllowed = QByteArrayView(context.category).startsWith("daybook.") ||
+                           functionAllowingWarnings == QTest::currentTestFunction();
+    if (!isAllowed) {
         QTest::failOnWarning(qUtf8Printable(message));
         type = QtWarningMsg; // failOnWarning() does not apply to critical messages.
     }
@@ -65,6 +68,12 @@ public:
 };
 
 } // namespace
+
+void allowQtWarnings()
+{
+    const std::lock_guard lock(warningMutex);
+    functionAllowingWarnings = QTest::currentTestFunction();
+}
 
 bool registerTest(const char *sourceFile, TestFactory factory)
 {
