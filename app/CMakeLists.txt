@@ -1,61 +1,50 @@
-# What the window's and the command line's program share.
+# Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
-  accountchoice.cpp accountchoice.h
-  accounts.cpp accounts.h
-  credentialstore.cpp credentialstore.h
-  datafolder.cpp datafolder.h
-  entryfile.cpp entryfile.h
-  importfile.cpp importfile.h
-  instancelink.cpp instancelink.h
-  jsonpieces.cpp jsonpieces.h
-  keychain.h
-  platform.cpp platform.h
-  report.cpp report.h
-  sessionend.cpp sessionend.h
-  terminationsignals.cpp terminationsignals.h)
+  io/exporter.cpp io/exporter.h
+  io/importer.cpp io/importer.h
+  platform/platform.cpp platform/platform.h
+  platform/singleinstance.cpp platform/singleinstance.h
+  platform/terminationsignals.cpp platform/terminationsignals.h
+  profile/accountregistry.cpp profile/accountregistry.h
+  profile/accountselector.cpp profile/accountselector.h
+  profile/profilepaths.cpp profile/profilepaths.h
+  profile/signoutjob.cpp profile/signoutjob.h
+  profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_domain daybook_client Qt6::Core Qt6::Network
-  PRIVATE daybook_protocol daybook_store)
-if(DAYBOOK_KEYCHAIN)
-  find_package(Qt6Keychain QUIET)
-  if(NOT Qt6Keychain_FOUND)
-    message(FATAL_ERROR "QtKeychain for Qt 6 was not found. Install it, or configure with -DDAYBOOK_KEYCHAIN=OFF.")
-  endif()
-  target_sources(daybook_profile PRIVATE keychain.cpp)
-  target_link_libraries(daybook_profile PRIVATE qt6keychain)
-else()
-  target_sources(daybook_profile PRIVATE keychain_none.cpp)
-endif()
+  PUBLIC daybook_entrystore daybook_client Qt6::Network
+  PRIVATE daybook_protocol)
 
 add_subdirectory(cli)
+if(DAYBOOK_SERVER)
+  add_subdirectory(server)
+endif()
 
-# All of the window's program but its start.
+# The desktop application without main(), so that tests can link it.
 add_library(daybook_application STATIC
-  accountrequests.cpp
+  accountcontroller.cpp
   accountsession.cpp accountsession.h
   application.cpp application.h
-  bulkwork.cpp bulkwork.h
-  diagnosticfigures.cpp diagnosticfigures.h
-  diagnostics.cpp diagnostics.h
-  entryrequests.cpp
-  filework.cpp filework.h
-  handoverwork.cpp handoverwork.h
+  entrycontroller.cpp
   preferences.cpp preferences.h
+  recoveryflow.cpp recoveryflow.h
   sessioncontroller.cpp sessioncontroller.h
-  storehelp.cpp storehelp.h
-  trendreader.cpp trendreader.h
-  workthread.cpp workthread.h)
-target_link_libraries(daybook_application PUBLIC
-  daybook_profile daybook_store daybook_items daybook_client daybook_protocol daybook_ui)
+  workthread.cpp workthread.h
+  jobs/accounttransferjob.cpp jobs/accounttransferjob.h
+  jobs/bulkeditjob.cpp jobs/bulkeditjob.h
+  jobs/diagnosticrows.cpp jobs/diagnosticrows.h
+  jobs/diagnostics.cpp jobs/diagnostics.h
+  jobs/importexportjob.cpp jobs/importexportjob.h
+  jobs/trendloader.cpp jobs/trendloader.h)
+target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui)
 if(DAYBOOK_NOTIFICATIONS)
   find_package(Qt6 REQUIRED COMPONENTS DBus)
-  target_sources(daybook_application PRIVATE notifier.cpp notifier.h)
+  target_sources(daybook_application PRIVATE platform/notifier.cpp platform/notifier.h)
   target_link_libraries(daybook_application PUBLIC Qt6::DBus)
   target_compile_definitions(daybook_application PUBLIC DAYBOOK_NOTIFICATIONS)
 endif()
 
 add_executable(daybook
-  guidedtour.cpp guidedtour.h
+  demo/guidedtour.cpp demo/guidedtour.h
   main.cpp)
 target_link_libraries(daybook PRIVATE daybook_application)
 

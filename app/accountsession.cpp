@@ -1,6 +1,6 @@
 #include "app/accountsession.h"
 
-#include "models/domain/logging.h"
+#include "sync/core/logging.h"
 
 #include <QNetworkInformation>
 

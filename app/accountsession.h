@@ -1,11 +1,11 @@
 #pragma once
 
-#include "app/credentialstore.h"
-#include "app/datafolder.h"
+#include "app/profile/profilepaths.h"
 #include "models/items/entrytablemodel.h"
-#include "models/store/accountstore.h"
+#include "models/store/entrystore.h"
+#include "sync/client/auth/credentialstore.h"
 #include "sync/client/syncservice.h"
-#include "ui/windowfacts.h"
+#include "ui/presentation/viewstate.h"
 
 #include <QObject>
 #include <QTimer>

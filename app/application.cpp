@@ -1,9 +1,9 @@
 #include "app/application.h"
 
-#include "ui/filedialogs.h"
-#include "ui/networklab.h"
-#include "ui/problemtext.h"
-#include "ui/storeproblem.h"
+#include "ui/diagnostics/databaseerrordialog.h"
+#include "ui/importexport/importexportcontroller.h"
+#include "ui/networklab/networklabdialog.h"
+#include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
 #include <QTimer>

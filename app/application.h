@@ -1,18 +1,18 @@
 #pragma once
 
-#include "app/bulkwork.h"
-#include "app/datafolder.h"
-#include "app/diagnostics.h"
-#include "app/filework.h"
-#include "app/handoverwork.h"
-#include "app/instancelink.h"
-#include "app/notifier.h"
+#include "app/jobs/accounttransferjob.h"
+#include "app/jobs/bulkeditjob.h"
+#include "app/jobs/diagnostics.h"
+#include "app/jobs/importexportjob.h"
+#include "app/jobs/trendloader.h"
+#include "app/platform/notifier.h"
+#include "app/platform/singleinstance.h"
 #include "app/preferences.h"
+#include "app/profile/profilepaths.h"
 #include "app/sessioncontroller.h"
-#include "app/trendreader.h"
-#include "models/domain/clock.h"
-#include "models/domain/random.h"
-#include "ui/mainwindow.h"
+#include "sync/core/clock.h"
+#include "sync/core/random.h"
+#include "ui/mainwindow/mainwindow.h"
 
 #include <QObject>
 

@@ -1,10 +1,10 @@
 #include "app/application.h"
-#include "app/guidedtour.h"
-#include "app/platform.h"
-#include "app/storehelp.h"
-#include "app/terminationsignals.h"
-#include "models/domain/outputcheck.h"
-#include "models/domain/text.h"
+#include "app/demo/guidedtour.h"
+#include "app/platform/platform.h"
+#include "app/platform/terminationsignals.h"
+#include "app/recoveryflow.h"
+#include "sync/core/outputcheck.h"
+#include "sync/core/text.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -1,6 +1,6 @@
 #include "app/preferences.h"
 
-#include "app/datafolder.h"
+#include "app/profile/profilepaths.h"
 
 #include <algorithm>
 

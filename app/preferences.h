@@ -1,9 +1,9 @@
 #pragma once
 
-#include "models/domain/result.h"
-#include "ui/language.h"
-#include "ui/theme.h"
-#include "ui/trendscale.h"
+#include "sync/core/result.h"
+#include "ui/chart/axisticks.h"
+#include "ui/presentation/theme.h"
+#include "ui/presentation/translations.h"
 
 #include <QSettings>
 

@@ -1,7 +1,7 @@
 #include "app/sessioncontroller.h"
 
 #include "app/preferences.h"
-#include "app/sessionend.h"
+#include "app/profile/signoutjob.h"
 
 #include <utility>
 

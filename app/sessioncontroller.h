@@ -1,9 +1,9 @@
 #pragma once
 
-#include "app/accounts.h"
 #include "app/accountsession.h"
-#include "app/datafolder.h"
-#include "sync/client/signin.h"
+#include "app/profile/accountregistry.h"
+#include "app/profile/profilepaths.h"
+#include "sync/client/auth/authclient.h"
 
 #include <QObject>
 

@@ -1,5 +1,134 @@
-add_subdirectory(protocol)
-add_subdirectory(client)
+# Value types and pure functions. Depends only on Qt Core.
+add_library(daybook_core STATIC
+  core/account.h
+  core/clock.cpp core/clock.h
+  core/decimal.cpp core/decimal.h
+  core/ids.cpp core/ids.h
+  core/logging.cpp core/logging.h
+  core/offsetdatetime.cpp core/offsetdatetime.h
+  core/outputcheck.cpp core/outputcheck.h
+  core/random.cpp core/random.h
+  core/result.h
+  core/serveraddress.cpp core/serveraddress.h
+  core/servercertificate.h
+  core/text.cpp core/text.h
+  record/attempt.cpp record/attempt.h
+  record/conflict.cpp record/conflict.h
+  record/merge.cpp record/merge.h
+  record/operation.cpp record/operation.h
+  record/recorddetails.h
+  record/recoveryreport.h
+  record/syncstate.cpp record/syncstate.h
+  testhooks/failpoint.cpp testhooks/failpoint.h
+  testhooks/mutant.cpp testhooks/mutant.h)
+target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
+
+# The messages that the client and the server exchange, and their JSON encoding.
+add_library(daybook_protocol STATIC
+  protocol/batchmessages.cpp protocol/batchmessages.h
+  protocol/changemessages.cpp protocol/changemessages.h
+  protocol/configmessages.cpp
+  protocol/endpoints.h
+  protocol/entrycodec.cpp protocol/entrycodec.h
+  protocol/fingerprint.cpp protocol/fingerprint.h
+  protocol/membernames.h
+  protocol/messages.h
+  protocol/problem.cpp protocol/problem.h
+  protocol/recordmessages.cpp
+  protocol/sessionmessages.cpp
+  protocol/json/jsonreader.cpp protocol/json/jsonreader.h
+  protocol/json/jsonwriter.cpp protocol/json/jsonwriter.h
+  protocol/json/objectreader.cpp protocol/json/objectreader.h)
+target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::json)
+
+# The client's SQLite database: records and the operation queue.
+add_library(daybook_store STATIC
+  sql/connection.cpp sql/connection.h
+  sql/migrator.cpp sql/migrator.h
+  sql/sqlerror.cpp sql/sqlerror.h
+  sql/statement.cpp sql/statement.h
+  sql/transaction.cpp sql/transaction.h
+  queue/attemptlog.cpp queue/attemptlog.h
+  queue/operationleases.cpp queue/operationleases.h
+  queue/operationqueue.cpp queue/operationqueue.h
+  queue/payload.cpp queue/payload.h
+  queue/queuemetrics.cpp queue/queuemetrics.h
+  queue/retention.cpp queue/retention.h
+  store/accountrepository.cpp store/accountrepository.h
+  store/accounttransfer.cpp store/accounttransfer.h
+  store/ftsquery.cpp store/ftsquery.h
+  store/recordtable.cpp store/recordtable.h
+  store/revisionlog.cpp store/revisionlog.h
+  store/schema.cpp store/schema.h
+  store/storecontext.cpp store/storecontext.h
+  store/syncstore.cpp store/syncstore.h
+  store/integrity/btreescanner.cpp store/integrity/btreescanner.h
+  store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h
+  store/integrity/ftscheck.cpp store/integrity/ftscheck.h
+  store/integrity/integritycheck.cpp store/integrity/integritycheck.h
+  store/integrity/queuecheck.cpp store/integrity/queuecheck.h
+  store/integrity/queuerepair.cpp store/integrity/queuerepair.h
+  store/integrity/recovery.cpp store/integrity/recovery.h
+  store/mutations/changeapplier.cpp store/mutations/changeapplier.h
+  store/mutations/coalescing.cpp store/mutations/coalescing.h
+  store/mutations/failedoperations.cpp store/mutations/failedoperations.h
+  store/mutations/mutationwriter.cpp store/mutations/mutationwriter.h
+  store/mutations/reconciler.cpp store/mutations/reconciler.h
+  store/mutations/undohistory.cpp store/mutations/undohistory.h
+  store/mutations/undowriter.cpp store/mutations/undowriter.h)
+target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)
+
+# The sync service, which sends queued operations and pulls changes on its own thread.
+add_library(daybook_client STATIC
+  client/attemptrecorder.cpp client/attemptrecorder.h
+  client/connectionmonitor.cpp client/connectionmonitor.h
+  client/idlepurge.cpp client/idlepurge.h
+  client/leaseowner.cpp client/leaseowner.h
+  client/operationbatch.cpp client/operationbatch.h
+  client/puller.cpp client/puller.h
+  client/pusher.cpp client/pusher.h
+  client/requestpool.cpp client/requestpool.h
+  client/servicestatus.h
+  client/syncphase.cpp client/syncphase.h
+  client/syncservice.cpp client/syncservice.h
+  client/syncstatemachine.cpp client/syncstatemachine.h
+  client/syncworker.cpp client/syncworker.h
+  client/auth/authclient.cpp client/auth/authclient.h
+  client/auth/credentialstore.cpp client/auth/credentialstore.h
+  client/auth/tokenprovider.cpp client/auth/tokenprovider.h
+  client/auth/tokenstore.h
+  client/network/fault.cpp client/network/fault.h
+  client/network/faultinjection.cpp client/network/faultinjection.h
+  client/network/faultreply.cpp client/network/faultreply.h
+  client/network/httpjob.cpp client/network/httpjob.h
+  client/network/networktransport.cpp client/network/networktransport.h
+  client/network/requestbuilder.cpp client/network/requestbuilder.h
+  client/network/transport.cpp client/network/transport.h
+  client/network/trustedcertificates.cpp client/network/trustedcertificates.h
+  client/retry/abstracttimer.h
+  client/retry/backoffstore.cpp client/retry/backoffstore.h
+  client/retry/eventlooptimer.cpp client/retry/eventlooptimer.h
+  client/retry/httpdate.cpp client/retry/httpdate.h
+  client/retry/outagedetector.cpp client/retry/outagedetector.h
+  client/retry/responseclassifier.cpp client/retry/responseclassifier.h
+  client/retry/retryafter.cpp client/retry/retryafter.h
+  client/retry/retrypolicy.cpp client/retry/retrypolicy.h
+  client/auth/keychain.h)
+target_link_libraries(daybook_client PUBLIC daybook_core PRIVATE daybook_store daybook_protocol Qt6::Network)
+if(DAYBOOK_KEYCHAIN)
+  find_package(Qt6Keychain QUIET)
+  if(NOT Qt6Keychain_FOUND)
+    message(FATAL_ERROR "QtKeychain for Qt 6 was not found. Install it, or configure with -DDAYBOOK_KEYCHAIN=OFF.")
+  endif()
+  target_sources(daybook_client PRIVATE client/auth/keychain.cpp)
+  target_link_libraries(daybook_client PRIVATE qt6keychain)
+else()
+  target_sources(daybook_client PRIVATE client/auth/keychain_none.cpp)
+endif()
+
+set_target_properties(daybook_store daybook_client PROPERTIES AUTOMOC ON)
+daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
+
 if(DAYBOOK_SERVER)
   add_subdirectory(server)
 endif()

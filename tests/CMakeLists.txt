@@ -2,13 +2,17 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 find_package(rapidcheck REQUIRED)
 include(support/TestGroup.cmake)
 
-daybook_test_group(domain LINK daybook_domain LABELS asan)
-daybook_test_group(protocol LINK daybook_protocol rapidcheck LABELS asan)
-daybook_test_group(store LINK daybook_store daybook_protocol rapidcheck LABELS asan)
-daybook_test_group(items WIDGETS LINK daybook_items LABELS asan) # QAbstractItemModelTester needs Qt GUI types.
-daybook_test_group(client LINK daybook_client daybook_store daybook_protocol LABELS asan)
+daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io LINK daybook_entry LABELS asan)
+daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_protocol rapidcheck LABELS asan)
+daybook_test_group(store
+  FOLDERS sync/sql sync/queue sync/store models/store
+  LINK daybook_entrystore daybook_protocol rapidcheck
+  LABELS asan)
+# QAbstractItemModelTester needs Qt GUI types.
+daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
+daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
 daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol)
-daybook_test_group(bench SOURCES bench/statistics.cpp)
+daybook_test_group(bench SOURCES bench/durations.cpp)
 
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
@@ -34,32 +38,33 @@ if(DAYBOOK_SANITIZE MATCHES thread)
 endif()
 
 # Runs the server's request handlers in the test process.
-add_library(daybook_service_fixture STATIC server/conversation.cpp server/servicefixture.cpp)
+add_library(daybook_service_fixture STATIC sync/server/twouserservice.cpp sync/server/servicefixture.cpp)
 target_link_libraries(daybook_service_fixture PUBLIC daybook_server_core daybook_server_process)
 set_target_properties(daybook_service_fixture PROPERTIES AUTOMOC ON)
 
 # Runs daybook and daybook-cli as child processes.
 find_file(DAYBOOK_FAKETIME libfaketimeMT.so.1 REQUIRED
   PATHS /usr/lib/${CMAKE_LIBRARY_ARCHITECTURE} /usr/lib64 /usr/lib PATH_SUFFIXES faketime)
-add_library(daybook_programs STATIC integration/signedin.cpp support/program.cpp)
+add_library(daybook_programs STATIC integration/systemfixture.cpp support/installation.cpp)
 target_link_libraries(daybook_programs PUBLIC daybook_server_process Qt6::Sql)
 target_compile_definitions(daybook_programs PUBLIC
   DAYBOOK_PROGRAM_FOLDER="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" DAYBOOK_FAKETIME="${DAYBOOK_FAKETIME}")
 
 # An HTTP client for a server that is known only by its address.
-add_library(daybook_blackbox STATIC blackbox/somebody.cpp blackbox/subject.cpp)
+add_library(daybook_blackbox STATIC blackbox/testuser.cpp blackbox/serverundertest.cpp)
 target_link_libraries(daybook_blackbox PUBLIC daybook_server_process)
 
 # Starts PostgreSQL and a given number of server processes for the black-box tests.
-add_executable(daybook-servers blackbox/servers.cpp ${PROJECT_SOURCE_DIR}/app/terminationsignals.cpp)
+add_executable(daybook-servers blackbox/servers.cpp ${PROJECT_SOURCE_DIR}/app/platform/terminationsignals.cpp)
 target_link_libraries(daybook-servers PRIVATE daybook_server_process)
 set_target_properties(daybook-servers PROPERTIES AUTOMOC ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
 daybook_use_pch(test_core daybook_server_process daybook_service_fixture daybook_programs daybook_blackbox daybook-servers)
 
 daybook_test_group(server
-  SOURCES server/apidescription.cpp
-  LINK daybook_service_fixture daybook_server_http rapidcheck
+  FOLDERS sync/server app/server
+  SOURCES sync/server/api/openapidocument.cpp
+  LINK daybook_service_fixture daybook_server_options rapidcheck
   PROGRAMS daybook-server
   LABELS asan tsan)
 daybook_test_group(blackbox
@@ -67,11 +72,13 @@ daybook_test_group(blackbox
   PROGRAMS daybook-server daybook-servers
   LABELS asan tsan)
 daybook_test_group(integration WIDGETS
-  SOURCES integration/twoservers.cpp
+  SOURCES integration/servercluster.cpp
+  EXCLUDE robustness/
   LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store
   PROGRAMS daybook daybook-cli daybook-server)
 daybook_test_group(robustness WIDGETS
-  SOURCES robustness/httpsystem.cpp robustness/wholesystem.cpp
+  FOLDERS integration/robustness
+  SOURCES integration/robustness/httpsystem.cpp integration/robustness/inprocesssystem.cpp
   LINK daybook_application daybook_service_fixture
   PROGRAMS daybook-server)
 if(NOT DAYBOOK_NOTIFICATIONS)
@@ -80,20 +87,20 @@ endif()
 daybook_test_group(app WIDGETS
   LINK daybook_application daybook_programs daybook_server_http rapidcheck
   PROGRAMS daybook daybook-cli daybook-server
-  EXCLUDE ${excluded_tests})
+  EXCLUDE server/ ${excluded_tests})
 
 # SQLite and PostgreSQL must behave identically.
-foreach(name batch changefeed check entries exactcontent idempotency idempotencyproperties purge sessions webhooks)
+foreach(name batch changefeed serverintegrity entrycommands exactcontent idempotency idempotencyproperties retentionjob sessions webhooks)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
-foreach(name operations requests)
+foreach(name blackboxidempotency blackboxvalidation)
   foreach(count 1 2)
     daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_${count}
       ENVIRONMENT "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers> ${count}")
   endforeach()
 endforeach()
 
-daybook_rapidcheck_parameters("max_success=10" tst_importfile)
+daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
 
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
@@ -105,10 +112,10 @@ if(DAYBOOK_FUZZ)
 endif()
 
 # A test in a folder without a group would never run.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS tst_*.cpp)
 foreach(source IN LISTS sources)
-  cmake_path(GET source PARENT_PATH folder)
-  if(NOT TARGET test_${folder})
-    message(FATAL_ERROR "tests/${source} is not built. Call daybook_test_group() for its folder.")
+  cmake_path(GET source STEM name)
+  if(NOT TEST ${name} AND NOT name IN_LIST excluded_tests)
+    message(FATAL_ERROR "${source} is not built. Add its folder to a daybook_test_group().")
   endif()
 endforeach()

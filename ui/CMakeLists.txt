@@ -1,81 +1,81 @@
-# Widgets. They see values and item models; what they want done they ask for by signals.
+# The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
-  announcement.cpp announcement.h
-  arrangement.cpp arrangement.h
-  attemptreport.cpp attemptreport.h
-  attempttext.cpp attempttext.h
-  attemptview.cpp attemptview.h
-  attemptwords.cpp attemptwords.h
-  attentionview.cpp attentionview.h
-  badgemodel.cpp badgemodel.h
-  banner.cpp banner.h
-  categoryedit.cpp categoryedit.h
-  chip.cpp chip.h
-  conflictdialog.cpp conflictdialog.h
-  conflictgrid.cpp conflictgrid.h
-  csvrulesform.cpp csvrulesform.h
-  diagnosticsdialog.cpp diagnosticsdialog.h
-  elidedlabel.cpp elidedlabel.h
-  emptytext.cpp emptytext.h
-  entrybrowser.cpp entrybrowser.h
-  entrychoices.cpp entrychoices.h
-  entrycommands.cpp entrycommands.h
-  entrydelegate.cpp entrydelegate.h
-  entryeditor.cpp entryeditor.h
-  entrytable.cpp entrytable.h
-  entrytext.cpp entrytext.h
-  factsbar.cpp factsbar.h
-  faultcomposer.cpp faultcomposer.h
-  faultmark.cpp faultmark.h
-  faulttext.cpp faulttext.h
-  fieldreader.cpp fieldreader.h
-  filedialogs.cpp filedialogs.h
-  filterbar.cpp filterbar.h
-  flowlayout.cpp flowlayout.h
-  glyph.cpp glyph.h
-  hitlog.cpp hitlog.h
-  hitview.cpp hitview.h
-  iconlabel.cpp iconlabel.h
-  importdialog.cpp importdialog.h
-  language.cpp language.h
-  mainwindow.cpp mainwindow.h
-  makeroom.cpp makeroom.h
-  messageline.cpp messageline.h
-  networklab.cpp networklab.h
-  notices.cpp notices.h
-  pastview.cpp pastview.h
-  problemtext.cpp problemtext.h
-  quickentry.cpp quickentry.h
-  quietdelegate.cpp quietdelegate.h
-  savefile.cpp savefile.h
-  signindialog.cpp signindialog.h
-  signoutdialog.cpp signoutdialog.h
-  storeproblem.cpp storeproblem.h
-  syncbadge.cpp syncbadge.h
-  tablecolumns.cpp tablecolumns.h
-  textchoice.cpp textchoice.h
-  theme.cpp theme.h
-  timeedit.cpp timeedit.h
-  timetext.cpp timetext.h
-  treerows.cpp treerows.h
-  trayicon.cpp trayicon.h
-  trendchart.cpp trendchart.h
-  trendpanel.cpp trendpanel.h
-  trendscale.cpp trendscale.h
-  valueedit.cpp valueedit.h
-  whypanel.cpp whypanel.h
-  widgets.cpp widgets.h
-  windowactions.cpp windowactions.h
-  windowdialogs.cpp windowdialogs.h
-  windowfacts.h
-  windowleave.cpp
-  windowparts.cpp windowparts.h
+  account/signindialog.cpp account/signindialog.h
+  account/signoutdialog.cpp account/signoutdialog.h
+  chart/axisticks.cpp chart/axisticks.h
+  chart/trendchart.cpp chart/trendchart.h
+  chart/trendpanel.cpp chart/trendpanel.h
+  conflict/conflictdialog.cpp conflict/conflictdialog.h
+  conflict/conflictgrid.cpp conflict/conflictgrid.h
+  conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
+  details/attemptproxymodel.cpp details/attemptproxymodel.h
+  details/attemptreport.cpp details/attemptreport.h
+  details/attempttext.cpp details/attempttext.h
+  details/availableactions.cpp details/availableactions.h
+  details/historyview.cpp details/historyview.h
+  details/syncdetailspanel.cpp details/syncdetailspanel.h
+  diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
+  diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h
+  editor/categoryedit.cpp editor/categoryedit.h
+  editor/entryeditdialog.cpp editor/entryeditdialog.h
+  editor/entryvalidation.cpp editor/entryvalidation.h
+  editor/quickentrybar.cpp editor/quickentrybar.h
+  editor/timestampedit.cpp editor/timestampedit.h
+  editor/valueedit.cpp editor/valueedit.h
+  entries/columnlayout.cpp entries/columnlayout.h
+  entries/entryactions.cpp entries/entryactions.h
+  entries/entrybrowser.cpp entries/entrybrowser.h
+  entries/entrydelegate.cpp entries/entrydelegate.h
+  entries/entrytableview.cpp entries/entrytableview.h
+  entries/failuresummary.cpp entries/failuresummary.h
+  entries/filterbar.cpp entries/filterbar.h
+  entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
+  importexport/csvoptionsform.cpp importexport/csvoptionsform.h
+  importexport/importdialog.cpp importexport/importdialog.h
+  importexport/importexportcontroller.cpp importexport/importexportcontroller.h
+  mainwindow/arrangement.cpp mainwindow/arrangement.h
+  mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
+  mainwindow/mainwindow.cpp mainwindow/mainwindow.h
+  mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
+  mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
+  mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
+  mainwindow/trayicon.cpp mainwindow/trayicon.h
+  mainwindow/windowleave.cpp
+  mainwindow/windowparts.cpp mainwindow/windowparts.h
+  networklab/faultbanner.cpp networklab/faultbanner.h
+  networklab/faulteditor.cpp networklab/faulteditor.h
+  networklab/faultlogmodel.cpp networklab/faultlogmodel.h
+  networklab/faultlogview.cpp networklab/faultlogview.h
+  networklab/faulttext.cpp networklab/faulttext.h
+  networklab/networklabdialog.cpp networklab/networklabdialog.h
+  presentation/entrytext.cpp presentation/entrytext.h
+  presentation/errortext.cpp presentation/errortext.h
+  presentation/syncbadge.cpp presentation/syncbadge.h
+  presentation/theme.cpp presentation/theme.h
+  presentation/themedicon.cpp presentation/themedicon.h
+  presentation/timetext.cpp presentation/timetext.h
+  presentation/translations.cpp presentation/translations.h
+  presentation/viewstate.h
+  widgets/accessibility.cpp widgets/accessibility.h
+  widgets/banner.cpp widgets/banner.h
+  widgets/chip.cpp widgets/chip.h
+  widgets/dialogsize.cpp widgets/dialogsize.h
+  widgets/elidedlabel.cpp widgets/elidedlabel.h
+  widgets/flowlayout.cpp widgets/flowlayout.h
+  widgets/iconlabel.cpp widgets/iconlabel.h
+  widgets/inlinemessage.cpp widgets/inlinemessage.h
+  widgets/placeholderlabel.cpp widgets/placeholderlabel.h
+  widgets/savefiledialog.cpp widgets/savefiledialog.h
+  widgets/secondarytextdelegate.cpp widgets/secondarytextdelegate.h
+  widgets/treerows.cpp widgets/treerows.h
+  widgets/widgetutils.cpp widgets/widgetutils.h
+  widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
-target_link_libraries(daybook_ui PUBLIC daybook_items daybook_domain Qt6::Widgets)
+target_link_libraries(daybook_ui PUBLIC daybook_items Qt6::Widgets)
 set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON)
 daybook_use_pch(widgets daybook_ui)
 
-# Its texts in other languages, with Qt's own.
+# Embeds Daybook's translations and those of Qt.
 qt_add_lrelease(daybook_ui
   TS_FILES ${CMAKE_SOURCE_DIR}/resources/translations/daybook_ko.ts
   QM_FILES_OUTPUT_VARIABLE translations)

@@ -4,9 +4,9 @@ add_executable(daybook-cli
   filecommands.cpp filecommands.h
   localcommands.cpp localcommands.h
   main.cpp
-  networkcommands.cpp networkcommands.h
+  authcommands.cpp authcommands.h
   output.cpp output.h
   synccommand.cpp synccommand.h)
-target_link_libraries(daybook-cli PRIVATE daybook_profile daybook_store daybook_client)
+target_link_libraries(daybook-cli PRIVATE daybook_profile)
 set_target_properties(daybook-cli PROPERTIES AUTOMOC ON)
 daybook_use_pch(core daybook-cli)

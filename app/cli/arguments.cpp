@@ -1,7 +1,7 @@
 #include "app/cli/arguments.h"
 
 #include "app/cli/filecommands.h"
-#include "models/domain/serveraddress.h"
+#include "sync/core/serveraddress.h"
 
 #include <QCommandLineParser>
 #include <QUrl>

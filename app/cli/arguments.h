@@ -1,10 +1,10 @@
 #pragma once
 
-#include "app/accountchoice.h"
-#include "models/domain/entry.h"
-#include "models/domain/entrysource.h"
-#include "models/domain/fileimport.h"
-#include "sync/client/faultinjection.h"
+#include "app/profile/accountselector.h"
+#include "models/entry/entry.h"
+#include "models/entry/entrysource.h"
+#include "models/io/importtypes.h"
+#include "sync/client/network/faultinjection.h"
 
 #include <QStringList>
 

@@ -1,12 +1,12 @@
 #include "app/cli/diagnosticcommands.h"
 
 #include "app/cli/output.h"
-#include "app/report.h"
-#include "models/store/accountrepository.h"
-#include "models/store/audit.h"
-#include "models/store/connection.h"
-#include "models/store/queuemetrics.h"
-#include "models/store/rescue.h"
+#include "app/profile/supportreport.h"
+#include "sync/queue/queuemetrics.h"
+#include "sync/sql/connection.h"
+#include "sync/store/accountrepository.h"
+#include "sync/store/integrity/integritycheck.h"
+#include "sync/store/integrity/recovery.h"
 
 #include <QJsonArray>
 

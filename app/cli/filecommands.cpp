@@ -1,10 +1,10 @@
 #include "app/cli/filecommands.h"
 
 #include "app/cli/output.h"
-#include "app/entryfile.h"
-#include "app/importfile.h"
-#include "app/instancelink.h"
-#include "models/domain/text.h"
+#include "app/io/exporter.h"
+#include "app/io/importer.h"
+#include "app/platform/singleinstance.h"
+#include "sync/core/text.h"
 
 #include <QCommandLineParser>
 #include <QJsonArray>

@@ -1,17 +1,17 @@
 #include "app/cli/localcommands.h"
 
-#include "app/accounts.h"
+#include "app/cli/authcommands.h"
 #include "app/cli/diagnosticcommands.h"
 #include "app/cli/filecommands.h"
-#include "app/cli/networkcommands.h"
 #include "app/cli/output.h"
-#include "app/credentialstore.h"
-#include "app/datafolder.h"
-#include "app/instancelink.h"
-#include "models/domain/text.h"
-#include "models/store/accountrepository.h"
-#include "models/store/accountstore.h"
-#include "models/store/connection.h"
+#include "app/platform/singleinstance.h"
+#include "app/profile/accountregistry.h"
+#include "app/profile/profilepaths.h"
+#include "models/store/entrystore.h"
+#include "sync/client/auth/credentialstore.h"
+#include "sync/core/text.h"
+#include "sync/sql/connection.h"
+#include "sync/store/accountrepository.h"
 
 #include <QEventLoop>
 #include <QJsonArray>

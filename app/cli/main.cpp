@@ -1,13 +1,13 @@
 #include "app/cli/arguments.h"
+#include "app/cli/authcommands.h"
 #include "app/cli/localcommands.h"
-#include "app/cli/networkcommands.h"
 #include "app/cli/output.h"
-#include "app/datafolder.h"
-#include "app/platform.h"
-#include "models/domain/clock.h"
-#include "models/domain/outputcheck.h"
-#include "models/domain/random.h"
-#include "models/store/retention.h"
+#include "app/platform/platform.h"
+#include "app/profile/profilepaths.h"
+#include "sync/core/clock.h"
+#include "sync/core/outputcheck.h"
+#include "sync/core/random.h"
+#include "sync/queue/retention.h"
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -1,7 +1,7 @@
 #include "app/cli/output.h"
 
-#include "app/entryfile.h"
-#include "models/domain/text.h"
+#include "app/io/exporter.h"
+#include "sync/core/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

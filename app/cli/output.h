@@ -1,10 +1,10 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "models/domain/account.h"
-#include "models/domain/attempt.h"
-#include "models/domain/operation.h"
-#include "models/store/queuemetrics.h"
+#include "sync/core/account.h"
+#include "sync/queue/queuemetrics.h"
+#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 
 #include <QJsonObject>
 

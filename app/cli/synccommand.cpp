@@ -1,11 +1,11 @@
 #include "app/cli/synccommand.h"
 
-#include "app/accounts.h"
 #include "app/cli/output.h"
-#include "app/datafolder.h"
-#include "app/instancelink.h"
-#include "models/domain/text.h"
-#include "models/store/accountstore.h"
+#include "app/platform/singleinstance.h"
+#include "app/profile/accountregistry.h"
+#include "app/profile/profilepaths.h"
+#include "models/store/entrystore.h"
+#include "sync/core/text.h"
 
 #include <QTextStream>
 #include <QTimer>

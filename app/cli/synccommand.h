@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/cli/networkcommands.h"
+#include "app/cli/authcommands.h"
 #include "sync/client/syncservice.h"
 
 #include <QJsonArray>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/domain/entrydetails.h"
+#include "sync/record/recorddetails.h"
 
 #include <QAbstractItemModel>
 

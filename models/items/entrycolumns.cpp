@@ -1,6 +1,6 @@
 #include "models/items/entrycolumns.h"
 
-#include "models/items/recordedtext.h"
+#include "models/items/datetimeformat.h"
 
 #include <QCoreApplication>
 #include <QLocale>

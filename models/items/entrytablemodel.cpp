@@ -1,8 +1,8 @@
 #include "models/items/entrytablemodel.h"
 
-#include "models/items/entrychanges.h"
+#include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "models/items/recordedtext.h"
+#include "models/items/rowdiff.h"
 
 #include <QSet>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/items/datewatch.h"
-#include "models/items/entrycounter.h"
-#include "models/items/entrywindow.h"
+#include "models/items/datewatcher.h"
+#include "models/items/entrypagecache.h"
+#include "models/items/rowcounter.h"
 
 #include <QAbstractTableModel>
 #include <QTimer>

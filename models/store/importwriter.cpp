@@ -1,12 +1,12 @@
 #include "models/store/importwriter.h"
 
-#include "models/store/accounttables.h"
-#include "models/store/connection.h"
-#include "models/store/intentwriter.h"
-#include "models/store/migrations.h"
-#include "models/store/statement.h"
-#include "models/store/transaction.h"
-#include "models/store/undohistory.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/migrator.h"
+#include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
+#include "sync/store/mutations/mutationwriter.h"
+#include "sync/store/mutations/undohistory.h"
+#include "sync/store/storecontext.h"
 
 #include <algorithm>
 #include <utility>

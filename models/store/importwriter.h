@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/clock.h"
-#include "models/domain/entrydetails.h"
-#include "models/domain/random.h"
+#include "sync/core/clock.h"
+#include "sync/core/random.h"
+#include "sync/record/recorddetails.h"
 
 #include <QHash>
 #include <QList>

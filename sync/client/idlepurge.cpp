@@ -1,7 +1,7 @@
 #include "sync/client/idlepurge.h"
 
-#include "models/domain/logging.h"
-#include "models/store/syncjournal.h"
+#include "sync/core/logging.h"
+#include "sync/store/syncstore.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #include "sync/client/operationbatch.h"
 
-#include "sync/client/requestbuilder.h"
-#include "sync/client/resultclassifier.h"
+#include "sync/client/network/requestbuilder.h"
+#include "sync/client/retry/responseclassifier.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
 

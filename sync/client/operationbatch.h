@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/resultclassifier.h"
+#include "sync/client/retry/responseclassifier.h"
 
 namespace daybook {
 

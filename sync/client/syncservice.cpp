@@ -1,11 +1,11 @@
 #include "sync/client/syncservice.h"
 
-#include "models/domain/logging.h"
-#include "models/store/syncjournal.h"
 #include "sync/client/leaseowner.h"
-#include "sync/client/networktransport.h"
+#include "sync/client/network/networktransport.h"
+#include "sync/client/retry/eventlooptimer.h"
 #include "sync/client/syncworker.h"
-#include "sync/client/timerwakeup.h"
+#include "sync/core/logging.h"
+#include "sync/store/syncstore.h"
 
 #include <QTimer>
 

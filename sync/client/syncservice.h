@@ -1,13 +1,13 @@
 #pragma once
 
-#include "models/domain/attempt.h"
-#include "models/domain/ids.h"
-#include "models/domain/result.h"
-#include "sync/client/credentials.h"
-#include "sync/client/faultinjection.h"
-#include "sync/client/syncfacts.h"
-#include "sync/client/trustedcertificates.h"
-#include "sync/client/wakeup.h"
+#include "sync/client/auth/tokenstore.h"
+#include "sync/client/network/faultinjection.h"
+#include "sync/client/network/trustedcertificates.h"
+#include "sync/client/retry/abstracttimer.h"
+#include "sync/client/servicestatus.h"
+#include "sync/core/ids.h"
+#include "sync/core/result.h"
+#include "sync/record/attempt.h"
 
 #include <QObject>
 #include <QThread>

@@ -1,7 +1,7 @@
 #include "sync/client/syncworker.h"
 
-#include "models/domain/logging.h"
-#include "sync/client/retrypolicy.h"
+#include "sync/client/retry/retrypolicy.h"
+#include "sync/core/logging.h"
 
 #include <algorithm>
 

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "models/domain/attempt.h"
-#include "models/domain/ids.h"
-#include "models/domain/result.h"
-#include "sync/client/credentials.h"
+#include "sync/client/auth/tokenprovider.h"
+#include "sync/client/auth/tokenstore.h"
+#include "sync/client/connectionmonitor.h"
 #include "sync/client/idlepurge.h"
-#include "sync/client/outagedetector.h"
-#include "sync/client/pull.h"
-#include "sync/client/push.h"
-#include "sync/client/servercontact.h"
-#include "sync/client/session.h"
-#include "sync/client/sharedwaits.h"
-#include "sync/client/wakeup.h"
+#include "sync/client/puller.h"
+#include "sync/client/pusher.h"
+#include "sync/client/retry/abstracttimer.h"
+#include "sync/client/retry/backoffstore.h"
+#include "sync/client/retry/outagedetector.h"
+#include "sync/core/ids.h"
+#include "sync/core/result.h"
+#include "sync/record/attempt.h"
 
 #include <QObject>
 

@@ -1,8 +1,8 @@
 #include "sync/protocol/batchmessages.h"
 
-#include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
-#include "sync/protocol/memberreader.h"
 
 namespace daybook {
 

@@ -1,9 +1,9 @@
 #include "sync/protocol/changemessages.h"
 
-#include "sync/protocol/entrymembers.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
-#include "sync/protocol/memberreader.h"
 
 namespace daybook {
 

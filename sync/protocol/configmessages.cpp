@@ -1,5 +1,5 @@
-#include "sync/protocol/jsonwriter.h"
-#include "sync/protocol/memberreader.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/messages.h"
 
 namespace daybook {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/domain/ids.h"
+#include "sync/core/ids.h"
 
 #include <QByteArray>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/domain/entry.h"
-#include "models/domain/operation.h"
+#include "models/entry/entry.h"
+#include "sync/record/operation.h"
 
 #include <QByteArray>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/entry.h"
-#include "models/domain/operation.h"
+#include "models/entry/entry.h"
 #include "sync/protocol/problem.h"
+#include "sync/record/operation.h"
 
 #include <QByteArray>
 #include <QList>

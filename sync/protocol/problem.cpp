@@ -1,8 +1,8 @@
 #include "sync/protocol/problem.h"
 
-#include "sync/protocol/entrymembers.h"
-#include "sync/protocol/jsonwriter.h"
-#include "sync/protocol/memberreader.h"
+#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
 
 #include <QRegularExpression>
 

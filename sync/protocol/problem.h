@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/domain/entry.h"
-#include "models/domain/ids.h"
+#include "models/entry/entry.h"
+#include "sync/core/ids.h"
 
 #include <QByteArray>
 #include <QList>

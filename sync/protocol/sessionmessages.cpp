@@ -1,6 +1,6 @@
-#include "models/domain/account.h"
-#include "sync/protocol/jsonwriter.h"
-#include "sync/protocol/memberreader.h"
+#include "sync/core/account.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/messages.h"
 
 #include <algorithm>

@@ -1,78 +1,75 @@
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
-find_package(CURL 7.87 REQUIRED)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
+find_package(CURL 7.87 REQUIRED)
+find_package(OpenSSL REQUIRED)
+find_package(Threads REQUIRED)
 
-# The server without sockets to listen on: handlers, storage, what goes out, and their threads.
+# Request handlers, storage and webhooks. Tests call this library without opening a socket.
 add_library(daybook_server_core STATIC
-  accountremoval.cpp accountremoval.h
-  accountrequests.cpp accountrequests.h
-  accounts.cpp accounts.h
-  announcements.cpp announcements.h
-  answer.h
-  batch.cpp batch.h
-  changefeed.cpp changefeed.h
-  changepage.cpp changepage.h
-  check.cpp check.h
-  database.cpp database.h
-  entryhandlers.cpp entryhandlers.h
-  entrance.cpp entrance.h
-  entrylog.cpp entrylog.h
-  entryoperation.cpp entryoperation.h
-  entryrequests.cpp entryrequests.h
-  idempotencygate.cpp idempotencygate.h
-  inbox.h
-  lanes.h
-  logs.cpp logs.h
-  metrics.cpp metrics.h
-  outbox.cpp outbox.h
-  passwordqueue.cpp passwordqueue.h
-  poster.cpp poster.h
-  postgresdatabase.cpp postgresdatabase.h
-  publicaddress.cpp publicaddress.h
-  purge.cpp purge.h
-  ratelimit.cpp ratelimit.h
-  reply.cpp reply.h
-  request.cpp request.h
-  router.cpp router.h
-  runningoperations.h
-  schema.cpp schema.h
-  secrets.cpp secrets.h
   service.cpp service.h
-  sessions.cpp sessions.h
-  sqlitedatabase.cpp sqlitedatabase.h
-  storage.cpp storage.h
-  timer.cpp timer.h
-  storagetransaction.cpp storagetransaction.h
-  webhookdelivery.cpp webhookdelivery.h
-  webhooks.cpp webhooks.h
-  work.cpp work.h)
+  api/accountcontroller.cpp api/accountcontroller.h
+  api/batch.cpp api/batch.h
+  api/changefeed.cpp api/changefeed.h
+  api/entrycontroller.cpp api/entrycontroller.h
+  api/inflightkeys.h
+  api/requestlog.cpp api/requestlog.h
+  api/router.cpp api/router.h
+  auth/accountremoval.cpp auth/accountremoval.h
+  auth/accountservice.cpp auth/accountservice.h
+  auth/authenticator.cpp auth/authenticator.h
+  auth/passwordworker.cpp auth/passwordworker.h
+  auth/ratelimiter.cpp auth/ratelimiter.h
+  auth/sessionrepository.cpp auth/sessionrepository.h
+  common/blockingqueue.h
+  common/crypto.cpp common/crypto.h
+  common/metrics.cpp common/metrics.h
+  common/onceresponder.h
+  common/request.cpp common/request.h
+  common/response.cpp common/response.h
+  common/timerthread.cpp common/timerthread.h
+  records/changecursor.cpp records/changecursor.h
+  records/entrycommands.cpp records/entrycommands.h
+  records/entryoperation.cpp records/entryoperation.h
+  records/entryrepository.cpp records/entryrepository.h
+  records/idempotencygate.cpp records/idempotencygate.h
+  records/outbox.cpp records/outbox.h
+  records/retentionjob.cpp records/retentionjob.h
+  storage/database.cpp storage/database.h
+  storage/integritycheck.cpp storage/integritycheck.h
+  storage/keyedserialqueue.h
+  storage/migrations.cpp storage/migrations.h
+  storage/postgresdatabase.cpp storage/postgresdatabase.h
+  storage/postgresnotifier.cpp storage/postgresnotifier.h
+  storage/sqlitedatabase.cpp storage/sqlitedatabase.h
+  storage/transaction.cpp storage/transaction.h
+  storage/transactionalhandler.cpp storage/transactionalhandler.h
+  storage/transactionexecutor.cpp storage/transactionexecutor.h
+  webhooks/httpclient.cpp webhooks/httpclient.h
+  webhooks/ssrffilter.cpp webhooks/ssrffilter.h
+  webhooks/webhookdispatcher.cpp webhooks/webhookdispatcher.h
+  webhooks/webhookrepository.cpp webhooks/webhookrepository.h)
 target_link_libraries(daybook_server_core
-  PUBLIC daybook_protocol daybook_domain Qt6::Core Qt6::Sql
+  PUBLIC daybook_protocol Qt6::Sql
   PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS CURL::libcurl)
 qt_add_resources(daybook_server_core description PREFIX / FILES openapi.json)
 
-# The sockets of the server: the only library that knows Boost.Beast.
-find_package(OpenSSL REQUIRED)
-find_package(Threads REQUIRED)
+# The HTTP listener. This is the only library that uses Boost.Beast.
 add_library(daybook_server_http STATIC
-  httpclientaddress.cpp httpclientaddress.h
-  connectionbook.cpp connectionbook.h
-  framing.cpp framing.h
-  http.cpp http.h
-  httpconnection.cpp httpconnection.h sharedroom.h
-  httpmessage.cpp httpmessage.h
-  httpstream.h
-  options.cpp options.h
-  settings.cpp settings.h)
+  http/beastconversion.cpp http/beastconversion.h
+  http/bufferquota.h
+  http/clientaddress.cpp http/clientaddress.h
+  http/connectionregistry.cpp http/connectionregistry.h
+  http/httpconnection.cpp http/httpconnection.h
+  http/httpserver.cpp http/httpserver.h
+  http/httpstream.h
+  http/requestframing.cpp http/requestframing.h)
 target_link_libraries(daybook_server_http
-  PUBLIC daybook_domain Qt6::Core
+  PUBLIC daybook_core
   PRIVATE daybook_server_core Boost::headers OpenSSL::SSL Threads::Threads)
 if(DAYBOOK_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # Asio's fences, which the sanitizer cannot follow, lie inside locks that it can.
+  # ThreadSanitizer does not support Asio's memory fences. They are inside locks, which it does support.
   target_compile_options(daybook_server_http PRIVATE -Wno-tsan)
 endif()
 
-add_executable(daybook-server main.cpp passwordinput.cpp passwordinput.h)
-target_link_libraries(daybook-server PRIVATE daybook_server_http daybook_server_core)
-daybook_use_pch(core daybook_server_core daybook_server_http daybook-server)
+daybook_use_pch(core daybook_server_core daybook_server_http)

@@ -1,16 +1,16 @@
 #include "sync/server/service.h"
 
 #include "sync/protocol/batchmessages.h"
-#include "sync/server/accountremoval.h"
-#include "sync/server/accountrequests.h"
-#include "sync/server/check.h"
-#include "sync/server/entryrequests.h"
-#include "sync/server/purge.h"
-#include "sync/server/reply.h"
-#include "sync/server/router.h"
-#include "sync/server/secrets.h"
-#include "sync/server/webhookdelivery.h"
-#include "sync/server/webhooks.h"
+#include "sync/server/api/accountcontroller.h"
+#include "sync/server/api/entrycontroller.h"
+#include "sync/server/api/router.h"
+#include "sync/server/auth/accountremoval.h"
+#include "sync/server/common/crypto.h"
+#include "sync/server/common/response.h"
+#include "sync/server/records/retentionjob.h"
+#include "sync/server/storage/integritycheck.h"
+#include "sync/server/webhooks/webhookdispatcher.h"
+#include "sync/server/webhooks/webhookrepository.h"
 
 #include <QFile>
 #include <QUuid>

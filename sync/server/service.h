@@ -1,10 +1,10 @@
 #pragma once
 
-#include "models/domain/clock.h"
-#include "models/domain/result.h"
-#include "sync/server/metrics.h"
-#include "sync/server/poster.h"
-#include "sync/server/request.h"
+#include "sync/core/clock.h"
+#include "sync/core/result.h"
+#include "sync/server/common/metrics.h"
+#include "sync/server/common/request.h"
+#include "sync/server/webhooks/httpclient.h"
 
 #include <chrono>
 #include <memory>

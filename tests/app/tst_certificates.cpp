@@ -1,15 +1,15 @@
 #include "app/application.h"
 
-#include "models/store/audit.h"
-#include "models/store/connection.h"
-#include "sync/client/networktransport.h"
+#include "sync/client/network/networktransport.h"
+#include "sync/sql/connection.h"
+#include "sync/store/integrity/integritycheck.h"
 #include "tests/app/windowdriver.h"
-#include "tests/server/certificate.h"
-#include "tests/server/echoserver.h"
-#include "tests/support/program.h"
+#include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "ui/factsbar.h"
+#include "tests/sync/server/echoserver.h"
+#include "tests/sync/server/selfsignedcertificate.h"
+#include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAction>
 #include <QFile>

@@ -1,9 +1,9 @@
 #include "app/application.h"
 #include "models/items/entrytablemodel.h"
-#include "tests/integration/signedin.h"
+#include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
-#include "ui/entrytable.h"
-#include "ui/filterbar.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/entries/filterbar.h"
 
 #include <QAction>
 #include <QPushButton>

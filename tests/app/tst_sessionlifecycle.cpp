@@ -1,9 +1,9 @@
 #include "app/application.h"
-#include "app/sessionend.h"
-#include "tests/app/entriesinwindow.h"
+#include "app/profile/signoutjob.h"
+#include "tests/app/applicationhelpers.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "ui/messageline.h"
+#include "ui/widgets/inlinemessage.h"
 
 #include <QSignalSpy>
 #include <QTcpServer>

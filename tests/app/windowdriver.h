@@ -3,10 +3,10 @@
 #include "app/application.h"
 #include "tests/support/testing.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/entryeditor.h"
-#include "ui/entrytable.h"
-#include "ui/signindialog.h"
-#include "ui/signoutdialog.h"
+#include "ui/account/signindialog.h"
+#include "ui/account/signoutdialog.h"
+#include "ui/editor/entryeditdialog.h"
+#include "ui/entries/entrytableview.h"
 
 #include <QAction>
 #include <QDialogButtonBox>

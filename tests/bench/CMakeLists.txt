@@ -5,26 +5,26 @@ set(CMAKE_UNITY_BUILD OFF) # The measurements use the same file-local names.
 add_executable(daybook-bench
   capidatabase.cpp capidatabase.h
   capistore.cpp capistore.h
-  drain.cpp drain.h
-  drains.cpp
-  filling.cpp filling.h
-  firstrows.cpp
+  syncrunner.cpp syncrunner.h
+  pushbenchmark.cpp
+  storesetup.cpp storesetup.h
+  startupbenchmark.cpp
   httpload.cpp httpload.h
-  idle.cpp
-  latencies.cpp
-  leases.cpp
+  idlebenchmark.cpp
+  latencybenchmark.cpp
+  leasebenchmark.cpp
   main.cpp
-  measures.h
-  pulls.cpp
+  benchmarks.h
+  pullbenchmark.cpp
   report.cpp report.h
-  responsiveness.cpp
+  responsivenessbenchmark.cpp
   samples.h
-  saves.cpp
-  serverload.cpp
-  singles.cpp singles.h
-  space.cpp
-  statistics.cpp statistics.h
-  syncedrows.cpp syncedrows.h)
+  savebenchmark.cpp
+  serverbenchmark.cpp
+  commands.cpp commands.h
+  diskusagebenchmark.cpp
+  durations.cpp durations.h
+  baselinewriters.cpp baselinewriters.h)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_store daybook_client daybook_programs daybook_server_core
   daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
 
@@ -36,13 +36,13 @@ target_link_libraries(daybook-bench-select PRIVATE daybook_options SQLite::SQLit
 add_executable(daybook-bench-window window.cpp)
 target_link_libraries(daybook-bench-window PRIVATE daybook_profile daybook_store daybook_items daybook_ui)
 add_executable(daybook-bench-stalls
-  drain.cpp drain.h
-  filling.cpp filling.h
-  heartbeat.h
+  syncrunner.cpp syncrunner.h
+  storesetup.cpp storesetup.h
+  eventloopmonitor.h
   report.cpp report.h
   samples.h
   stalls.cpp
-  statistics.cpp statistics.h)
+  durations.cpp durations.h)
 target_link_libraries(daybook-bench-stalls PRIVATE daybook_application)
 add_dependencies(daybook-bench
   daybook-bench-launch daybook-bench-select daybook-bench-stalls daybook-bench-window daybook daybook-cli daybook-server)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/domain/result.h"
+#include "sync/core/result.h"
 
 #include <QByteArray>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/account.h"
-#include "models/domain/entry.h"
-#include "models/domain/operation.h"
+#include "models/entry/entry.h"
+#include "sync/core/account.h"
+#include "sync/record/operation.h"
 #include "tests/bench/capidatabase.h"
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/domain/result.h"
-#include "tests/bench/statistics.h"
+#include "sync/core/result.h"
+#include "tests/bench/durations.h"
 
 #include <QByteArray>
 #include <QList>

@@ -1,8 +1,8 @@
 // daybook-bench: what the program costs, against baselines in the same run. See README.md.
 
-#include "tests/bench/drain.h"
-#include "tests/bench/measures.h"
-#include "tests/bench/singles.h"
+#include "tests/bench/benchmarks.h"
+#include "tests/bench/commands.h"
+#include "tests/bench/syncrunner.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tests/bench/statistics.h"
+#include "tests/bench/durations.h"
 
 #include <QByteArray>
 #include <QElapsedTimer>

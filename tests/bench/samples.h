@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/domain/entry.h"
+#include "models/entry/entry.h"
 
 namespace daybook {
 

@@ -3,15 +3,15 @@
 // longest, in milliseconds.
 
 #include "app/accountsession.h"
-#include "app/datafolder.h"
-#include "app/filework.h"
-#include "models/domain/clock.h"
-#include "models/domain/random.h"
-#include "models/store/accountrepository.h"
-#include "models/store/connection.h"
-#include "tests/bench/drain.h"
-#include "tests/bench/heartbeat.h"
-#include "ui/mainwindow.h"
+#include "app/jobs/importexportjob.h"
+#include "app/profile/profilepaths.h"
+#include "sync/core/clock.h"
+#include "sync/core/random.h"
+#include "sync/sql/connection.h"
+#include "sync/store/accountrepository.h"
+#include "tests/bench/eventloopmonitor.h"
+#include "tests/bench/syncrunner.h"
+#include "ui/mainwindow/mainwindow.h"
 
 #include <QApplication>
 #include <QScrollBar>

@@ -1,15 +1,15 @@
 // daybook-bench-window empty | FOLDER: ends as soon as an empty window, or the first rows of a store in the
 // main window, are painted.
 
-#include "app/datafolder.h"
-#include "models/domain/clock.h"
-#include "models/domain/random.h"
+#include "app/profile/profilepaths.h"
 #include "models/items/entrytablemodel.h"
-#include "models/store/accountrepository.h"
-#include "models/store/accountstore.h"
-#include "models/store/connection.h"
-#include "ui/mainwindow.h"
-#include "ui/theme.h"
+#include "models/store/entrystore.h"
+#include "sync/core/clock.h"
+#include "sync/core/random.h"
+#include "sync/sql/connection.h"
+#include "sync/store/accountrepository.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/theme.h"
 
 #include <QApplication>
 #include <QEvent>

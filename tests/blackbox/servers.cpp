@@ -2,7 +2,7 @@
 // to whoever knows only its address. Each connection goes to the next of them, so that whatever comes again
 // comes to another one.
 
-#include "app/terminationsignals.h"
+#include "app/platform/terminationsignals.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 

@@ -1,7 +1,7 @@
 # libFuzzer targets (clang only): each reads what strangers send. ctest runs each for a few seconds, DAYBOOK_FUZZ_SECONDS for
 # longer; what it learns stays below the build folder and is where the next run begins.
 set(coverage -fsanitize-coverage=inline-8bit-counters,pc-table,trace-cmp)
-foreach(target daybook_domain daybook_protocol daybook_server_http)
+foreach(target daybook_core daybook_protocol daybook_server_http)
   target_compile_options(${target} PRIVATE ${coverage})
 endforeach()
 foreach(name framing json canonical)

@@ -1,4 +1,4 @@
-#include "sync/server/framing.h"
+#include "sync/server/http/requestframing.h"
 
 #include <cstdlib>
 

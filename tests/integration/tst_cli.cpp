@@ -1,6 +1,6 @@
-#include "app/datafolder.h"
+#include "app/profile/profilepaths.h"
 #include "tests/support/fulldisk.h"
-#include "tests/support/program.h"
+#include "tests/support/installation.h"
 #include "tests/support/testing.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
-#include "app/datafolder.h"
-#include "models/store/connection.h"
-#include "models/store/statement.h"
-#include "tests/integration/signedin.h"
+#include "app/profile/profilepaths.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+#include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
 

@@ -1,4 +1,4 @@
-#include "tests/integration/signedin.h"
+#include "tests/integration/systemfixture.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"

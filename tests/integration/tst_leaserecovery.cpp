@@ -1,12 +1,12 @@
-#include "tests/integration/signedin.h"
+#include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 
 #include <QDir>
 
 namespace daybook::tst_leaserecovery {
 
-/// Tests that the leases of a killed process are reclaimed before they expire. tst_processes covers stopped
-/// processes and lease expiry.
+/// Tests that the leases of a killed process are reclaimed before they expire. tst_multiprocess covers
+/// stopped processes and lease expiry.
 class TestLeaseRecovery : public QObject
 {
     Q_OBJECT

@@ -1,5 +1,5 @@
-#include "app/datafolder.h"
-#include "tests/support/program.h"
+#include "app/profile/profilepaths.h"
+#include "tests/support/installation.h"
 #include "tests/support/testing.h"
 
 #include <QDir>

@@ -1,4 +1,4 @@
-#include "tests/support/program.h"
+#include "tests/support/installation.h"
 #include "tests/support/testing.h"
 
 #include <QFile>

@@ -4,29 +4,29 @@ if(NOT DAYBOOK_CRASH_POINTS)
 endif()
 
 add_executable(daybook-simulation
-  computer.cpp computer.h
+  device.cpp device.h
   coverage.h
-  crashes.h
+  failpointtargets.h
   expectations.cpp expectations.h
-  frames.cpp frames.h
-  happenings.cpp
-  ledger.h
-  looking.cpp
-  lot.h
+  operationexchange.cpp operationexchange.h
+  events.cpp
+  expectedstate.h
+  userchecks.cpp
+  weightedchoice.h
   main.cpp
-  network.cpp network.h
-  passage.cpp passage.h
-  process.h
-  restoring.cpp
-  schedule.h
-  settling.cpp
+  simulatednetwork.cpp simulatednetwork.h
+  accountlifecycle.cpp accountlifecycle.h
+  simulatedprocess.h
+  restore.cpp
+  scheduler.h
+  convergence.cpp
   simulatedserver.cpp simulatedserver.h
-  story.h
-  user.cpp user.h
-  witness.cpp witness.h
-  world.cpp world.h)
+  trace.h
+  simulateduser.cpp simulateduser.h
+  trafficchecker.cpp trafficchecker.h
+  simulation.cpp simulation.h)
 target_link_libraries(daybook-simulation PRIVATE
-  daybook_service_fixture daybook_client daybook_store daybook_protocol daybook_options Qt6::Test)
+  daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_options Qt6::Test)
 daybook_use_pch(core daybook-simulation)
 
 # add_simulation(<name> <argument>... [CONFIGURATIONS Full])

@@ -2,7 +2,7 @@
 
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
-#include "tests/simulation/crashes.h"
+#include "tests/simulation/failpointtargets.h"
 #include "tests/support/batchreply.h"
 
 namespace daybook {

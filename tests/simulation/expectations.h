@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/operation.h"
+#include "sync/record/operation.h"
 #include "tests/simulation/coverage.h"
-#include "tests/simulation/network.h"
+#include "tests/simulation/simulatednetwork.h"
 
 namespace daybook {
 

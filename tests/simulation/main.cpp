@@ -1,6 +1,6 @@
-#include "models/domain/mutant.h"
+#include "sync/testhooks/mutant.h"
 #include "tests/simulation/expectations.h"
-#include "tests/simulation/world.h"
+#include "tests/simulation/simulation.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -1,10 +1,10 @@
 #include "tests/simulation/simulatedserver.h"
 
-#include "sync/client/requestbuilder.h"
+#include "sync/client/network/requestbuilder.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
-#include "sync/server/reply.h"
-#include "tests/simulation/frames.h"
+#include "sync/server/common/response.h"
+#include "tests/simulation/operationexchange.h"
 
 #include <QFile>
 #include <QSqlError>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/crashpoint.h"
-#include "sync/client/transport.h"
-#include "tests/server/servicefixture.h"
+#include "sync/client/network/transport.h"
+#include "sync/testhooks/failpoint.h"
+#include "tests/sync/server/servicefixture.h"
 
 #include <QSqlDatabase>
 

@@ -11,14 +11,15 @@ daybook_add_pch(test_widgets LINK ${test_widgets_modules} HEADERS ${headers} <QL
 add_custom_target(asan_tests)
 add_custom_target(tsan_tests)
 
-# daybook_test_group(<folder> [WIDGETS] [SOURCES <file>...] [LINK <target>...] [PROGRAMS <target>...]
-#                    [LABELS <asan|tsan>...] [EXCLUDE <test>...])
+# daybook_test_group(<group> [WIDGETS] [FOLDERS <folder>...] [SOURCES <file>...] [LINK <target>...]
+#                    [PROGRAMS <target>...] [LABELS <asan|tsan>...] [EXCLUDE <regex>...])
 #
-# Builds <folder>/tst_*.cpp and SOURCES into the executable test_<folder>, with one CTest entry for each tst_ file.
+# Builds SOURCES and the tst_*.cpp files below FOLDERS into the executable test_<group>, with one CTest entry for each
+# tst_ file. FOLDERS defaults to <group>. EXCLUDE is matched against the path of each file, relative to its FOLDERS item.
 # WIDGETS runs the tests with a QApplication. PROGRAMS are the executables that the tests start.
-function(daybook_test_group folder)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE")
-  set(target test_${folder})
+function(daybook_test_group group)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "FOLDERS;SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE")
+  set(target test_${group})
   set(kind test_core)
   if(arg_WIDGETS)
     set(kind test_widgets)
@@ -39,31 +40,40 @@ function(daybook_test_group folder)
     add_dependencies(${label}_tests ${target})
   endforeach()
 
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/tst_*.cpp)
-  foreach(source IN LISTS sources)
+  if(NOT arg_FOLDERS)
+    set(arg_FOLDERS ${group})
+  endif()
+  foreach(dir IN LISTS arg_FOLDERS)
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/${dir} ${dir}/tst_*.cpp)
+    foreach(regex IN LISTS arg_EXCLUDE)
+      list(FILTER files EXCLUDE REGEX ${regex})
+    endforeach()
+    list(TRANSFORM files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/${dir}/)
+    list(APPEND test_files ${files})
+  endforeach()
+
+  foreach(source IN LISTS test_files)
     cmake_path(GET source STEM name)
-    if(NOT name IN_LIST arg_EXCLUDE)
-      # Unlike AUTOMOC, this runs moc without the include paths, so moc does not parse the Qt headers.
-      set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
-      qt_generate_moc(${source} ${moc})
-      target_sources(${target} PRIVATE ${source} ${moc})
-      if(name MATCHES properties$) # RapidCheck templates would slow down the rebuild of the other files in the batch.
-        set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-      endif()
-      daybook_add_test(${folder} ${name})
+    # Unlike AUTOMOC, this runs moc without the include paths, so moc does not parse the Qt headers.
+    set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
+    qt_generate_moc(${source} ${moc})
+    target_sources(${target} PRIVATE ${source} ${moc})
+    if(name MATCHES properties$) # RapidCheck templates would slow down the rebuild of the other files in the batch.
+      set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     endif()
+    daybook_add_test(${group} ${name})
   endforeach()
 endfunction()
 
-# daybook_add_test(<folder> <name> [SUFFIX <suffix>] [ENVIRONMENT <variable=value>...])
+# daybook_add_test(<group> <name> [SUFFIX <suffix>] [ENVIRONMENT <variable=value>...])
 #
-# Adds the CTest entry <name><suffix>, which runs the class in <folder>/<name>.cpp. A skipped test function fails it.
-function(daybook_add_test folder name)
+# Adds the CTest entry <name><suffix>, which runs the class in <name>.cpp. A skipped test function fails it.
+function(daybook_add_test group name)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "SUFFIX" "ENVIRONMENT")
-  get_target_property(labels test_${folder} LABELS)
-  list(APPEND labels ${folder})
+  get_target_property(labels test_${group} LABELS)
+  list(APPEND labels ${group})
   list(APPEND arg_ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/config)
-  add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${folder} ${name})
+  add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${group} ${name})
   set_tests_properties(${name}${arg_SUFFIX} PROPERTIES
     TIMEOUT 400
     ENVIRONMENT "${arg_ENVIRONMENT}"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/domain/attempt.h"
-#include "models/store/connection.h"
-#include "models/store/statement.h"
+#include "sync/record/attempt.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
 
 namespace daybook {
 

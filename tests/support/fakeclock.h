@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/domain/clock.h"
+#include "sync/core/clock.h"
 
 #include <atomic>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/transport.h"
+#include "sync/client/network/transport.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/credentials.h"
+#include "sync/client/auth/tokenstore.h"
 
 #include <memory>
 #include <utility>

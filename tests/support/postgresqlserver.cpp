@@ -1,6 +1,6 @@
 #include "tests/support/postgresqlserver.h"
 
-#include "tests/support/ownport.h"
+#include "tests/support/reservedport.h"
 
 #include <QFile>
 

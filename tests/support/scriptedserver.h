@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tests/support/ownport.h"
+#include "tests/support/reservedport.h"
 
 #include <QTcpSocket>
 #include <QTimer>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/support/childprocess.h"
-#include "tests/support/ownport.h"
+#include "tests/support/reservedport.h"
 
 #include <QProcess>
 #include <QUrl>

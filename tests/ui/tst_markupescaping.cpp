@@ -1,12 +1,12 @@
 #include "models/items/attemptmodel.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
-#include "ui/attemptwords.h"
-#include "ui/factsbar.h"
-#include "ui/importdialog.h"
-#include "ui/signindialog.h"
-#include "ui/signoutdialog.h"
-#include "ui/windowdialogs.h"
+#include "ui/account/signindialog.h"
+#include "ui/account/signoutdialog.h"
+#include "ui/details/attemptproxymodel.h"
+#include "ui/importexport/importdialog.h"
+#include "ui/mainwindow/dialogcontroller.h"
+#include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAbstractItemView>
 #include <QLabel>

@@ -2,12 +2,12 @@
 
 #include "models/items/entrytablemodel.h"
 #include "tests/support/fakeclock.h"
-#include "tests/support/listedentries.h"
-#include "tests/support/syntheticentries.h"
+#include "tests/support/listentrysource.h"
+#include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/entrytable.h"
-#include "ui/mainwindow.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/mainwindow/mainwindow.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -1,0 +1,88 @@
+#include "app/platform/platform.h"
+
+#include <QFile>
+#include <QStringDecoder>
+#include <QTextStream>
+
+#include <cstdio>
+
+#ifdef Q_OS_UNIX
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
+#include <termios.h>
+#include <unistd.h>
+#endif
+
+namespace daybook {
+
+bool hasDisplay()
+{
+#if defined(Q_OS_UNIX) && !defined(Q_OS_DARWIN)
+    return !qEnvironmentVariableIsEmpty("DISPLAY") || !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") ||
+           !qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
+#else
+    return true;
+#endif
+}
+
+#ifdef Q_OS_UNIX
+
+void ignoreFileSizeSignal() { std::signal(SIGXFSZ, SIG_IGN); }
+
+bool isDecodableArgument(const char *argument)
+{
+    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
+    [[maybe_unused]] const QString text = decoder.decode(QByteArrayView(argument));
+    return !decoder.hasError();
+}
+
+QString readPassword()
+{
+    termios original{};
+    const bool isTerminal = ::tcgetattr(STDIN_FILENO, &original) == 0;
+    if (isTerminal) {
+        termios withoutEcho = original;
+        withoutEcho.c_lflag &= ~static_cast<tcflag_t>(ECHO);
+        ::tcsetattr(STDIN_FILENO, TCSANOW, &withoutEcho);
+        QTextStream(stderr) << "Password: ";
+    }
+    QString line = QTextStream(stdin).readLine();
+    if (isTerminal) {
+        ::tcsetattr(STDIN_FILENO, TCSANOW, &original);
+        QTextStream(stderr) << "\n";
+    }
+    return line;
+}
+
+bool syncFile(int descriptor) { return ::fsync(descriptor) == 0 || errno == EINVAL; }
+
+bool syncFolder(const QString &path)
+{
+    const int folder = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder < 0)
+        return errno == EACCES; // The folder may be writable without being readable.
+    const bool isSynced = syncFile(folder);
+    ::close(folder);
+    return isSynced;
+}
+
+#else
+
+void ignoreFileSizeSignal() {}
+
+bool isDecodableArgument(const char *) { return true; }
+
+QString readPassword()
+{
+    QTextStream(stderr) << "Password (visible while typing): ";
+    return QTextStream(stdin).readLine();
+}
+
+bool syncFile(int) { return true; }
+
+bool syncFolder(const QString &) { return true; }
+
+#endif
+
+} // namespace daybook

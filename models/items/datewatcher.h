@@ -1,0 +1,33 @@
+#pragma once
+
+#include "sync/core/clock.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace daybook {
+
+/// Which date it is here, and when it becomes another.
+class DateWatch final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Borrows the clock.
+    explicit DateWatch(const Clock &clock, QObject *parent = nullptr);
+
+    /// As of the last signal.
+    QDate today() const { return m_today; }
+
+Q_SIGNALS:
+    void dateChanged();
+
+private:
+    void look();
+
+    const Clock &m_clock;
+    QDate m_today;
+    QTimer m_timer;
+};
+
+} // namespace daybook

@@ -1,0 +1,32 @@
+// Replaces keychain.cpp if DAYBOOK_KEYCHAIN is off. Every request fails, as on a system without a keychain.
+
+#include "sync/client/auth/keychain.h"
+
+namespace daybook {
+
+namespace {
+
+void reportMissingKeychain(QObject *context, const KeychainHandler &done)
+{
+    QMetaObject::invokeMethod(
+        context, [done] { done({}); }, Qt::QueuedConnection);
+}
+
+} // namespace
+
+void readFromKeychain(QObject *context, const QString &, const KeychainHandler &done)
+{
+    reportMissingKeychain(context, done);
+}
+
+void writeToKeychain(QObject *context, const QString &, const QByteArray &, const KeychainHandler &done)
+{
+    reportMissingKeychain(context, done);
+}
+
+void removeFromKeychain(QObject *context, const QString &, const KeychainHandler &done)
+{
+    reportMissingKeychain(context, done);
+}
+
+} // namespace daybook

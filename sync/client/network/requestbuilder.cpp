@@ -1,0 +1,156 @@
+#include "sync/client/network/requestbuilder.h"
+
+#include "sync/protocol/endpoints.h"
+#include "sync/protocol/messages.h"
+#include "sync/testhooks/mutant.h"
+
+#include <QUrlQuery>
+
+namespace daybook {
+
+namespace {
+
+/// So few that no Save waits long while they are written.
+constexpr int changesPerPage = 200;
+
+TransportRequest request(const QByteArray &method, const QString &origin, const QByteArray &path)
+{
+    TransportRequest request;
+    request.method = method;
+    request.url = QUrl(origin + QString::fromLatin1(path));
+    request.headers.emplaceBack("Accept", QByteArray(jsonType) + ", " + problemType);
+    return request;
+}
+
+void setBody(TransportRequest &request, const QByteArray &json)
+{
+    request.headers.emplaceBack("Content-Type", jsonType);
+    request.body = json;
+}
+
+void authorize(TransportRequest &request, const QString &accessToken)
+{
+    request.headers.emplaceBack("Authorization", "Bearer " + accessToken.toLatin1());
+}
+
+/// In the name of an account, which the server compares with the session's.
+TransportRequest requestOf(const Account &account, const QByteArray &method, const QByteArray &path,
+                           const QString &accessToken)
+{
+    TransportRequest result = request(method, account.serverOrigin, path);
+    authorize(result, accessToken);
+    result.headers.emplaceBack(header::account, account.serverAccountId.toUtf8());
+    return result;
+}
+
+TransportRequest post(const QString &origin, const QByteArray &path, const QByteArray &json)
+{
+    TransportRequest post = request("POST", origin, path);
+    setBody(post, json);
+    return post;
+}
+
+/// The same on every attempt.
+QByteArray keyOf(const Operation &operation)
+{
+    const QByteArray key = operation.id.toString().toLatin1();
+    return isMutant(Mutant::NewIdPerAttempt) ? key + '.' + QByteArray::number(operation.attemptCount) : key;
+}
+
+QByteArray methodOf(OperationType type)
+{
+    switch (type) {
+    case OperationType::CreateEntry: return "POST";
+    case OperationType::UpdateEntry: return "PUT";
+    case OperationType::DeleteEntry: return "DELETE";
+    }
+    return {};
+}
+
+/// `DELETE /v1/receipts`: the receipt of the operation; if there is none, the operation will not be done any
+/// more. Another account's session would not know it either, and that is no answer.
+TransportRequest withdrawal(const Account &account, const OperationId &id, const QString &accessToken)
+{
+    TransportRequest result = receiptRequest(account, id, accessToken);
+    result.method = "DELETE";
+    return result;
+}
+
+} // namespace
+
+QByteArray versionTag(qint64 version) { return '"' + QByteArray::number(version) + '"'; }
+
+TransportRequest operationRequest(const Account &account, const Operation &operation,
+                                  const QString &accessToken)
+{
+    if (operation.discardWanted)
+        return withdrawal(account, operation.id, accessToken);
+    const bool isCreate = operation.type == OperationType::CreateEntry;
+    TransportRequest result =
+        requestOf(account, methodOf(operation.type),
+                  isCreate ? QByteArray(path::entries) : path::entry(operation.entryId), accessToken);
+    result.headers.emplaceBack(header::idempotencyKey, keyOf(operation));
+    if (operation.baseVersion && !isCreate)
+        result.headers.emplaceBack("If-Match", versionTag(*operation.baseVersion));
+    if (operation.type != OperationType::DeleteEntry)
+        setBody(result, operation.payload);
+    return result;
+}
+
+TransportRequest batchRequest(const Account &account, const QByteArray &body, const QString &accessToken)
+{
+    TransportRequest result = requestOf(account, "POST", path::batch, accessToken);
+    setBody(result, body);
+    return result;
+}
+
+TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken)
+{
+    TransportRequest result = requestOf(account, "GET", path::receipts, accessToken);
+    result.headers.emplaceBack(header::idempotencyKey, id.toString().toLatin1());
+    return result;
+}
+
+TransportRequest changesRequest(const Account &account, const QString &cursor, std::chrono::seconds wait,
+                                const QString &accessToken)
+{
+    TransportRequest result = requestOf(account, "GET", path::changes, accessToken);
+    QUrlQuery query;
+    query.addQueryItem(QStringLiteral("cursor"), QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
+    query.addQueryItem(QStringLiteral("limit"), QString::number(changesPerPage));
+    query.addQueryItem(QStringLiteral("wait"), QString::number(wait.count()));
+    result.url.setQuery(query);
+    result.deadline = exchangeDeadline + wait;
+    return result;
+}
+
+TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id, const QString &accessToken)
+{
+    return requestOf(account, "GET", path::entry(id), accessToken);
+}
+
+TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
+                               const QString &displayName)
+{
+    return post(serverOrigin, path::accounts, encodeSignUp({username, password, displayName}));
+}
+
+TransportRequest signInRequest(const QString &serverOrigin, const QString &username, const QString &password,
+                               const QString &deviceName)
+{
+    return post(serverOrigin, path::sessions, encodeSignIn({username, password, deviceName}));
+}
+
+TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken)
+{
+    return post(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
+}
+
+TransportRequest signOutRequest(const QString &serverOrigin, const QString &accessToken)
+{
+    TransportRequest result = request("DELETE", serverOrigin, path::currentSession);
+    authorize(result, accessToken);
+    return result;
+}
+
+} // namespace daybook

@@ -1,0 +1,257 @@
+#include "sync/core/decimal.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+Error notANumber() { return {ErrorKind::InvalidValue, QStringLiteral("the value is not a number")}; }
+
+Error tooManyFractionDigits()
+{
+    return {ErrorKind::InvalidValue,
+            QStringLiteral("the value has more than three digits after the decimal separator")};
+}
+
+Error outOfRange()
+{
+    return {ErrorKind::InvalidValue, QStringLiteral("the value is beyond 999,999,999,999.999")};
+}
+
+bool isDigit(char c) { return c >= '0' && c <= '9'; }
+
+/// Takes the leading digits off \p text.
+std::string_view takeDigits(std::string_view &text)
+{
+    size_t length = 0;
+    while (length < text.size() && isDigit(text[length]))
+        ++length;
+    const std::string_view digits = text.substr(0, length);
+    text.remove_prefix(length);
+    return digits;
+}
+
+/// The exponent behind `e` or `E`; saturates, since anything beyond the saturation is out of range or needs
+/// too many fraction digits anyway, unless the number is zero.
+std::optional<int> takeExponent(std::string_view &text)
+{
+    if (text.empty() || (text.front() != 'e' && text.front() != 'E'))
+        return 0;
+    text.remove_prefix(1);
+    const bool negative = !text.empty() && text.front() == '-';
+    if (!text.empty() && (text.front() == '-' || text.front() == '+'))
+        text.remove_prefix(1);
+    const std::string_view digits = takeDigits(text);
+    if (digits.empty())
+        return std::nullopt;
+    constexpr int limit = 1'000'000;
+    int exponent = 0;
+    for (const char digit : digits)
+        exponent = std::min(limit, exponent * 10 + (digit - '0'));
+    return negative ? -exponent : exponent;
+}
+
+/// The magnitude of 0.DIGITS times ten to the power of \p point, in thousandths. \p digits has neither
+/// leading nor trailing zeros and is not empty.
+Result<qint64> thousandthsOf(std::string_view digits, qint64 point)
+{
+    constexpr qint64 wholeDigits = 12;
+    constexpr qint64 fractionDigits = 3;
+    if (point > wholeDigits)
+        return outOfRange();
+    if (static_cast<qint64>(digits.size()) - point > fractionDigits)
+        return tooManyFractionDigits();
+    qint64 thousandths = 0;
+    for (const char digit : digits)
+        thousandths = thousandths * 10 + (digit - '0');
+    for (qint64 place = static_cast<qint64>(digits.size()); place < point + fractionDigits; ++place)
+        thousandths *= 10;
+    return thousandths;
+}
+
+/// What stands between the digits of a number.
+struct Separators
+{
+    QChar group;
+    QChar decimal;
+};
+
+/// Signs that people type or paste for those of ASCII.
+constexpr std::array<std::pair<char32_t, char16_t>, 7> asciiSigns = {{{0x2212, u'-'},
+                                                                      {0xFF0D, u'-'},
+                                                                      {0x066B, u'.'},
+                                                                      {0xFF0E, u'.'},
+                                                                      {0x066C, u','},
+                                                                      {0xFF0C, u','},
+                                                                      {0x2019, u'\''}}};
+
+/// With the digits, signs and spaces of ASCII, whatever script they were written in.
+QString inAscii(const QString &text)
+{
+    QString plain;
+    for (const char32_t c : text.toUcs4()) { // some digits take two UTF-16 units
+        const auto sign = std::find_if(asciiSigns.begin(), asciiSigns.end(),
+                                       [c](const auto &known) { return known.first == c; });
+        if (sign != asciiSigns.end())
+            plain += QChar(sign->second);
+        else if (QChar::isDigit(c))
+            plain += QChar(u'0' + QChar::digitValue(c));
+        else if (QChar::isSpace(c))
+            plain += u' ';
+        else if (QChar::category(c) != QChar::Other_Format) // direction marks around signs
+            plain += QChar::fromUcs4(c);
+    }
+    return plain;
+}
+
+Separators separatorsOf(const QLocale &locale)
+{
+    const auto first = [](const QString &sign) { return sign.isEmpty() ? QChar() : sign.front(); };
+    return {first(inAscii(locale.groupSeparator())), first(inAscii(locale.decimalPoint()))};
+}
+
+bool isGroupedByThree(const QStringList &groups)
+{
+    return !groups.first().startsWith(u'0') && !groups.first().isEmpty() && groups.first().size() <= 3 &&
+           std::all_of(groups.begin() + 1, groups.end(),
+                       [](const QString &group) { return group.size() == 3; });
+}
+
+/// Not all group by three: it is 1,00,000 in India.
+bool isGrouped(const QString &whole, const QStringList &groups, const QLocale &locale)
+{
+    return isGroupedByThree(groups) || whole == inAscii(locale.toString(groups.join(QString()).toLongLong()));
+}
+
+/// What \p text, in ASCII, means where these separators are usual.
+std::optional<DecimalValue> read(const QString &text, const Separators &separators, const QLocale &locale)
+{
+    const bool negative = text.startsWith(u'-');
+    const QStringList parts = text.mid(negative ? 1 : 0).split(separators.decimal);
+    const QStringList groups = parts.first().split(separators.group);
+    if (parts.size() > 2 || (groups.size() > 1 && !isGrouped(parts.first(), groups, locale)))
+        return std::nullopt;
+    QByteArray whole = groups.join(QString()).toLatin1();
+    const QByteArray fraction = parts.value(1).toLatin1();
+    const QByteArray digits = whole + fraction;
+    if (digits.isEmpty() || !std::all_of(digits.begin(), digits.end(), isDigit))
+        return std::nullopt;
+    // People write ".5", "5." and "007"; JSON does not.
+    while (whole.startsWith('0'))
+        whole.remove(0, 1);
+    const QByteArray json = (negative ? "-" : "") + (whole.isEmpty() ? "0" : whole) + '.' + fraction + '0';
+    const auto value = DecimalValue::fromJsonNumber({json.constData(), static_cast<size_t>(json.size())});
+    return value ? std::optional(*value) : std::nullopt;
+}
+
+} // namespace
+
+Result<DecimalValue> DecimalValue::fromThousandths(qint64 thousandths)
+{
+    if (thousandths > maximumThousandths || thousandths < -maximumThousandths)
+        return outOfRange();
+    return DecimalValue(thousandths);
+}
+
+Result<DecimalValue> DecimalValue::fromJsonNumber(std::string_view text)
+{
+    const bool negative = !text.empty() && text.front() == '-';
+    if (negative)
+        text.remove_prefix(1);
+    const std::string_view whole = takeDigits(text);
+    if (whole.empty() || (whole.size() > 1 && whole.front() == '0'))
+        return notANumber();
+    std::string_view fraction;
+    if (!text.empty() && text.front() == '.') {
+        text.remove_prefix(1);
+        fraction = takeDigits(text);
+        if (fraction.empty())
+            return notANumber();
+    }
+    const std::optional<int> exponent = takeExponent(text);
+    if (!exponent || !text.empty())
+        return notANumber();
+
+    std::string digits(whole);
+    digits += fraction;
+    const size_t last = digits.find_last_not_of('0');
+    if (last == std::string::npos)
+        return DecimalValue(0);
+    const size_t first = digits.find_first_not_of('0');
+    const qint64 point = static_cast<qint64>(whole.size()) - static_cast<qint64>(first) + *exponent;
+    const auto magnitude = thousandthsOf(std::string_view(digits).substr(first, last - first + 1), point);
+    if (!magnitude)
+        return magnitude.error();
+    return fromThousandths(negative ? -*magnitude : *magnitude);
+}
+
+QList<DecimalValue> DecimalValue::readingsOf(const QString &text, const QLocale &locale)
+{
+    const QString typed = inAscii(text.trimmed());
+    const Separators own = separatorsOf(locale);
+    // Where decimals begin with a comma people may group by points, whatever the locale says of it.
+    const bool mayPointGroup = own.decimal == u',' && typed.contains(u'.');
+    const auto asUsualHere = read(typed, mayPointGroup ? Separators{u'.', u','} : own, locale);
+    const auto withPoint = read(typed, {u',', u'.'}, locale);
+    if (!asUsualHere)
+        return withPoint ? QList{*withPoint} : QList<DecimalValue>();
+    return mayPointGroup && withPoint ? QList{*asUsualHere, *withPoint} : QList{*asUsualHere};
+}
+
+std::optional<DecimalValue> DecimalValue::readingWithComma(const QString &text)
+{
+    return read(inAscii(text.trimmed()), {u'.', u','}, QLocale::c());
+}
+
+Result<DecimalValue> DecimalValue::fromUserText(const QString &text, const QLocale &locale)
+{
+    const QList<DecimalValue> readings = readingsOf(text, locale);
+    if (readings.size() == 1)
+        return readings.first();
+    const auto refused = [](const QString &why) { return Error{ErrorKind::InvalidValue, why}; };
+    if (!readings.isEmpty())
+        return refused(QStringLiteral("the value can be read in two ways; leave out the group separators"));
+    if (const auto meant = readingWithComma(text))
+        return refused(QStringLiteral("decimals begin with a point, not with a comma: %1")
+                           .arg(meant->toUserText(locale)));
+    return refused(
+        QStringLiteral("the value is not a number up to 999,999,999,999.999 with at most 3 decimals"));
+}
+
+QString DecimalValue::toString() const
+{
+    const qint64 magnitude = m_thousandths < 0 ? -m_thousandths : m_thousandths;
+    QString text = m_thousandths < 0 ? QStringLiteral("-") : QString();
+    text += QString::number(magnitude / 1000);
+    if (magnitude % 1000 == 0)
+        return text;
+    text += QLatin1Char('.') + QString::number(magnitude % 1000).rightJustified(3, QLatin1Char('0'));
+    while (text.endsWith(QLatin1Char('0')))
+        text.chop(1);
+    return text;
+}
+
+QString DecimalValue::toUserText(const QLocale &locale) const
+{
+    QString text;
+    for (const QChar c : toString()) {
+        if (c == QLatin1Char('-'))
+            text += locale.negativeSign();
+        else if (c == QLatin1Char('.'))
+            text += locale.decimalPoint();
+        else if (locale.zeroDigit().size() == 1)
+            text += QChar(static_cast<char16_t>(locale.zeroDigit()[0].unicode() + (c.unicode() - u'0')));
+        else
+            text += c;
+    }
+    return text;
+}
+
+} // namespace daybook

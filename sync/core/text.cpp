@@ -1,0 +1,85 @@
+#include "sync/core/text.h"
+
+namespace daybook {
+
+namespace {
+
+enum class Unit { Plain, Pair, Unstorable };
+
+Unit unitAt(const QString &text, qsizetype index)
+{
+    const QChar unit = text[index];
+    const bool isNoCharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF); // SQLite makes U+FFFD of them
+    if (unit.isNull() || isNoCharacter || unit.isLowSurrogate())
+        return Unit::Unstorable;
+    if (!unit.isHighSurrogate())
+        return Unit::Plain;
+    const bool paired = index + 1 < text.size() && text[index + 1].isLowSurrogate();
+    return paired ? Unit::Pair : Unit::Unstorable;
+}
+
+} // namespace
+
+Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1StringView name)
+{
+    qsizetype codePoints = 0;
+    for (qsizetype i = 0; i < text.size(); ++i, ++codePoints) {
+        const Unit unit = unitAt(text, i);
+        if (unit == Unit::Unstorable)
+            return Error{ErrorKind::InvalidText,
+                         QStringLiteral("the %1 holds a character that cannot be stored (U+%2)")
+                             .arg(name)
+                             .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
+        if (unit == Unit::Pair)
+            ++i;
+    }
+    if (codePoints > maximumCodePoints)
+        return Error{ErrorKind::InvalidText,
+                     QStringLiteral("the %1 has %2 characters; at most %3 are allowed")
+                         .arg(name)
+                         .arg(codePoints)
+                         .arg(maximumCodePoints)};
+    return {};
+}
+
+QString withoutUnstorable(const QString &text)
+{
+    QString kept;
+    kept.reserve(text.size());
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const Unit unit = unitAt(text, i);
+        if (unit == Unit::Unstorable)
+            continue;
+        kept += text[i];
+        if (unit == Unit::Pair)
+            kept += text[++i];
+    }
+    return kept;
+}
+
+QString escapeControlCharacters(const QString &text, EscapeStyle style)
+{
+    QString escaped;
+    escaped.reserve(text.size());
+    for (const QChar character : text) {
+        const uint code = character.unicode();
+        // The characters with the Unicode property Bidi_Control (UAX #9, section 2).
+        const bool isBidiControl = code == 0x061C || code == 0x200E || code == 0x200F ||
+                                   (code >= 0x202A && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
+        if (isBidiControl || (character.category() == QChar::Other_Control && character != u'\n'))
+            escaped += QString::asprintf(style == EscapeStyle::Json ? "\\u%04x" : "<U+%04X>", code);
+        else
+            escaped += character;
+    }
+    return escaped;
+}
+
+QString toSingleLine(QString text)
+{
+    text.replace(QLatin1StringView("\r\n"), QLatin1StringView(" "));
+    for (const QChar separator : QStringView(u"\t\n\r\u2028\u2029"))
+        text.replace(separator, u' ');
+    return text;
+}
+
+} // namespace daybook

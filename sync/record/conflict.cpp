@@ -1,0 +1,25 @@
+#include "sync/record/conflict.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+std::optional<EntryConflict> conflictOf(const EntryDetails &details)
+{
+    const auto head =
+        std::find_if(details.operations.begin(), details.operations.end(),
+                     [](const OperationDetails &each) { return isUnfinished(each.operation.state); });
+    if (head == details.operations.end() || head->operation.state != OperationState::Conflict)
+        return {};
+    EntryConflict conflict{details.entry.id, head->operation.base, {}, {}, {}};
+    if (!details.entry.deleted)
+        conflict.mine = details.entry.fields;
+    if (const std::optional<ServerState> &server = details.entry.server) {
+        conflict.version = server->version;
+        if (!server->deleted)
+            conflict.theirs = server->fields;
+    }
+    return conflict;
+}
+
+} // namespace daybook

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "sync/record/recorddetails.h"
+
+namespace daybook {
+
+/// What an entry became here and on the server, where the two cannot be brought together by themselves.
+struct EntryConflict
+{
+    ClientEntryId id;
+    std::optional<EntryFields> base;   ///< before both changes; empty where that is not known
+    std::optional<EntryFields> mine;   ///< empty: deleted here
+    std::optional<EntryFields> theirs; ///< empty: not there any more
+    std::optional<qint64> version;     ///< the server's, of theirs; empty where it has none
+
+    bool operator==(const EntryConflict &) const = default;
+};
+
+/// Nothing where the entry is not in conflict.
+std::optional<EntryConflict> conflictOf(const EntryDetails &details);
+
+/// What a person makes of a conflict.
+struct ConflictDecision
+{
+    ClientEntryId id;
+    std::optional<qint64> version;     ///< the server's version that was decided about
+    std::optional<EntryFields> fields; ///< what the entry becomes; empty: it shall be gone
+    std::optional<EntryFields> apart;  ///< what is kept as an entry of its own beside it
+
+    bool operator==(const ConflictDecision &) const = default;
+};
+
+} // namespace daybook
+
+Q_DECLARE_METATYPE(daybook::ConflictDecision)

@@ -1,0 +1,136 @@
+#include "sync/server/common/metrics.h"
+
+#include "sync/protocol/endpoints.h"
+#include "sync/protocol/problem.h"
+
+#include <prometheus/counter.h>
+#include <prometheus/gauge.h>
+#include <prometheus/histogram.h>
+#include <prometheus/registry.h>
+#include <prometheus/text_serializer.h>
+
+#include <array>
+
+namespace daybook {
+namespace {
+
+using prometheus::Counter;
+using prometheus::Family;
+using prometheus::Gauge;
+using prometheus::Histogram;
+
+/// Seconds: from a read on an idle server to a client that has given up.
+const Histogram::BucketBoundaries durations = {0.001, 0.0025, 0.005, 0.01, 0.025, 0.05,
+                                               0.1,   0.25,   0.5,   1,    2.5,   10};
+
+constexpr std::array operations = {OperationType::CreateEntry, OperationType::UpdateEntry,
+                                   OperationType::DeleteEntry};
+
+/// The value of a header of \p reply; empty where there is none.
+QByteArray headerOf(const ServerReply &reply, const char *name)
+{
+    for (const auto &[lineName, value] : reply.headers) {
+        if (lineName == name)
+            return value;
+    }
+    return {};
+}
+
+bool isKeyReused(const ServerReply &reply)
+{
+    const auto problem = reply.status == info(ProblemCode::IdempotencyKeyReused).status
+                             ? decodeProblem(reply.body, reply.status)
+                             : std::nullopt;
+    return problem && problem->code == ProblemCode::IdempotencyKeyReused;
+}
+
+const char *outcomeLabel(const ServerReply &reply)
+{
+    const QByteArray replayed = headerOf(reply, header::idempotentReplayed);
+    if (replayed.isEmpty())
+        return isKeyReused(reply) ? "conflict" : "refused";
+    return replayed == "true" ? "replayed" : "executed";
+}
+
+std::string label(QLatin1StringView text) { return {text.data(), static_cast<std::size_t>(text.size())}; }
+
+} // namespace
+
+struct Metrics::Private
+{
+    Family<Counter> &counters(const char *name, const char *help)
+    {
+        return prometheus::BuildCounter().Name(name).Help(help).Register(registry);
+    }
+    Gauge &gauge(const char *name, const char *help)
+    {
+        return prometheus::BuildGauge().Name(name).Help(help).Register(registry).Add({});
+    }
+
+    prometheus::Registry registry;
+    Family<Counter> &requests = counters("http_requests_total", "Requests by route and status.");
+    Family<Histogram> &times = prometheus::BuildHistogram()
+                                   .Name("http_request_duration_seconds")
+                                   .Help("From the whole request to its reply, by route.")
+                                   .Register(registry);
+    Family<Counter> &outcomes = counters(
+        "idempotency_requests_total",
+        "Operations on entries: executed, replayed, conflict (another payload), refused (not stored).");
+    Family<Counter> &replays =
+        counters("idempotency_replays_total", "Operations answered with the stored response.");
+    Counter &conflicts =
+        counters("idempotency_conflicts_total", "Keys that came again with another payload.").Add({});
+    Gauge &connections = gauge("http_connections", "Open connections.");
+    Gauge &waiting = gauge("storage_writes_waiting", "Writes that the writer has not begun.");
+    Gauge &group = gauge("storage_group_size", "Writes in the last transaction.");
+    Gauge &outboxDepth = gauge("outbox_events", "Events that webhooks have not taken yet.");
+    Gauge &outboxAge = gauge("outbox_oldest_seconds", "How long the oldest of them has waited.");
+};
+
+Metrics::Metrics() : d(std::make_unique<Private>())
+{
+    // From the start, so that a rate can be told from the first one on.
+    for (const char *outcome : {"executed", "replayed", "conflict", "refused"})
+        d->outcomes.Add({{"outcome", outcome}});
+    for (const OperationType type : operations)
+        d->replays.Add({{"operation", label(name(type))}});
+}
+
+Metrics::~Metrics() = default;
+
+void Metrics::answered(const QByteArray &route, int status)
+{
+    d->requests.Add({{"route", route.toStdString()}, {"status", std::to_string(status)}}).Increment();
+}
+
+void Metrics::took(const QByteArray &route, std::chrono::duration<double> time)
+{
+    d->times.Add({{"route", route.toStdString()}}, durations).Observe(time.count());
+}
+
+void Metrics::operationAnswered(OperationType type, const ServerReply &reply)
+{
+    const std::string outcome = outcomeLabel(reply);
+    d->outcomes.Add({{"outcome", outcome}}).Increment();
+    if (outcome == "replayed")
+        d->replays.Add({{"operation", label(name(type))}}).Increment();
+    if (outcome == "conflict")
+        d->conflicts.Increment();
+}
+
+void Metrics::connectionsChanged(std::size_t count) { d->connections.Set(static_cast<double>(count)); }
+
+void Metrics::outboxChanged(qint64 depth, std::chrono::duration<double> oldest)
+{
+    d->outboxDepth.Set(static_cast<double>(depth));
+    d->outboxAge.Set(oldest.count());
+}
+
+QByteArray Metrics::text(const LoadFigures &load) const
+{
+    d->waiting.Set(static_cast<double>(load.writesWaiting));
+    d->group.Set(static_cast<double>(load.lastGroup));
+    return QByteArray::fromStdString(prometheus::TextSerializer().Serialize(d->registry.Collect()));
+}
+
+} // namespace daybook

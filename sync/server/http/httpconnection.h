@@ -1,0 +1,107 @@
+#pragma once
+
+#include "sync/protocol/problem.h"
+#include "sync/server/http/beastconversion.h"
+#include "sync/server/http/bufferquota.h"
+#include "sync/server/http/connectionregistry.h"
+#include "sync/server/http/httpstream.h"
+#include "sync/server/http/requestframing.h"
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/beast/core/flat_buffer.hpp>
+
+#include <memory>
+#include <optional>
+
+namespace daybook {
+
+/// What the connections of one server share.
+struct HttpContext
+{
+    HttpContext(const HttpOptions &options, std::optional<boost::asio::ssl::context> tlsContext,
+                HttpHandler httpHandler, std::weak_ptr<boost::asio::io_context> ioContext)
+        : limits(options.limits),
+          refused(options.refused),
+          handler(std::move(httpHandler)),
+          io(std::move(ioContext)),
+          tls(std::move(tlsContext)),
+          book(options.limits, options.connectionsChanged),
+          longBodies(options.limits.longBodies),
+          longReplies(options.limits.longReplies)
+    {
+    }
+
+    const HttpLimits limits;
+    const std::function<void(const Problem &, const QString &)> refused;
+    const HttpHandler handler;
+    const std::weak_ptr<boost::asio::io_context> io;
+    std::optional<boost::asio::ssl::context> tls; ///< empty: plain HTTP
+    ConnectionBook book;
+    SharedRoom longBodies;
+    SharedRoom longReplies;
+};
+
+/// One client's connection: reads a request, hands it over, writes the reply, and only then looks at the
+/// next.
+///
+///     idle ──first byte──► reading ──whole request──► handling ──reply──► writing ──► idle
+///                             └──refused or too slow──────────────────────► └─last─► lingering ──► closed
+///
+/// **Thread:** its strand; finish() and abort() from any. **Owner:** its pending read or write; while the
+/// request is being handled, the handler's reply function. **Ends:** when nothing is pending any more.
+class HttpConnection : public std::enable_shared_from_this<HttpConnection>
+{
+public:
+    /// \p socket must run on a strand.
+    HttpConnection(HttpStream::Socket socket, QString peerAddress, std::shared_ptr<HttpContext> context);
+    ~HttpConnection();
+
+    void start();
+    /// Takes no new request; one that has begun is still answered.
+    void finish();
+    void abort();
+
+private:
+    enum class Phase { Idle, Reading, Handling, Writing, Lingering };
+
+    void awaitRequest();
+    void readHeader();
+    void receive(std::size_t most, void (HttpConnection::*next)());
+    void parseHeader();
+    bool hasRoomForBody(std::size_t limit);
+    void sendContinue();
+    void readBody();
+    void handle();
+    void refuse(const Problem &problem);
+    bool hasRoomForReply(const ServerReply &reply);
+    void write(ServerReply reply);
+    void linger();
+    void discardInput();
+    void close();
+
+    void startDeadline(std::chrono::milliseconds after);
+    void awaitDeadline(std::chrono::milliseconds after);
+    void stopDeadline();
+    void deadlinePassed();
+    bool isTooSlow();
+
+    const std::shared_ptr<HttpContext> m_context;
+    HttpStream m_stream;
+    HttpStream::Socket &m_socket; // of m_stream, below TLS
+    boost::asio::steady_timer m_deadline;
+    const QString m_peerAddress; ///< empty for a trusted proxy
+    QString m_client;            ///< whose request it is, by address
+    boost::beast::flat_buffer m_buffer;
+    std::optional<BodyParser> m_parser;
+    ServerRequest m_request;
+    ReplyForm m_form;
+    HttpReply m_reply;
+    std::shared_ptr<SharedRoom> m_longBody; ///< the place that it takes
+    std::shared_ptr<SharedRoom> m_longReply;
+    Phase m_phase = Phase::Idle;
+    bool m_deadlinePassed = false;
+    bool m_finishing = false;
+};
+
+} // namespace daybook

@@ -1,0 +1,62 @@
+#include "sync/server/storage/database.h"
+
+#include "sync/server/storage/postgresdatabase.h"
+#include "sync/server/storage/sqlitedatabase.h"
+
+#include <QUuid>
+
+namespace daybook {
+
+Database::Database(const char *driver, bool isShared)
+    : m_database(QSqlDatabase::addDatabase(QString::fromLatin1(driver), QUuid::createUuid().toString())),
+      m_isShared(isShared)
+{
+}
+
+/// The driver goes first: a statement that finds none has nothing to tell a server that may be gone.
+Database::~Database()
+{
+    const QString name = m_database.connectionName();
+    m_database = {};
+    QSqlDatabase::removeDatabase(name);
+}
+
+Result<std::unique_ptr<Database>> Database::open(const QString &where, OpenMode mode)
+{
+    if (!isPostgres(where))
+        return SqliteDatabase::open(where, mode);
+    auto opened = PostgresDatabase::open(where);
+    return opened ? Result<std::unique_ptr<Database>>(std::move(opened).value()) : opened.error();
+}
+
+QSqlQuery *Database::prepared(const char *sql, QSqlError &error)
+{
+    if (const auto known = m_statements.find(sql); known != m_statements.end())
+        return &known->second;
+    QSqlQuery query(m_database);
+    query.setForwardOnly(!m_isShared); // QPSQL would lose the rows when another statement runs
+    if (!query.prepare(QLatin1StringView(sql))) {
+        error = query.lastError();
+        return nullptr;
+    }
+    return &m_statements.emplace(sql, std::move(query)).first->second;
+}
+
+QSqlError Database::runOnce(const QString &sql) const
+{
+    if (!isOpen()) // QSqlQuery::exec() would fail without setting an error.
+        return QSqlError(QStringLiteral("The connection is closed"), {}, QSqlError::ConnectionError);
+    QSqlQuery query(m_database);
+    return query.exec(sql) ? QSqlError() : query.lastError();
+}
+
+std::optional<int> Database::readNumber(const char *sql) const
+{
+    QSqlQuery query(m_database);
+    if (query.exec(QLatin1StringView(sql)) && query.next())
+        return query.value(0).toInt();
+    failureOf(sql, query.lastError());
+    return std::nullopt;
+}
+
+} // namespace daybook

@@ -1,0 +1,186 @@
+#include "sync/server/storage/migrations.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+namespace daybook {
+namespace {
+
+// The actor leads every key: nothing is found without saying whose it is. Only tokens are looked up by
+// themselves, since they are what says who is asking. Instants are UTC milliseconds.
+constexpr const char *firstSchema[] = {
+    // The epoch tells a restored database from the one clients have read before.
+    "CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT",
+    "INSERT INTO meta VALUES ('epoch', lower(hex(randomblob(16))))",
+
+    // last_change: the number of the account's latest change; the change feed goes by it.
+    "CREATE TABLE accounts ("
+    " actor_id INTEGER PRIMARY KEY,"
+    " account_id TEXT NOT NULL UNIQUE,"
+    " username TEXT NOT NULL,"
+    " username_key TEXT NOT NULL UNIQUE,"
+    " display_name TEXT NOT NULL,"
+    " password_hash TEXT NOT NULL,"
+    " last_change INTEGER NOT NULL DEFAULT 0,"
+    " created_at INTEGER NOT NULL) STRICT",
+
+    // A session is a family of token pairs: each refresh adds the next pair.
+    "CREATE TABLE sessions ("
+    " session_id INTEGER PRIMARY KEY,"
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " device_name TEXT NOT NULL,"
+    " created_at INTEGER NOT NULL) STRICT",
+    "CREATE INDEX sessions_by_actor ON sessions (actor_id)",
+    "CREATE TABLE token_pairs ("
+    " session_id INTEGER NOT NULL REFERENCES sessions ON DELETE CASCADE,"
+    " number INTEGER NOT NULL,"
+    " access_hash BLOB NOT NULL UNIQUE,"
+    " refresh_hash BLOB NOT NULL UNIQUE,"
+    " access_expires_at INTEGER NOT NULL,"
+    " first_used_at INTEGER,"
+    " voided INTEGER NOT NULL DEFAULT 0,"
+    " PRIMARY KEY (session_id, number)) STRICT",
+
+    "CREATE TABLE entries ("
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " client_entry_id TEXT NOT NULL,"
+    " entry_id TEXT NOT NULL,"
+    " version INTEGER NOT NULL,"
+    " deleted INTEGER NOT NULL,"
+    " value INTEGER NOT NULL,"
+    " recorded_at INTEGER NOT NULL,"
+    " recorded_offset INTEGER NOT NULL,"
+    " category TEXT NOT NULL,"
+    " note TEXT NOT NULL,"
+    " created_at INTEGER NOT NULL,"
+    " updated_at INTEGER NOT NULL,"
+    " change_number INTEGER NOT NULL,"
+    " last_operation_id TEXT NOT NULL,"
+    " PRIMARY KEY (actor_id, client_entry_id),"
+    " UNIQUE (actor_id, change_number)) STRICT",
+
+    // Until response_expires_at a repeat gets the response; until tombstone_expires_at it is still known.
+    "CREATE TABLE idempotency_records ("
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " operation_id TEXT NOT NULL,"
+    " operation_type INTEGER NOT NULL,"
+    " fingerprint BLOB NOT NULL,"
+    " fingerprint_version INTEGER NOT NULL,"
+    " status TEXT NOT NULL CHECK (status IN ('processing', 'completed')),"
+    " response_status INTEGER,"
+    " response_headers BLOB,"
+    " response_body BLOB,"
+    " client_entry_id TEXT NOT NULL,"
+    " resource_id TEXT,"
+    " resource_version INTEGER,"
+    " created_at INTEGER NOT NULL,"
+    " completed_at INTEGER,"
+    " response_expires_at INTEGER NOT NULL,"
+    " tombstone_expires_at INTEGER NOT NULL,"
+    " PRIMARY KEY (actor_id, operation_id)) STRICT",
+};
+
+constexpr const char *outboxSchema[] = {
+    // Who hears of changes: of one account, or of all where actor_id is NULL. Until free_at a worker has the
+    // row, or its receiver is left alone after a failure; lease changes whenever free_at does, which is how a
+    // worker that comes too late finds out.
+    "CREATE TABLE webhooks ("
+    " webhook_id INTEGER PRIMARY KEY,"
+    " actor_id INTEGER REFERENCES accounts,"
+    " url TEXT NOT NULL,"
+    " secret TEXT NOT NULL,"
+    " status TEXT NOT NULL CHECK (status IN ('active', 'gone', 'removed')),"
+    " lease INTEGER NOT NULL DEFAULT 0,"
+    " free_at INTEGER NOT NULL DEFAULT 0,"
+    " failures INTEGER NOT NULL DEFAULT 0,"
+    " created_at INTEGER NOT NULL) STRICT",
+
+    // What a receiver has not taken yet, a row for each event and receiver. due_at is 0 until it has been
+    // tried.
+    "CREATE TABLE outbox ("
+    " event_number INTEGER PRIMARY KEY,"
+    " webhook_id INTEGER NOT NULL,"
+    " actor_id INTEGER NOT NULL,"
+    " client_entry_id TEXT NOT NULL,"
+    " operation_id TEXT NOT NULL,"
+    " event_id TEXT NOT NULL,"
+    " payload BLOB NOT NULL,"
+    " created_at INTEGER NOT NULL,"
+    " due_at INTEGER NOT NULL DEFAULT 0,"
+    " attempts INTEGER NOT NULL DEFAULT 0) STRICT",
+    "CREATE INDEX outbox_by_due ON outbox (webhook_id, due_at DESC, event_number, created_at)",
+    "CREATE INDEX outbox_tried ON outbox (actor_id, client_entry_id) WHERE attempts > 0",
+};
+
+constexpr const char *restoredSchema[] = {
+    // The lowest version that a write may give. It rises when a backup is restored, so that no state is taken
+    // for a lost one that had its number.
+    "ALTER TABLE accounts ADD COLUMN lowest_version INTEGER NOT NULL DEFAULT 1",
+};
+
+constexpr const char *removalSchema[] = {
+    "CREATE INDEX outbox_by_account ON outbox (actor_id)",
+    // A voided pair is deleted by now.
+    "DELETE FROM token_pairs WHERE voided = 1",
+    "ALTER TABLE token_pairs DROP COLUMN voided",
+};
+
+using Migration = std::span<const char *const>;
+/// The step from schema version n to n + 1 stands at index n.
+const std::array migrations = {Migration(firstSchema), Migration(outboxSchema), Migration(restoredSchema),
+                               Migration(removalSchema)};
+
+bool apply(Database &database, Migration migration)
+{
+    return std::all_of(migration.begin(), migration.end(),
+                       [&database](const char *statement) { return database.define(statement); });
+}
+
+Error schemaTooNewError()
+{
+    return {ErrorKind::StoreTooNew,
+            QStringLiteral("The database was written by a newer version of daybook-server.")};
+}
+
+} // namespace
+
+Result<void> migrate(Database &database)
+{
+    constexpr int newest = static_cast<int>(migrations.size());
+    const std::optional<int> version = database.beginMigration();
+    const bool isTooNew = version > newest;
+    bool done = version && !isTooNew;
+    for (int next = version.value_or(0); done && next < newest; ++next)
+        done = apply(database, migrations[static_cast<std::size_t>(next)]);
+    if (done && (version == newest ? database.run("COMMIT") : database.endMigration(newest)))
+        return {};
+    database.run("ROLLBACK");
+    if (isTooNew)
+        return schemaTooNewError();
+    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be brought up to date.")};
+}
+
+Result<std::unique_ptr<Database>> openReadOnly(const QString &where, RequiredSchema required)
+{
+    auto database = Database::open(where, Database::OpenMode::ReadOnly);
+    if (!database)
+        return database;
+    constexpr int newest = static_cast<int>(migrations.size());
+    const std::optional<int> version = (*database)->schemaVersion();
+    if (!version)
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("The schema version cannot be read.")};
+    if (*version <= 0)
+        return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
+    if (*version > newest)
+        return schemaTooNewError();
+    if (*version < newest && required == RequiredSchema::Current)
+        return Error{ErrorKind::StoreUnavailable,
+                     QStringLiteral("The database has schema version %1 instead of %2. Run \"serve\" on it, "
+                                    "or on a copy, to upgrade it.")
+                         .arg(*version)
+                         .arg(newest)};
+    return database;
+}
+
+} // namespace daybook

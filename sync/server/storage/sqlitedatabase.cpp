@@ -1,0 +1,141 @@
+#include "sync/server/storage/sqlitedatabase.h"
+
+#include "sync/core/logging.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+
+namespace daybook {
+namespace {
+
+constexpr int busyTimeoutMilliseconds = 1000; // another process: `account add`, `purge`
+
+/// SQLite's primary result codes (sqlite3.h); the driver hands them over as text.
+enum SqliteCode {
+    None = 0, // the driver's own: a wrong number of values
+    GeneralError = 1,
+    Corrupt = 11,
+    TooBig = 18,
+    Constraint,
+    Mismatch,
+    Misuse,
+    Range = 25,
+    NotADatabase
+};
+
+int primaryCode(const QSqlError &error) { return error.nativeErrorCode().toInt() & 0xff; }
+
+Error openError(const QSqlError &error)
+{
+    const int code = primaryCode(error);
+    const bool damaged = code == Corrupt || code == NotADatabase;
+    return {damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
+            QStringLiteral("The database cannot be opened: %1.").arg(error.text())};
+}
+
+/// SQLite gives its -wal and -shm files the mode of the database file.
+Result<void> makeFile(const QString &path)
+{
+    const auto owner = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
+    QDir folder = QFileInfo(path).dir();
+    if (!folder.exists()) {
+        if (!folder.mkpath(QStringLiteral(".")))
+            return Error{ErrorKind::StoreUnavailable,
+                         QStringLiteral("The folder %1 cannot be made.").arg(folder.path())};
+        QFile::setPermissions(folder.path(), owner | QFileDevice::ExeOwner);
+    }
+    QFile file(path);
+    if (file.exists())
+        return {};
+    if (!file.open(QIODevice::ReadWrite, owner))
+        return Error{ErrorKind::StoreUnavailable,
+                     QStringLiteral("The file %1 cannot be made: %2.").arg(path, file.errorString())};
+    return {};
+}
+
+} // namespace
+
+Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, OpenMode mode)
+{
+    const bool isReadOnly = mode == OpenMode::ReadOnly;
+    if (isReadOnly && !QFile::exists(path))
+        return Error{ErrorKind::NotFound, QStringLiteral("There is no database at this path.")};
+    if (const auto made = isReadOnly ? Result<void>() : makeFile(path); !made)
+        return made.error();
+    std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
+    QSqlDatabase &connection = database->m_database;
+    connection.setDatabaseName(path);
+    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(busyTimeoutMilliseconds) +
+                                 QLatin1StringView(isReadOnly ? ";QSQLITE_OPEN_READONLY" : ""));
+    if (!connection.open())
+        return openError(connection.lastError());
+    // Setting the journal mode writes to the file.
+    const char *journalMode = isReadOnly ? "PRAGMA journal_mode" : "PRAGMA journal_mode = WAL";
+    for (const char *pragma : {journalMode, "PRAGMA synchronous = FULL", "PRAGMA foreign_keys = ON"}) {
+        if (const QSqlError error = database->runOnce(QLatin1StringView(pragma)); error.isValid())
+            return openError(error);
+    }
+    return std::unique_ptr<Database>(std::move(database));
+}
+
+std::optional<Failure> SqliteDatabase::execute(const char *sql)
+{
+    QSqlError error;
+    QSqlQuery *query = prepared(sql, error);
+    if (query != nullptr) {
+        if (!query->exec())
+            error = query->lastError();
+        query->finish();
+    }
+    return error.isValid() ? std::optional(failureOf(sql, error)) : std::nullopt;
+}
+
+/// The driver stores a null string as NULL; here it is an empty one. NULL is an empty QVariant. SQLite takes
+/// one byte order mark off the UTF-16 it is given: text that begins like one gets it to lose.
+QVariant SqliteDatabase::bindable(const QVariant &value) const
+{
+    if (value.metaType().id() != QMetaType::QString)
+        return value;
+    const QString text = value.toString();
+    if (text.isNull())
+        return QStringLiteral("");
+    return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
+}
+
+Failure SqliteDatabase::failureOf(const char *sql, const QSqlError &error) const
+{
+    qCWarning(lcServer, "Statement failed (%s): %s", qUtf8Printable(error.text()), sql);
+    switch (primaryCode(error)) {
+    case None:
+    case GeneralError:
+    case TooBig:
+    case Constraint:
+    case Mismatch:
+    case Misuse:
+    case Range: return Failure::Fault;
+    default: return Failure::StorageOut;
+    }
+}
+
+std::optional<int> SqliteDatabase::schemaVersion() const
+{
+    // Other applications set user_version too, so look for a table that every schema version has.
+    const auto tables = readNumber("SELECT count(*) FROM sqlite_master WHERE name = 'idempotency_records'");
+    return tables == 1 ? readNumber("PRAGMA user_version") : tables;
+}
+
+std::optional<int> SqliteDatabase::beginMigration()
+{
+    return beginWriting() ? std::nullopt : readNumber("PRAGMA user_version");
+}
+
+bool SqliteDatabase::define(const char *sql) { return run(sql); }
+
+bool SqliteDatabase::endMigration(int version)
+{
+    const QSqlError error = runOnce(QStringLiteral("PRAGMA user_version = %1").arg(version));
+    return !error.isValid() && run("COMMIT");
+}
+
+} // namespace daybook

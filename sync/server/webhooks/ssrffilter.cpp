@@ -1,0 +1,72 @@
+#include "sync/server/webhooks/ssrffilter.h"
+
+#include <QtEndian>
+
+#include <algorithm>
+#include <array>
+#include <netinet/in.h>
+#include <span>
+
+namespace daybook {
+namespace {
+
+struct Network
+{
+    quint32 address;
+    int bits;
+};
+
+/// IANA's special-purpose registry (RFC 6890), multicast and all above it.
+constexpr std::array special = {
+    Network{0x00000000, 8},  // this network
+    Network{0x0a000000, 8},  // private
+    Network{0x64400000, 10}, // behind a carrier's NAT
+    Network{0x7f000000, 8},  // loopback
+    Network{0xa9fe0000, 16}, // link-local, where clouds keep their metadata
+    Network{0xac100000, 12}, // private
+    Network{0xc0000000, 24}, // protocol assignments
+    Network{0xc0000200, 24}, // documentation
+    Network{0xc0a80000, 16}, // private
+    Network{0xc6120000, 15}, // benchmarks
+    Network{0xc6336400, 24}, // documentation
+    Network{0xcb007100, 24}, // documentation
+    Network{0xe0000000, 3},  // multicast, reserved, broadcast
+};
+
+bool isPublic(quint32 address)
+{
+    return std::none_of(special.begin(), special.end(), [address](Network network) {
+        return (address ^ network.address) >> (32 - network.bits) == 0;
+    });
+}
+
+using Bytes = std::span<const quint8, 16>;
+
+bool beginsWith(Bytes address, std::initializer_list<quint8> prefix)
+{
+    return std::equal(prefix.begin(), prefix.end(), address.begin());
+}
+
+/// Only what IANA has given out (2000::/3), without the tunnels to IPv4 and what is kept for documentation.
+bool isPublic(Bytes address)
+{
+    const bool holdsIpv4 = beginsWith(address, {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}) ||
+                           beginsWith(address, {0, 0x64, 0xff, 0x9b, 0, 0, 0, 0, 0, 0, 0, 0}); // NAT64
+    if (holdsIpv4)
+        return isPublic(qFromBigEndian<quint32>(address.data() + 12));
+    return address[0] >> 5 == 1 && !beginsWith(address, {0x20, 0x02}) &&
+           !beginsWith(address, {0x20, 0x01, 0, 0}) && !beginsWith(address, {0x20, 0x01, 0x0d, 0xb8});
+}
+
+} // namespace
+
+bool isPublic(const sockaddr &address)
+{
+    if (address.sa_family == AF_INET)
+        return isPublic(qFromBigEndian(reinterpret_cast<const sockaddr_in &>(address).sin_addr.s_addr));
+    if (address.sa_family == AF_INET6)
+        return isPublic(Bytes(reinterpret_cast<const sockaddr_in6 &>(address).sin6_addr.s6_addr));
+    return false;
+}
+
+} // namespace daybook

@@ -1,0 +1,65 @@
+#include "sync/sql/transaction.h"
+
+#include "sync/core/logging.h"
+#include "sync/sql/statement.h"
+
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+void rollBack(Connection &connection)
+{
+    // A full disk may have made SQLite roll back by itself; then there is nothing left to undo.
+    if (const auto undone = execute(connection, QStringLiteral("ROLLBACK")); !undone)
+        qCDebug(lcStore, "rollback: %ls", qUtf16Printable(undone.error().detail));
+}
+
+} // namespace
+
+Result<Transaction> Transaction::begin(Connection &connection)
+{
+    if (const auto begun = execute(connection, QStringLiteral("BEGIN IMMEDIATE")); !begun)
+        return begun.error();
+    return Transaction(connection);
+}
+
+Transaction::Transaction(Transaction &&other) noexcept
+    : m_connection(std::exchange(other.m_connection, nullptr))
+{
+}
+
+Transaction::~Transaction()
+{
+    if (m_connection != nullptr)
+        rollBack(*m_connection);
+}
+
+Result<void> Transaction::commit()
+{
+    if (const auto committed = execute(*m_connection, QStringLiteral("COMMIT")); !committed)
+        return committed.error();
+    m_connection = nullptr;
+    return {};
+}
+
+Result<ReadTransaction> ReadTransaction::begin(Connection &connection)
+{
+    if (const auto begun = execute(connection, QStringLiteral("BEGIN")); !begun)
+        return begun.error();
+    return ReadTransaction(connection);
+}
+
+ReadTransaction::ReadTransaction(ReadTransaction &&other) noexcept
+    : m_connection(std::exchange(other.m_connection, nullptr))
+{
+}
+
+ReadTransaction::~ReadTransaction()
+{
+    if (m_connection != nullptr)
+        rollBack(*m_connection);
+}
+
+} // namespace daybook

@@ -1,0 +1,88 @@
+#include "sync/store/integrity/ftscheck.h"
+
+#include "sync/sql/statement.h"
+#include "sync/store/ftsquery.h"
+
+namespace daybook {
+
+namespace {
+
+/// As in the schema, without the beginnings of words.
+constexpr const char *wordsAnew[] = {
+    R"(CREATE VIRTUAL TABLE temp.indexed_anew USING fts5 (words, content = '', detail = none, columnsize = 0,
+    tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
+    R"(INSERT INTO temp.indexed_anew (rowid, words) SELECT position, words FROM entry_words ORDER BY position)",
+    R"(CREATE VIRTUAL TABLE temp.words_anew USING fts5vocab ('temp', 'indexed_anew', 'row'))",
+    R"(CREATE VIRTUAL TABLE temp.words_found USING fts5vocab ('main', 'entries_search', 'row'))",
+};
+
+/// The words are the person's: only their number is told.
+Result<void> compareWords(Connection &connection, AuditReport &report)
+{
+    for (const char *statement : wordsAnew)
+        if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
+            return done;
+    const auto differing = selectOnly(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
+    SELECT term, doc FROM temp.words_found UNION ALL SELECT term, doc FROM temp.words_anew)
+GROUP BY term, doc HAVING count(*) = 1))"),
+                                      readNumber);
+    if (!differing)
+        return differing.error();
+    if (*differing > 0)
+        report.add(
+            7, QStringLiteral("search: %1 words of the index are not those of the entries").arg(*differing));
+    return {};
+}
+
+/// Each entry, and nothing else, is found under its account.
+Result<void> compareEntries(Connection &connection, AccountId account, AuditReport &report)
+{
+    const QString expression = accountExpression(account);
+    const auto readId = [](const Statement &row) -> Result<ClientEntryId> {
+        return row.id<ClientEntryId>(0);
+    };
+    const auto missing =
+        selectAll(connection, QStringLiteral(R"(SELECT local_id FROM entries WHERE account_id = ?
+AND position NOT IN (SELECT rowid FROM entries_search WHERE entries_search MATCH ?))"),
+                  readId, account, expression);
+    if (!missing)
+        return missing.error();
+    for (const ClientEntryId &id : *missing)
+        report.add(7, QStringLiteral("entry %1 of account %2: the search does not find it")
+                          .arg(id.toString(), QString::number(account.key())));
+    const auto gone = selectOnly(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
+WHERE entries_search MATCH ? AND NOT EXISTS (
+    SELECT 1 FROM entries WHERE position = entries_search.rowid AND account_id = ?))"),
+                                 readNumber, expression, account);
+    if (!gone)
+        return gone.error();
+    if (*gone > 0)
+        report.add(7, QStringLiteral("search: finds %1 entries in account %2 that are not there")
+                          .arg(QString::number(*gone), QString::number(account.key())));
+    return {};
+}
+
+Result<void> compareAll(Connection &connection, AuditReport &report)
+{
+    const auto accounts =
+        selectAll(connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber);
+    if (!accounts)
+        return accounts.error();
+    for (const qint64 account : *accounts)
+        if (const auto compared = compareEntries(connection, AccountId(account), report); !compared)
+            return compared;
+    return compareWords(connection, report);
+}
+
+} // namespace
+
+Result<void> auditSearch(Connection &connection, AuditReport &report)
+{
+    const auto compared = compareAll(connection, report);
+    if (compared || compared.error().kind != ErrorKind::StoreCorrupt)
+        return compared;
+    report.add(0, QStringLiteral("search: the index cannot be read"));
+    return {};
+}
+
+} // namespace daybook

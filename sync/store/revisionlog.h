@@ -1,0 +1,35 @@
+#pragma once
+
+#include "sync/core/account.h"
+#include "sync/core/result.h"
+#include "sync/record/recorddetails.h"
+
+namespace daybook {
+
+class Connection;
+class Transaction;
+
+/// The past of the entries of one account; never sent, kept longer than operations. **Thread:** that of its
+/// connection.
+class EntryHistory
+{
+public:
+    EntryHistory(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
+
+    /// Keeps what \p entry shows now.
+    Result<void> keep(Transaction &, const Entry &entry, HistoryReason reason, Instant now);
+    /// The latest first, at most \p limit.
+    Result<QList<PastEntry>> of(const ClientEntryId &id, int limit) const;
+
+    /// Returns up to \p limit entries that no longer exist and have no revision later than \p expiry.
+    /// The ids are greater than \p after, in ascending order.
+    Result<QList<ClientEntryId>> expired(Instant expiry, const ClientEntryId &after, int limit) const;
+    /// Deletes all revisions of the entry if it is still expired(), and returns their number.
+    Result<int> purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry);
+
+private:
+    Connection &m_connection;
+    AccountId m_account;
+};
+
+} // namespace daybook

@@ -1,0 +1,276 @@
+#include "sync/store/schema.h"
+
+#include <array>
+
+namespace daybook {
+
+namespace {
+
+// Numbers in the conditions of partial indexes are those of OperationState and SyncState, which never change:
+//   operations: 0 pending, 1 sending, 2 retry_waiting, 3 permanent_failed, 4 conflict, 5 quarantined (up to
+//   here unfinished), 6 done, 7 superseded, 8 discarded
+//   entries: 0 synced, 1 to 4 on their way, 5 needs attention, 6 conflict, 7 local only
+
+const char *const firstTables[] = {
+    R"(CREATE TABLE meta (
+    key TEXT PRIMARY KEY,
+    value TEXT NOT NULL
+) STRICT, WITHOUT ROWID)",
+    R"(INSERT INTO meta VALUES ('install_id', lower(hex(randomblob(16)))))",
+
+    R"(CREATE TABLE accounts (
+    account_id INTEGER PRIMARY KEY,
+    server_origin TEXT NOT NULL, -- empty: the local-only account
+    server_account_id TEXT NOT NULL,
+    username TEXT NOT NULL,
+    display_name TEXT NOT NULL,
+    signed_in INTEGER NOT NULL,
+    sign_in_number INTEGER NOT NULL DEFAULT 0, -- rises with every sign-in
+    change_cursor TEXT NOT NULL DEFAULT '',
+    blocked_until INTEGER,
+    blocked_reason TEXT NOT NULL DEFAULT '',
+    probe_step INTEGER NOT NULL DEFAULT 0,
+    UNIQUE (server_origin, server_account_id)
+) STRICT)",
+    R"(INSERT INTO accounts (account_id, server_origin, server_account_id, username, display_name, signed_in)
+VALUES (1, '', '', '', '', 0))",
+
+    // What the person sees, the server's last known state (all NULL until it confirmed the entry once), and
+    // the badge.
+    R"(CREATE TABLE entries (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_id BLOB NOT NULL, -- clientEntryId, 16 bytes
+    value INTEGER NOT NULL, -- thousandths
+    recorded_at INTEGER NOT NULL, -- milliseconds since 1970, UTC
+    recorded_offset INTEGER NOT NULL, -- minutes
+    category TEXT NOT NULL,
+    note TEXT NOT NULL,
+    deleted INTEGER NOT NULL, -- shown as gone, while an operation about it is unfinished
+    server_id TEXT,
+    version INTEGER,
+    server_value INTEGER,
+    server_recorded_at INTEGER,
+    server_recorded_offset INTEGER,
+    server_category TEXT,
+    server_note TEXT,
+    server_deleted INTEGER,
+    sync_state INTEGER NOT NULL,
+    sync_error TEXT NOT NULL,
+    next_attempt_at INTEGER,
+    PRIMARY KEY (account_id, local_id)
+) STRICT)",
+    R"(CREATE INDEX entries_shown ON entries (account_id, recorded_at DESC, local_id) WHERE deleted = 0)",
+    R"(CREATE INDEX entries_by_category ON entries (account_id, category, recorded_at DESC, local_id)
+WHERE deleted = 0)",
+    R"(CREATE INDEX entries_not_synced ON entries (account_id, recorded_at DESC, local_id)
+WHERE deleted = 0 AND sync_state BETWEEN 1 AND 6)",
+    // Also deleted ones: a refused or contested deletion needs the person too.
+    R"(CREATE INDEX entries_needing_attention ON entries (account_id, recorded_at DESC, local_id)
+WHERE sync_state = 5)",
+    R"(CREATE INDEX entries_in_conflict ON entries (account_id, recorded_at DESC, local_id)
+WHERE sync_state = 6)",
+
+    // What an entry was before each change that took a value away. Never sent.
+    R"(CREATE TABLE entry_history (
+    history_id INTEGER PRIMARY KEY,
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_id BLOB NOT NULL,
+    reason INTEGER NOT NULL,
+    replaced_at INTEGER NOT NULL,
+    version INTEGER,
+    value INTEGER NOT NULL,
+    recorded_at INTEGER NOT NULL,
+    recorded_offset INTEGER NOT NULL,
+    category TEXT NOT NULL,
+    note TEXT NOT NULL
+) STRICT)",
+    R"(CREATE INDEX history_of_entry ON entry_history (account_id, local_id))",
+
+    // is_head: no earlier unfinished operation of the same entry. Kept so that "the next ready one" never
+    // walks over operations that wait behind another.
+    R"(CREATE TABLE offline_operations (
+    seq INTEGER PRIMARY KEY, -- the order of intents
+    operation_id BLOB NOT NULL UNIQUE, -- 16 bytes
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    entity_type INTEGER NOT NULL DEFAULT 1, -- 1: entry
+    local_entity_id BLOB NOT NULL,
+    operation_type INTEGER NOT NULL,
+    payload_version INTEGER NOT NULL,
+    payload_json BLOB NOT NULL, -- the request body, byte for byte; empty for a delete
+    payload_fingerprint BLOB NOT NULL, -- 32 bytes
+    base_version INTEGER,
+    base_json BLOB,
+    state INTEGER NOT NULL,
+    is_head INTEGER NOT NULL,
+    attempt_count INTEGER NOT NULL DEFAULT 0,
+    first_attempt_at INTEGER,
+    wait_started_at INTEGER,
+    wait_length INTEGER NOT NULL DEFAULT 0,
+    lease_owner TEXT,
+    lease_expires_at INTEGER,
+    last_error_code TEXT NOT NULL DEFAULT '',
+    last_error_detail TEXT NOT NULL DEFAULT '',
+    superseded_by BLOB, -- empty also where nothing had to be sent instead
+    created_at INTEGER NOT NULL,
+    completed_at INTEGER
+) STRICT)",
+    // Together these two hold every operation once, so that the way from an entry to its unfinished ones is
+    // short however many are finished.
+    R"(CREATE INDEX operations_unfinished_of_entry ON offline_operations (account_id, local_entity_id)
+WHERE state <= 5)",
+    R"(CREATE INDEX operations_finished_of_entry ON offline_operations (account_id, local_entity_id)
+WHERE state > 5)",
+    R"(CREATE INDEX operations_pending ON offline_operations (account_id, is_head) WHERE state = 0)",
+    R"(CREATE UNIQUE INDEX operations_sending ON offline_operations (account_id, local_entity_id)
+WHERE state = 1)",
+    R"(CREATE INDEX operations_by_wait_end
+ON offline_operations (account_id, wait_started_at + wait_length, created_at) WHERE state = 2)",
+    R"(CREATE INDEX operations_by_wait_start
+ON offline_operations (account_id, wait_started_at) WHERE state = 2)",
+    R"(CREATE INDEX operations_parked ON offline_operations (account_id, state) WHERE state BETWEEN 3 AND 5)",
+    R"(CREATE INDEX operations_finished ON offline_operations (account_id, state, completed_at)
+WHERE completed_at IS NOT NULL)",
+
+    R"(CREATE TABLE operation_attempts (
+    operation_id BLOB NOT NULL REFERENCES offline_operations (operation_id) ON DELETE CASCADE,
+    attempt_no INTEGER NOT NULL, -- from 1
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    trigger INTEGER NOT NULL,
+    started_at INTEGER NOT NULL,
+    finished_at INTEGER, -- NULL while under way
+    result INTEGER,
+    http_status INTEGER NOT NULL DEFAULT 0,
+    error_code TEXT NOT NULL DEFAULT '',
+    replayed INTEGER NOT NULL DEFAULT 0,
+    charged INTEGER NOT NULL DEFAULT 0,
+    PRIMARY KEY (operation_id, attempt_no)
+) STRICT, WITHOUT ROWID)",
+};
+
+/// The list of entries is ordered by one number, which is also the row's: a page of it is a walk over
+/// neighbours, and full-text search finds in the same order, as far as it is asked for.
+const char *const positionsAndSearch[] = {
+    R"(CREATE TABLE placed_entries (
+    position INTEGER PRIMARY KEY, -- recorded_at * 32768 and what tells entries of one millisecond apart
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_id BLOB NOT NULL, -- clientEntryId, 16 bytes
+    value INTEGER NOT NULL, -- thousandths
+    recorded_at INTEGER NOT NULL, -- milliseconds since 1970, UTC
+    recorded_offset INTEGER NOT NULL, -- minutes
+    category TEXT NOT NULL,
+    note TEXT NOT NULL,
+    deleted INTEGER NOT NULL, -- shown as gone, while an operation about it is unfinished
+    server_id TEXT,
+    version INTEGER,
+    server_value INTEGER,
+    server_recorded_at INTEGER,
+    server_recorded_offset INTEGER,
+    server_category TEXT,
+    server_note TEXT,
+    server_deleted INTEGER,
+    sync_state INTEGER NOT NULL,
+    sync_error TEXT NOT NULL,
+    next_attempt_at INTEGER
+) STRICT)",
+    // Each as low as its time and the one below it allow: of more than 32768 in one millisecond the rest
+    // stand among those of the next ones.
+    R"(INSERT INTO placed_entries SELECT
+    number + max(recorded_at * 32768 - number) OVER (ORDER BY number),
+    account_id, local_id, value, recorded_at, recorded_offset, category, note, deleted,
+    server_id, version, server_value, server_recorded_at, server_recorded_offset, server_category, server_note,
+    server_deleted, sync_state, sync_error, next_attempt_at
+FROM (SELECT *, row_number() OVER (ORDER BY recorded_at, local_id DESC, account_id) AS number FROM entries))",
+    R"(DROP TABLE entries)", // with its indexes
+    R"(ALTER TABLE placed_entries RENAME TO entries)",
+    R"(CREATE UNIQUE INDEX entries_by_id ON entries (account_id, local_id))",
+    // Each ends with the position, as every index of a table does with the row's number.
+    R"(CREATE INDEX entries_shown ON entries (account_id) WHERE deleted = 0)",
+    R"(CREATE INDEX entries_by_category ON entries (account_id, category) WHERE deleted = 0)",
+    R"(CREATE INDEX entries_not_synced ON entries (account_id) WHERE deleted = 0 AND sync_state BETWEEN 1 AND 6)",
+    // Also deleted ones: a refused or contested deletion needs the person too.
+    R"(CREATE INDEX entries_needing_attention ON entries (account_id) WHERE sync_state = 5)",
+    R"(CREATE INDEX entries_by_cause ON entries (account_id, sync_error) WHERE sync_state = 5)",
+    R"(CREATE INDEX entries_in_conflict ON entries (account_id) WHERE sync_state = 6)",
+
+    // What is searched: words, no matter where they stand. U+E000 tells an account's number from them. Every
+    // beginning of a word is in the index: otherwise one that begins words of most entries would be put
+    // together anew for each page.
+    R"(CREATE VIEW entry_words AS
+SELECT position, char(57344) || account_id || ' ' || category || ' ' || note AS words FROM entries)",
+    R"(CREATE VIRTUAL TABLE entries_search USING fts5 (words,
+    content = 'entry_words', content_rowid = 'position', detail = none, columnsize = 0,
+    prefix = '1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16',
+    tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
+    R"(INSERT INTO entries_search (entries_search) VALUES ('rebuild'))",
+    R"(CREATE TRIGGER entry_inserted AFTER INSERT ON entries BEGIN
+    INSERT INTO entries_search (rowid, words)
+        VALUES (new.position, char(57344) || new.account_id || ' ' || new.category || ' ' || new.note);
+END)",
+    R"(CREATE TRIGGER entry_deleted AFTER DELETE ON entries BEGIN
+    INSERT INTO entries_search (entries_search, rowid, words)
+        VALUES ('delete', old.position, char(57344) || old.account_id || ' ' || old.category || ' ' || old.note);
+END)",
+    R"(CREATE TRIGGER entry_changed AFTER UPDATE OF position, account_id, category, note ON entries
+WHEN (old.position, old.account_id, old.category, old.note)
+    IS NOT (new.position, new.account_id, new.category, new.note) BEGIN
+    INSERT INTO entries_search (entries_search, rowid, words)
+        VALUES ('delete', old.position, char(57344) || old.account_id || ' ' || old.category || ' ' || old.note);
+    INSERT INTO entries_search (rowid, words)
+        VALUES (new.position, char(57344) || new.account_id || ' ' || new.category || ' ' || new.note);
+END)",
+};
+
+const char *const wishesAndRetention[] = {
+    R"(ALTER TABLE offline_operations ADD COLUMN discard_wanted INTEGER NOT NULL DEFAULT 0)",
+    // What is over, in the order of intents, with its age.
+    R"(CREATE INDEX operations_to_purge ON offline_operations (account_id, seq, completed_at) WHERE state > 5)",
+};
+
+const char *const epochsOfServers[] = {
+    // Rises when the server turns out to have another database, whose versions say nothing about the former
+    // ones; up to which epoch all entries were compared with it.
+    R"(ALTER TABLE accounts ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)",
+    R"(ALTER TABLE accounts ADD COLUMN compared_epoch INTEGER NOT NULL DEFAULT 0)",
+    // How often an answer said that an entry is gone: a page of changes asked for before may still have it.
+    R"(ALTER TABLE accounts ADD COLUMN removals INTEGER NOT NULL DEFAULT 0)",
+    R"(ALTER TABLE entries ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)", // of the version
+};
+
+/// All beginnings of words took three quarters of the index. Those of a few lengths are enough: others are
+/// found by way of the next longer ones (see searchExpression()).
+const char *const shortBeginnings[] = {
+    R"(DROP TABLE entries_search)",
+    R"(CREATE VIRTUAL TABLE entries_search USING fts5 (words,
+    content = 'entry_words', content_rowid = 'position', detail = none, columnsize = 0, prefix = '2 4 7',
+    tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
+    R"(INSERT INTO entries_search (entries_search) VALUES ('rebuild'))",
+};
+
+/// So that a clock that is set back ends a block as it ends any wait.
+const char *const beginningsOfBlocks[] = {R"(ALTER TABLE accounts ADD COLUMN blocked_at INTEGER)"};
+
+const char *const indexesToCountBy[] = {
+    // Again and again while somebody signs out, however many were never sent.
+    R"(CREATE INDEX operations_unanswered
+ON offline_operations (account_id, state) WHERE state <= 5
+AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')))",
+    // For each row of a file that may have come before.
+    R"(CREATE INDEX history_by_time ON entry_history (account_id, recorded_at))"};
+
+/// Extends the index of the "Not synced" filter to entries whose deletion is pending.
+const char *const pendingDeletionsIndex[] = {
+    R"(DROP INDEX entries_not_synced)",
+    R"(CREATE INDEX entries_not_synced ON entries (account_id) WHERE sync_state BETWEEN 1 AND 6)"};
+
+constexpr std::array<std::span<const char *const>, 8> allSchemaChanges = {
+    firstTables,     positionsAndSearch, wishesAndRetention, epochsOfServers,
+    shortBeginnings, beginningsOfBlocks, indexesToCountBy,   pendingDeletionsIndex};
+
+} // namespace
+
+std::span<const char *const> schemaChanges(int version)
+{
+    return allSchemaChanges.at(static_cast<size_t>(version - 1));
+}
+
+} // namespace daybook

@@ -1,0 +1,42 @@
+#include "sync/testhooks/mutant.h"
+
+namespace daybook {
+
+#ifdef DAYBOOK_MUTANTS
+namespace {
+
+/// Only in builds that exist to be tested for what they notice.
+Mutant current = Mutant::None;
+
+} // namespace
+
+bool isMutant(Mutant mutant) { return mutant == current; }
+
+void setMutant(Mutant mutant) { current = mutant; }
+#endif
+
+const char *name(Mutant mutant)
+{
+    switch (mutant) {
+    case Mutant::None: return "none";
+    case Mutant::NewIdPerAttempt: return "new-id-per-attempt";
+    case Mutant::MergeByAttemptCount: return "merge-by-attempt-count";
+    case Mutant::NoFencing: return "no-fencing";
+    case Mutant::OlderReplyOverwrites: return "older-reply-overwrites";
+    case Mutant::BaseVersionFromPull: return "base-version-from-pull";
+    case Mutant::ReconcileInTwo: return "reconcile-in-two";
+    case Mutant::LeaseWithoutExpiry: return "lease-without-expiry";
+    case Mutant::ForeignRefusalBelieved: return "foreign-refusal-believed";
+    case Mutant::DiscardWithoutReceipt: return "discard-without-receipt";
+    case Mutant::WrongOwnerSent: return "wrong-owner-sent";
+    case Mutant::CursorBeforePage: return "cursor-before-page";
+    case Mutant::PullOverwritesUnsynced: return "pull-overwrites-unsynced";
+    case Mutant::AdoptedStaysBehind: return "adopted-stays-behind";
+    case Mutant::UnseenGivenUp: return "unseen-given-up";
+    case Mutant::MovedInTwice: return "moved-in-twice";
+    case Mutant::RestoredServerTrusted: return "restored-server-trusted";
+    }
+    return nullptr;
+}
+
+} // namespace daybook

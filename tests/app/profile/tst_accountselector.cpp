@@ -1,0 +1,83 @@
+#include "app/profile/accountselector.h"
+
+#include "app/profile/profilepaths.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_accountselector {
+
+class TestAccountChoice : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theShortestIsFound_data()
+    {
+        QTest::addColumn<int>("index");
+        QTest::addColumn<QString>("options");
+        QTest::newRow("nobody else") << 0 << QStringLiteral("--username bob");
+        QTest::newRow("the same name elsewhere")
+            << 1 << QStringLiteral("--username ana --server https://one.example");
+        QTest::newRow("made anew") << 2 << QStringLiteral("--username ana --account-id a-2");
+        QTest::newRow("in capitals") << 3 << QStringLiteral("--username ANA --account-id a-3");
+    }
+
+    void theShortestIsFound()
+    {
+        QFETCH(int, index);
+        const QList<Account> all = {
+            account("bob", "https://one.example", "b-1"), account("ana", "https://one.example", "a-1"),
+            account("ana", "https://two.example", "a-2"), account("ANA", "https://two.example", "a-3")};
+        const AccountChoice choice = choiceOf(all[index], all);
+        QTEST(choice.toOptions(), "options");
+        for (const Account &each : all)
+            QCOMPARE(choice.fits(each), each == all[index]);
+    }
+
+    /// It is pasted into a terminal, and servers let people choose their names.
+    void aNameRunsNothing_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("options");
+        const auto row = [](const char *name, const char *options) {
+            QTest::newRow(name) << QString::fromUtf8(name) << QString::fromUtf8(options);
+        };
+        row("ana.b-c@example", "--username ana.b-c@example");
+        row("ana;reboot", "--username 'ana;reboot'");
+        row("$(reboot)", "--username '$(reboot)'");
+        row("o'neill", "--username 'o'\\''neill'");
+        row("-ana", "--username '-ana'");
+        row("아나", "--username '아나'");
+    }
+
+    void aNameRunsNothing()
+    {
+        QFETCH(QString, name);
+        QTEST(AccountChoice({name, {}, {}}).toOptions(), "options");
+    }
+
+    void anotherFolderIsNamed()
+    {
+        const AccountChoice ana{QStringLiteral("ana"), {}, {}};
+        QCOMPARE(commandLine(DataFolder({}), QStringLiteral("export x.csv"), ana),
+                 QStringLiteral("daybook-cli export x.csv --username ana"));
+        QCOMPARE(
+            commandLine(DataFolder(QStringLiteral("/no such/folder")), QStringLiteral("export x.csv"), ana),
+            QStringLiteral("daybook-cli --data '/no such/folder' export x.csv --username ana"));
+    }
+
+private:
+    static Account account(const char *username, const char *server, const char *id)
+    {
+        Account account;
+        account.username = QString::fromLatin1(username);
+        account.serverOrigin = QString::fromLatin1(server);
+        account.serverAccountId = QString::fromLatin1(id);
+        return account;
+    }
+};
+
+DAYBOOK_TEST(TestAccountChoice)
+
+} // namespace daybook::tst_accountselector
+
+#include "tst_accountselector.moc"

@@ -1,0 +1,329 @@
+#include "app/application.h"
+
+#include "sync/sql/connection.h"
+#include "sync/store/integrity/integritycheck.h"
+#include "tests/app/windowdriver.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/entries/filterbar.h"
+#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/mainwindow/syncstatusbar.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QTemporaryDir>
+
+#include <functional>
+
+namespace daybook::tst_twoclients {
+
+namespace {
+
+constexpr int patience = 30'000;
+
+/// The window of one computer, used as a person does who sees only that.
+class Desk
+{
+public:
+    explicit Desk(const QString &path) : m_path(path), m_application(DataFolder(path))
+    {
+        QVERIFY(m_application.start());
+    }
+
+    void signIn(const QUrl &server, const QString &password)
+    {
+        driver().signIn(server, QStringLiteral("ana"), password);
+    }
+
+    ClientEntryId add(qint64 value)
+    {
+        driver().addEntry(QString::number(value), QStringLiteral("Weight"));
+        return store().entriesAfter({}, {}, 1)->first().id;
+    }
+
+    void edit(const ClientEntryId &id, qint64 value, const QString &note = {})
+    {
+        driver().editEntry(id, QString::number(value), note);
+    }
+
+    void remove(const ClientEntryId &id)
+    {
+        driver().selectEntry(id);
+        driver().deleteSelectedEntries();
+    }
+    void workOffline(bool offline) { driver().setWorkingOffline(offline); }
+    void trigger(const char *actionName, const QString &expectedText)
+    {
+        QCOMPARE(driver().action(actionName).text(), expectedText);
+        driver().trigger(actionName);
+    }
+
+    /// `72 note`, with the badge where it is not synced; empty where there is none.
+    QString shown(const ClientEntryId &id)
+    {
+        const auto entry = store().entry(id);
+        if (!entry || entry->deleted)
+            return {};
+        const QString text = entry->fields.value.toString() + QLatin1Char(' ') + entry->fields.note;
+        return entry->sync.state == SyncState::Conflict ? text + QStringLiteral(" conflict") : text;
+    }
+    /// The server has all that is here.
+    bool isDone() { return store().queueSummary()->unfinished() == 0; }
+
+    bool offers(const QString &category)
+    {
+        return window().findChild<FilterBar *>()->findChild<QComboBox *>()->findText(category) > 0;
+    }
+
+    bool showsSessionExpired()
+    {
+        const WindowFacts facts = m_application.sessions().session()->facts();
+        return facts.connection == WindowFacts::Connection::SignInAgain &&
+               driver().showsText(stateText(facts).section(u'\n', 0, 0));
+    }
+
+    /// Opens the dialog of the only conflict as the menu does.
+    ConflictDialog *conflict()
+    {
+        driver().trigger("conflictsFilterAction");
+        auto &table = *window().findChild<EntryTable *>();
+        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, patience))
+            return nullptr;
+        table.selectAt(0, {});
+        if (!QTest::qWaitFor([this] { return driver().action("decideAction").isEnabled(); }, testTimeoutMs))
+            return nullptr;
+        driver().trigger("decideAction");
+        return window().findChild<ConflictDialog *>();
+    }
+
+    MainWindow &window() { return m_application.window(); }
+    WindowDriver driver() { return WindowDriver(m_application); }
+    AccountStore &store() { return m_application.sessions().session()->store(); }
+    bool isSound() const
+    {
+        const auto connection = Connection::open(m_path + QStringLiteral("/daybook.sqlite"));
+        return connection && audit(**connection)->clean();
+    }
+
+private:
+    QString m_path;
+    Application m_application;
+};
+
+} // namespace
+
+/// Two computers of one person and a real server, each with the whole program behind its window.
+class TestTwoDesks : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void cleanup();
+    void aConflictIsDecidedOnceForBoth_data();
+    void aConflictIsDecidedOnceForBoth();
+    void aDeletionIsDecidedOnceForBoth_data();
+    void aDeletionIsDecidedOnceForBoth();
+    void aChangeWhileDecidingIsSeen();
+    void undoOfADeletionBringsTheEntryBackForBoth();
+    void undoLeavesWhatTheOtherDid();
+    void aRemovedAccountStopsNobody();
+
+private:
+    using Act = std::function<void(Desk &, const ClientEntryId &)>;
+    /// Both changed it, and what was done at home arrived first.
+    ClientEntryId contested(const Act &atHome, const Act &atWork);
+    ClientEntryId contested()
+    {
+        return contested(
+            [](Desk &desk, const ClientEntryId &id) { desk.edit(id, 74, QStringLiteral("home")); },
+            [](Desk &desk, const ClientEntryId &id) { desk.edit(id, 73); });
+    }
+    bool agree(const ClientEntryId &id, const QString &text)
+    {
+        return QTest::qWaitFor(
+            [&] {
+                return m_home->isDone() && m_work->isDone() && m_home->shown(id) == text &&
+                       m_work->shown(id) == text;
+            },
+            patience);
+    }
+
+    const QString m_password = QStringLiteral("correct horse battery");
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ServerProcess> m_server;
+    std::unique_ptr<Desk> m_home;
+    std::unique_ptr<Desk> m_work;
+};
+
+void TestTwoDesks::initTestCase()
+{
+    qputenv("TZ", "UTC");
+    QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+}
+
+void TestTwoDesks::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
+    m_server = std::make_unique<ServerProcess>(m_folder->filePath(QStringLiteral("server.sqlite")));
+    QVERIFY(m_server->addAccount(QStringLiteral("ana"), m_password));
+    QVERIFY(m_server->start());
+    m_home = std::make_unique<Desk>(m_folder->filePath(QStringLiteral("home")));
+    m_work = std::make_unique<Desk>(m_folder->filePath(QStringLiteral("work")));
+    m_home->signIn(m_server->url(), m_password);
+    m_work->signIn(m_server->url(), m_password);
+}
+
+void TestTwoDesks::cleanup()
+{
+    QVERIFY(m_home->isSound() && m_work->isSound());
+    m_home.reset();
+    m_work.reset();
+}
+
+ClientEntryId TestTwoDesks::contested(const Act &atHome, const Act &atWork)
+{
+    const ClientEntryId id = m_home->add(72);
+    if (!agree(id, QStringLiteral("72 ")))
+        qFatal("the entry did not reach the other computer");
+    m_work->workOffline(true);
+    atWork(*m_work, id);
+    atHome(*m_home, id);
+    if (!QTest::qWaitFor([this] { return m_home->isDone(); }, patience))
+        qFatal("the first change did not arrive");
+    m_work->workOffline(false);
+    if (!QTest::qWaitFor([&] { return m_work->store().entryCounts()->conflicts == 1; }, patience))
+        qFatal("there is no conflict");
+    return id;
+}
+
+void TestTwoDesks::aConflictIsDecidedOnceForBoth_data()
+{
+    QTest::addColumn<QString>("choice");
+    QTest::addColumn<QString>("entry");
+    QTest::addColumn<int>("entries");
+    QTest::newRow("mine") << QStringLiteral("keepMineButton") << QStringLiteral("73 ") << 1;
+    QTest::newRow("theirs") << QStringLiteral("keepTheirsButton") << QStringLiteral("74 home") << 1;
+    QTest::newRow("both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
+}
+
+void TestTwoDesks::aConflictIsDecidedOnceForBoth()
+{
+    QFETCH(QString, choice);
+    QFETCH(QString, entry);
+    QFETCH(int, entries);
+    const ClientEntryId id = contested();
+    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    QVERIFY(dialog);
+    WindowDriver::click(*dialog, qPrintable(choice));
+    WindowDriver::click(*dialog, "saveButton");
+    WAIT_VERIFY(!dialog);
+    QVERIFY(agree(id, entry));
+    QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, patience);
+    QCOMPARE(m_work->store().entriesAfter({}, {}, 10)->size(), entries);
+}
+
+void TestTwoDesks::aDeletionIsDecidedOnceForBoth_data()
+{
+    QTest::addColumn<bool>("isGoneAtHome");
+    QTest::addColumn<QString>("choice");
+    QTest::addColumn<QString>("entry");
+    QTest::newRow("bring back") << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
+    QTest::newRow("let go") << true << QStringLiteral("keepTheirsButton") << QString();
+    QTest::newRow("delete") << false << QStringLiteral("keepMineButton") << QString();
+    QTest::newRow("keep") << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
+}
+
+void TestTwoDesks::aDeletionIsDecidedOnceForBoth()
+{
+    QFETCH(bool, isGoneAtHome);
+    QFETCH(QString, choice);
+    QFETCH(QString, entry);
+    const Act remove = [](Desk &desk, const ClientEntryId &id) { desk.remove(id); };
+    const auto edit = [](qint64 value) {
+        return [value](Desk &desk, const ClientEntryId &id) { desk.edit(id, value); };
+    };
+    const ClientEntryId id = isGoneAtHome ? contested(remove, edit(73)) : contested(edit(74), remove);
+    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    QVERIFY(dialog);
+    WindowDriver::click(*dialog, qPrintable(choice));
+    WindowDriver::click(*dialog, "saveButton");
+    WAIT_VERIFY(!dialog);
+    QVERIFY(agree(id, entry));
+}
+
+void TestTwoDesks::aChangeWhileDecidingIsSeen()
+{
+    const ClientEntryId id = contested();
+    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    QVERIFY(dialog);
+    WindowDriver::click(*dialog, "keepMineButton");
+    const auto *message = dialog->findChild<MessageLine *>();
+    QVERIFY(!message->isVisible());
+    m_home->edit(id, 75, QStringLiteral("home"));
+    WAIT_VERIFY(message->isVisible());
+    WindowDriver::click(*dialog, "saveButton");
+    WAIT_VERIFY(!dialog);
+    QVERIFY(agree(id, QStringLiteral("73 ")));
+}
+
+void TestTwoDesks::undoOfADeletionBringsTheEntryBackForBoth()
+{
+    const ClientEntryId id = m_home->add(72);
+    QVERIFY(agree(id, QStringLiteral("72 ")));
+    m_home->remove(id);
+    QVERIFY(agree(id, {}));
+    m_home->trigger("undoAction", undoText(IntentKind::Delete));
+    QVERIFY(agree(id, QStringLiteral("72 ")));
+}
+
+void TestTwoDesks::undoLeavesWhatTheOtherDid()
+{
+    const ClientEntryId id = m_home->add(72);
+    QVERIFY(agree(id, QStringLiteral("72 ")));
+    QTRY_VERIFY_WITH_TIMEOUT(m_work->offers(QStringLiteral("Weight")), patience);
+    m_home->edit(id, 73);
+    QVERIFY(agree(id, QStringLiteral("73 ")));
+    m_work->edit(id, 73, QStringLiteral("work"));
+    QVERIFY(agree(id, QStringLiteral("73 work")));
+    m_home->trigger("undoAction", undoText(IntentKind::Edit));
+    QVERIFY(agree(id, QStringLiteral("72 work")));
+    m_work->edit(id, 74, QStringLiteral("work"));
+    QVERIFY(agree(id, QStringLiteral("74 work")));
+    m_home->trigger("redoAction",
+                    redoText(IntentKind::Edit)); // of the same value: that is for the person to decide
+    QTRY_COMPARE_WITH_TIMEOUT(m_home->shown(id), QStringLiteral("73 work conflict"), patience);
+    const QPointer<ConflictDialog> dialog = m_home->conflict();
+    QVERIFY(dialog);
+    WindowDriver::click(*dialog, "keepTheirsButton");
+    WindowDriver::click(*dialog, "saveButton");
+    WAIT_VERIFY(!dialog);
+    QVERIFY(agree(id, QStringLiteral("74 work")));
+}
+
+/// The window says it, and nothing has to be answered before people go on.
+void TestTwoDesks::aRemovedAccountStopsNobody()
+{
+    QVERIFY(agree(m_home->add(72), QStringLiteral("72 ")));
+    QCOMPARE(m_server->run({QStringLiteral("account"), QStringLiteral("remove"), QStringLiteral("--username"),
+                            QStringLiteral("ana"), QStringLiteral("--yes")}),
+             0);
+    const ClientEntryId id = m_home->add(73);
+    QTRY_VERIFY_WITH_TIMEOUT(m_home->showsSessionExpired(), patience);
+    QVERIFY(!QApplication::activeModalWidget());
+    m_home->edit(id, 74);
+    QCOMPARE(m_home->shown(id), QStringLiteral("74 "));
+    QCOMPARE(m_home->store().entriesAfter({}, {}, 10)->size(), 2);
+}
+
+DAYBOOK_TEST(TestTwoDesks)
+
+} // namespace daybook::tst_twoclients
+
+#include "tst_twoclients.moc"

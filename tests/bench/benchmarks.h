@@ -1,0 +1,45 @@
+#pragma once
+
+#include "sync/core/result.h"
+#include "tests/bench/report.h"
+
+#include <QDir>
+
+namespace daybook {
+
+/// How much is measured. The sizes are those the goals are stated for; `--quick` takes smaller ones.
+struct Scale
+{
+    int saves = 2'000;
+    QList<qint64> entries = {10'000, 100'000, 1'000'000};
+    int openings = 21;
+    QList<qint64> operations = {100'000, 1'000'000};
+    int leases = 500;
+    qint64 drained = 10'000;
+    int read = 100'000;
+    qint64 imported = 100'000;
+    qint64 sent = 5'000;
+    int requests = 10'000;
+    qint64 waiting = 1'000;
+
+    static Scale quick()
+    {
+        return {300, {1'000, 10'000, 100'000}, 9, {1'000, 10'000}, 100, 1'000, 10'000, 10'000, 1'000, 2'000};
+    }
+};
+
+// Each measures into stores of its own inside \p folder and gives the rows of the table.
+Result<QList<TableRow>> measureSaves(const QDir &folder, const Scale &scale);           ///< P1
+Result<QList<TableRow>> measureDrains(const QDir &folder, const Scale &scale);          ///< P2
+Result<QList<TableRow>> measureFirstRows(const QDir &folder, const Scale &scale);       ///< P3
+Result<QList<TableRow>> measureLeases(const QDir &folder, const Scale &scale);          ///< P4
+Result<QList<TableRow>> measureResponsiveness(const QDir &folder, const Scale &scale);  ///< P5
+Result<QList<TableRow>> measureServer(const QDir &folder, const Scale &scale);          ///< P6
+Result<QList<TableRow>> measureServerProcesses(const QDir &folder, const Scale &scale); ///< P7
+Result<QList<TableRow>> measureSpace(const QDir &folder, const Scale &scale);           ///< P8
+Result<QList<TableRow>> measureIdle(const QDir &folder, const Scale &scale);            ///< P9
+Result<QList<TableRow>> measurePulls(const QDir &folder, const Scale &scale);           ///< P10
+Result<QList<TableRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
+Result<QList<TableRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
+
+} // namespace daybook

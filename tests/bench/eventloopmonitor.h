@@ -1,0 +1,38 @@
+#pragma once
+
+#include "tests/bench/durations.h"
+#include "tests/bench/report.h"
+
+#include <QTimer>
+
+namespace daybook {
+
+/// Beats each millisecond while the event loop is free for it; what lies between two beats is how long a key
+/// or a click could have had to wait.
+class Heartbeat
+{
+public:
+    Heartbeat()
+    {
+        m_timer.setTimerType(Qt::PreciseTimer);
+        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] {
+            m_waits.add(millisecondsOf(m_sinceLast));
+            m_sinceLast.start();
+        });
+    }
+
+    void start()
+    {
+        m_sinceLast.start();
+        m_timer.start(1);
+    }
+
+    const Durations &waits() const { return m_waits; }
+
+private:
+    QTimer m_timer;
+    QElapsedTimer m_sinceLast;
+    Durations m_waits;
+};
+
+} // namespace daybook

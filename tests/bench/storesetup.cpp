@@ -1,0 +1,174 @@
+#include "tests/bench/storesetup.h"
+
+#include "sync/core/clock.h"
+#include "sync/queue/operationqueue.h"
+#include "sync/queue/payload.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
+#include "sync/store/accountrepository.h"
+#include "sync/store/recordtable.h"
+#include "tests/bench/report.h"
+#include "tests/bench/samples.h"
+
+#include <algorithm>
+#include <span>
+
+namespace daybook {
+
+namespace {
+
+const QString noServer = QStringLiteral("http://daybook-bench.invalid");
+
+/// Runs \p sql in a transaction of its own for every piece of at most entriesFilledAtOnce numbers: the
+/// account, the first number of the piece and the last one are its parameters, then \p more.
+template<typename... More>
+Result<Durations> inPieces(Connection &connection, AccountId account, qint64 count, const QString &sql,
+                           const More &...more)
+{
+    // Ids are random, so every insert may touch any page: they should all stay in memory.
+    if (const auto set = change(connection, QStringLiteral("PRAGMA cache_size = -524288")); !set)
+        return set.error();
+    Durations durations;
+    for (qint64 first = 1; first <= count; first += entriesFilledAtOnce) {
+        const qint64 last = std::min(first + entriesFilledAtOnce - 1, count);
+        QElapsedTimer timer;
+        timer.start();
+        auto transaction = Transaction::begin(connection);
+        if (!transaction)
+            return transaction.error();
+        if (const auto done = change(connection, sql, account, first, last, more...); !done)
+            return done.error();
+        if (const auto committed = transaction->commit(); !committed)
+            return committed.error();
+        durations.add(millisecondsOf(timer));
+    }
+    return durations;
+}
+
+template<typename Fill>
+Result<void> fillStore(const QString &databasePath, const Fill &fill)
+{
+    const auto connection = Connection::open(databasePath);
+    const auto account = connection ? measuredAccount(**connection) : connection.error();
+    return account ? fill(**connection, account->id) : account.error();
+}
+
+} // namespace
+
+Result<Account> measuredAccount(Connection &connection)
+{
+    const AccountRepository accounts(connection);
+    auto current = accounts.current();
+    if (!current || !current->isLocalOnly())
+        return current;
+    auto transaction = Transaction::begin(connection);
+    if (!transaction)
+        return transaction.error();
+    Account account;
+    account.serverOrigin = noServer;
+    account.serverAccountId = QStringLiteral("daybook-bench");
+    account.username = QStringLiteral("bench");
+    account.signedIn = true;
+    auto made = AccountRepository(connection).signIn(*transaction, account);
+    if (!made)
+        return made;
+    if (const auto committed = transaction->commit(); !committed)
+        return committed.error();
+    return made;
+}
+
+bool isWithoutServer(const Account &account) { return account.serverOrigin == noServer; }
+
+// One entry an hour, ids as random as real ones. In the order of their places, as the search index likes it.
+Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count)
+{
+    return inPieces(connection, account, count, QStringLiteral(R"(
+INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
+    deleted, server_id, version, sync_state, sync_error)
+WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
+numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last),
+drafts AS (SELECT n % 100000 + 1 AS value, 1700000000000 - n * 3600000 AS at, n % 12 AS category,
+    'measured in the morning, number ' || n AS note FROM numbers)
+SELECT (SELECT ifnull(max(position) + 1, at * 32768) FROM entries
+        WHERE position BETWEEN at * 32768 AND at * 32768 + 32767),
+    (SELECT account FROM given), randomblob(16), value, at, 60, 'category ' || category, note, 0,
+    'server-' || at, 1, 0, '' FROM drafts ORDER BY at)"));
+}
+
+Operation sampleOperation(int number, Random &random, Instant now)
+{
+    const EntryFields fields = sampleFields(number, now + std::chrono::seconds(number));
+    return makeOperation(OperationType::CreateEntry, ClientEntryId::random(random), &fields, std::nullopt,
+                         std::nullopt, random, now);
+}
+
+Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
+{
+    const Instant now = SystemClock().now();
+    SystemRandom random;
+    EntryRepository entries(connection, account);
+    OperationQueue queue(connection, account);
+    return inTransaction(connection, [&](Transaction &transaction) -> Result<void> {
+        for (int number = 0; number < count; ++number) {
+            const Operation operation = sampleOperation(number, random, now);
+            Entry entry;
+            entry.id = operation.entryId;
+            entry.fields = sampleFields(number, now + std::chrono::seconds(number));
+            entry.sync.state = SyncState::Waiting;
+            if (const auto added = entries.insert(transaction, entry); !added)
+                return added;
+            if (const auto queued = queue.append(transaction, operation); !queued)
+                return queued;
+        }
+        return {};
+    });
+}
+
+Result<void> fillEntries(const QString &databasePath, qint64 count)
+{
+    return fillStore(databasePath, [count](Connection &connection, AccountId account) -> Result<void> {
+        const auto filled = fillEntries(connection, account, count);
+        return filled ? Result<void>() : filled.error();
+    });
+}
+
+Result<void> fillQueue(const QString &databasePath, qint64 count)
+{
+    return fillStore(databasePath, [count](Connection &connection, AccountId account) {
+        return fillQueue(connection, account, count);
+    });
+}
+
+Result<void> fillOperations(Connection &connection, AccountId account, qint64 count, OperationState state)
+{
+    Operation sample;
+    sample.state = state;
+    const SyncState badge = deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
+    const auto entries = inPieces(connection, account, count, QStringLiteral(R"(
+INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
+    deleted, sync_state, sync_error)
+WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
+numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
+SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
+                                  badge);
+    if (!entries)
+        return entries.error();
+
+    // A wait that was begun now and ends with the day.
+    const Instant now = SystemClock().now();
+    const bool waits = state == OperationState::RetryWaiting;
+    const QVariant waitStartedAt = waits ? toColumn(now) : QVariant();
+    const Milliseconds waitLength = waits ? std::chrono::hours(24) : Milliseconds();
+    const QVariant completedAt = isUnfinished(state) ? QVariant() : toColumn(now);
+    const auto operations = inPieces(connection, account, count, QStringLiteral(R"(
+INSERT INTO offline_operations (operation_id, account_id, local_entity_id, operation_type, payload_version,
+    payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at, completed_at)
+WITH given (account, first, last) AS (VALUES (?, ?, ?))
+SELECT randomblob(16), account_id, local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
+FROM given, entries WHERE account_id = account AND recorded_at BETWEEN first AND last AND deleted = 0)"),
+                                     state, waitStartedAt, waitLength, now, completedAt);
+    return operations ? Result<void>() : operations.error();
+}
+
+} // namespace daybook

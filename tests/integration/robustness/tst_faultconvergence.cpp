@@ -1,0 +1,104 @@
+#include "tests/integration/robustness/inprocesssystem.h"
+#include "tests/support/testing.h"
+#include "tests/sync/client/network/faultfixture.h"
+
+namespace daybook::tst_faultconvergence {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Sends \p request through the faults of \p lab to the server of \p system and waits for the response.
+TransportReply sendThrough(FaultLab &lab, WholeSystem &system, TransportRequest request)
+{
+    request.deadline = 5ms; // An endless response lasts until the deadline.
+    lab.send(request);
+    if (lab.network.openCount() > 0)
+        lab.network.answerLast(system.ask(lab.network.last()));
+    if (!QTest::qWaitFor([&] { return !lab.replies.isEmpty(); }, testTimeoutMs))
+        qFatal("The faulty transport delivered no response.");
+    return lab.replies.takeLast();
+}
+
+} // namespace
+
+class TestFaultConvergence : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { m_known = KnownPerson::signedUp(); }
+
+    void clientAndServerAgreeAfterFault_data()
+    {
+        QTest::addColumn<Fault>("injected");
+        QByteArrayList faults = {"lose-request", "lose-reply", "cut-reply", "endless-reply",
+                                 "latency=1",    "html",       "mix",       "status=409,retry-after=1"};
+        for (int status = 400; status < 600; ++status)
+            faults.append("status=" + QByteArray::number(status));
+        for (const QByteArray &text : std::as_const(faults)) {
+            if (const auto parsed = Fault::fromText(QString::fromLatin1(text + ",times=1")))
+                QTest::newRow(text.constData()) << *parsed;
+        }
+    }
+
+    void clientAndServerAgreeAfterFault()
+    {
+        QFETCH(const Fault, injected);
+        WholeSystem system(m_known);
+        AccountStore &store = *system.client.store;
+        FaultLab lab(QList<Fault>{});
+        system.network = [&](const TransportRequest &request) { return sendThrough(lab, system, request); };
+        const auto sync = [&](const QList<Fault> &faults) {
+            lab.faulty.setFaults(faults);
+            system.start();
+            system.run(20s);
+        };
+        // Discarding a rejected change shows the cached server state, which the fault must not have altered.
+        const auto verifyConvergence = [&](const ClientEntryId &id) {
+            sync({injected});
+            if (system.client.summary().unfinished() > 0) {
+                QVERIFY(store.discardChange(id));
+                sync({});
+            }
+            QCOMPARE(system.client.summary().unfinished(), 0);
+            const auto entry = store.entry(id);
+            const QString local =
+                entry && !entry->deleted ? QString::number(entry->fields.value.thousandths()) : QString();
+            const QString query =
+                QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND client_entry_id = '%1'");
+            QCOMPARE(local, system.server.read(query.arg(id.toString())));
+            QVERIFY(system.client.isSound());
+        };
+        const QList<ClientEntryId> ids = system.client.add(2);
+        sync({});
+
+        QVERIFY(store.deleteEntries({ids[0]}));
+        verifyConvergence(ids[0]);
+
+        const Entry original = store.entry(ids[1]).value();
+        EntryFields edited = original.fields;
+        edited.value = DecimalValue::fromThousandths(71'000).value();
+        QVERIFY(store.editEntry({ids[1], original.fields, original.server->version, edited}));
+        verifyConvergence(ids[1]);
+
+        verifyConvergence(system.client.add(1).first());
+
+        // Discarding a create whose response was lost requests its receipt and then deletes the entry.
+        const ClientEntryId withdrawn = system.client.add(1).first();
+        lab.faulty.setFaults({fault("lose-reply")});
+        system.start();
+        system.run(0ms);
+        QVERIFY(store.discardChange(withdrawn));
+        verifyConvergence(withdrawn);
+    }
+
+private:
+    KnownPerson m_known;
+};
+
+DAYBOOK_TEST(TestFaultConvergence)
+
+} // namespace daybook::tst_faultconvergence
+
+#include "tst_faultconvergence.moc"

@@ -1,0 +1,197 @@
+#include "models/items/entrytablemodel.h"
+#include "tests/support/storefixture.h"
+#include "tests/support/testing.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/mainwindow/mainwindow.h"
+
+#include <QClipboard>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollBar>
+
+namespace daybook::tst_robustness_window {
+
+using namespace std::chrono_literals;
+
+/// What a person does in the window, with the store behind it as the program has it.
+class tst_RobustnessWindow : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { qputenv("TZ", "UTC"); }
+    void init() { m_world = std::make_unique<StoreWorld>(); }
+    void cleanup()
+    {
+        close();
+        QCOMPARE(m_world->audited(), QString());
+        m_world.reset();
+    }
+
+    void r13_decimalComma_data();
+    void r13_decimalComma();
+    void r23_backgroundSyncDoesNotDisturb();
+
+private:
+    /// As after a start of the program.
+    void open()
+    {
+        close();
+        m_world->store =
+            must(AccountStore::open(m_world->path, m_world->account.id, m_world->clock, m_world->random));
+        AccountStore *store = m_world->store.get();
+        m_model = std::make_unique<EntryTableModel>(*store, m_world->clock);
+        m_window = std::make_unique<MainWindow>(m_world->clock);
+        QObject::connect(store, &AccountStore::entriesChanged, m_model.get(),
+                         &EntryTableModel::entriesChanged);
+        QObject::connect(
+            m_window.get(), &MainWindow::addEntryRequested, store,
+            [=, this](const EntryFields &fields) { m_window->entryAdded(must(store->addEntry(fields))); });
+        QObject::connect(m_window.get(), &MainWindow::editEntryRequested, store,
+                         [=, this](const EntryEdit &edit) {
+                             must(store->editEntry(edit));
+                             m_window->entryEdited(edit.id);
+                         });
+        m_window->setEntryModel(m_model.get());
+        m_window->resize(1000, 640);
+        m_window->show();
+        activate();
+    }
+    /// Nobody does it where there is no window manager.
+    void activate() const
+    {
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+    void close()
+    {
+        if (m_window)
+            m_window->setEntryModel(nullptr);
+        m_window.reset();
+        m_model.reset();
+    }
+
+    EntryTable &table() const { return *m_window->findChild<EntryTable *>(); }
+    QLineEdit &field(const char *name) const
+    {
+        return *m_window->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
+    }
+    void select(int row) const
+    {
+        table().selectionModel()->setCurrentIndex(table().model()->index(row, EntryTableModel::Time),
+                                                  QItemSelectionModel::ClearAndSelect |
+                                                      QItemSelectionModel::Rows);
+    }
+    QList<ClientEntryId> order() const
+    {
+        QList<ClientEntryId> ids;
+        for (int row = 0; row < table().model()->rowCount(); ++row)
+            ids += table().model()->index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>();
+        return ids;
+    }
+
+    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<EntryTableModel> m_model;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void tst_RobustnessWindow::r13_decimalComma_data()
+{
+    QTest::addColumn<QLocale>("locale");
+    QTest::addColumn<QString>("way");
+    for (const QLocale &locale : {QLocale(QLocale::German), QLocale(QLocale::Russian)})
+        for (const char *way : {"typed", "keypad", "pasted"})
+            QTest::addRow("%s, %s", qPrintable(locale.name()), way) << locale << QString::fromLatin1(way);
+}
+
+void tst_RobustnessWindow::r13_decimalComma()
+{
+    QFETCH(QLocale, locale);
+    QFETCH(QString, way);
+    QLocale::setDefault(locale);
+    open();
+    QLineEdit &value = field("Value");
+    if (way == QLatin1String("pasted")) {
+        QGuiApplication::clipboard()->setText(QStringLiteral("93.5"));
+        QTest::keyClick(&value, Qt::Key_V, Qt::ControlModifier);
+    } else {
+        QTest::keyClicks(&value, QStringLiteral("93"));
+        if (way == QLatin1String("keypad")) // where it is printed with a point
+            QTest::sendKeyEvent(QTest::Click, &value, Qt::Key_Period, QStringLiteral("."),
+                                Qt::KeypadModifier);
+        else
+            QTest::keyClick(&value, ',');
+        QTest::keyClick(&value, '5');
+        QCOMPARE(value.text(), QStringLiteral("93,5"));
+    }
+    QTest::keyClick(&value, Qt::Key_Return);
+
+    for (const char *note : {"", "after a run"}) { // saved as it is, then with another field
+        const Entry stored = must(m_world->store->entriesAfter({}, {}, 2)).value(0);
+        QCOMPARE(stored.fields.value.thousandths(), 93'500);
+        QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
+        table().setFocus();
+        select(0);
+        QTest::keyClick(&table(), Qt::Key_F2);
+        auto *editor = m_window->findChild<QDialog *>();
+        QVERIFY(editor);
+        QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("93,5"));
+        QTest::keyClicks(editor->findChild<QPlainTextEdit *>(), QString::fromLatin1(note));
+        editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
+        WAIT_VERIFY(!m_window->findChild<QDialog *>());
+        activate();
+    }
+    const Entry stored = must(m_world->store->entriesAfter({}, {}, 2)).value(0);
+    QCOMPARE(stored.fields.value.thousandths(), 93'500);
+    QCOMPARE(stored.fields.note, QStringLiteral("after a run"));
+    QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+}
+
+/// 50 entries with one time are confirmed, one a second, while a note of 2,000 characters is typed.
+void tst_RobustnessWindow::r23_backgroundSyncDoesNotDisturb()
+{
+    for (int i = 0; i < 50; ++i)
+        m_world->add(i);
+    open();
+    const QList<ClientEntryId> before = order();
+    QCOMPARE(before.size(), 50);
+    QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton); // the list has one order
+    select(20);
+    const int scrolled = 15 * table().rowHeight(0) + 7;
+    table().verticalScrollBar()->setValue(scrolled);
+    QLineEdit &note = field("Note");
+    note.setFocus();
+
+    QString typed;
+    for (int second = 0; second < 50; ++second) {
+        const QString words = QStringLiteral("forty characters are typed each second, ");
+        QTest::keyClicks(&note, words);
+        typed += words;
+        m_world->clock.advance(1s);
+        const Lease lease = m_world->lease();
+        const Entry sent = must(m_world->store->entry(lease.operation.entryId));
+        m_world->confirm(lease, serverHas(1, sent.fields));
+        m_model->entriesChanged({sent.id});
+        QCoreApplication::processEvents();
+        QVERIFY(note.hasFocus());
+        QCOMPARE(note.text(), typed);
+        QCOMPARE(note.cursorPosition(), typed.size());
+        QCOMPARE(table().selectedCount(), 1);
+        QCOMPARE(table().selectedEntries().first().id, before[20]);
+        QCOMPARE(table().verticalScrollBar()->value(), scrolled);
+        QCOMPARE(order(), before);
+    }
+    QCOMPARE(must(m_world->store->entryCounts()).notSynced, 0);
+    open();
+    QCOMPARE(order(), before);
+}
+
+DAYBOOK_TEST(tst_RobustnessWindow)
+
+} // namespace daybook::tst_robustness_window
+
+#include "tst_robustness_window.moc"

@@ -1,0 +1,65 @@
+#include "models/entry/trend.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_trend {
+
+class TestTrend : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void keepsFewValuesAsTheyAre()
+    {
+        const QList<qint64> values{70'200, 74'900, 71'000};
+        TrendThinner thinner(at(0), at(2));
+        for (int i = 0; i < values.size(); ++i)
+            thinner.add(point(i, values[i]));
+        const Trend trend = thinner.take();
+        QCOMPARE(trend.count, 3);
+        QCOMPARE(trend.points, QList({point(0, 70'200), point(1, 74'900), point(2, 71'000)}));
+    }
+
+    /// A saw of 100,000 values with one spike up and one down, which any picture has to show.
+    void keepsWhatAPictureNeedsOfMany()
+    {
+        constexpr int count = 100'000;
+        TrendThinner thinner(at(0), at(count - 1));
+        for (int i = 0; i < count; ++i)
+            thinner.add(point(i, i == 33'333 ? 999'000 : i == 77'777 ? -5 : 1000 + i % 10));
+        const Trend trend = thinner.take();
+        QCOMPARE(trend.count, count);
+        QVERIFY(trend.points.size() <= 4 * TrendThinner::stretches);
+        QVERIFY(trend.points.size() > 3 * TrendThinner::stretches);
+        QVERIFY(trend.points.contains(point(33'333, 999'000)));
+        QVERIFY(trend.points.contains(point(77'777, -5)));
+        QCOMPARE(trend.points.first(), point(0, 1000));
+        QCOMPARE(trend.points.last(), point(count - 1, 1000 + (count - 1) % 10));
+        QVERIFY(std::is_sorted(
+            trend.points.begin(), trend.points.end(),
+            [](const TrendPoint &a, const TrendPoint &b) { return a.key.position < b.key.position; }));
+    }
+
+    void allAtOneTimeAreOneStretch()
+    {
+        TrendThinner thinner(at(0), at(0));
+        for (int i = 0; i < 5000; ++i)
+            thinner.add({{i}, {at(0), {}}, *DecimalValue::fromThousandths(i == 20 ? 90 : 50)});
+        const Trend trend = thinner.take();
+        QCOMPARE(trend.count, 5000);
+        QCOMPARE(trend.points.size(), 3);
+        QCOMPARE(trend.points[1].value.thousandths(), 90);
+    }
+
+private:
+    static Instant at(int minute) { return fromEpochMilliseconds(minute * 60'000LL); }
+    static TrendPoint point(int minute, qint64 thousandths)
+    {
+        return {{minute}, {at(minute), {}}, *DecimalValue::fromThousandths(thousandths)};
+    }
+};
+
+DAYBOOK_TEST(TestTrend)
+
+} // namespace daybook::tst_trend
+
+#include "tst_trend.moc"

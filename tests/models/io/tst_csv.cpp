@@ -1,0 +1,411 @@
+#include "models/io/csvreader.h"
+#include "models/io/csvsniffer.h"
+#include "tests/support/testing.h"
+
+#include <QScopeGuard>
+#include <QTimeZone>
+
+namespace daybook::tst_csv {
+
+/// Table files of other programs: their text, their rows, and the one rule by which a whole file is read.
+class TestCsv : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
+
+    void findsTheEncoding_data();
+    void findsTheEncoding();
+    void aBrokenCharacterIsNoOtherEncoding();
+    void takesRowsApart_data();
+    void takesRowsApart();
+    void readsNumbers_data();
+    void readsNumbers();
+    void readsTimes_data();
+    void readsTimes();
+    void readsAWholeFileByOneRule_data();
+    void readsAWholeFileByOneRule();
+    void aDayMayBeginLater();
+    void aMonthMayBeginAsAnother();
+    void whatIsKnownIsNotGuessed();
+    void theClocksArePutBackInALog();
+    void formulasAreTextAndComeBack();
+};
+
+void TestCsv::findsTheEncoding_data()
+{
+    QTest::addColumn<QByteArray>("bytes");
+    QTest::addColumn<TextEncoding>("encoding");
+    QTest::addColumn<QString>("text");
+    const auto row = [](const char *label, const QByteArray &bytes, TextEncoding encoding,
+                        const QString &text) { QTest::newRow(label) << bytes << encoding << text; };
+    using enum TextEncoding;
+    row("empty", {}, Utf8, {});
+    row("UTF-8", "Caf\xC3\xA9 \xE2\x82\xAC", Utf8, QStringLiteral("Café €"));
+    row("UTF-8 with its mark", "\xEF\xBB\xBFvalue", Utf8, QStringLiteral("value"));
+    row("Windows-1252", "Caf\xE9 \x80 \x96 \xFC", Windows1252, QStringLiteral("Café € – ü"));
+    row("Windows-1252 at the very end", "Caf\xE9", Windows1252, QStringLiteral("Café"));
+    row("Windows-1252 with neighbours", "Alimenta\xE7\xE3o;Educa\xE7\xE3o", Windows1252,
+        QStringLiteral("Alimentação;Educação"));
+    row("Windows-949", "\xC7\xD1\xB1\xDB, \x8C\x63 \xB0\xAA", Windows949, QStringLiteral("한글, 똠 값"));
+    row("UTF-16 LE with its mark", QByteArray("\xFF\xFE\x12\xAC", 4), Utf16LittleEndian,
+        QStringLiteral("값"));
+    row("UTF-16 BE with its mark", QByteArray("\xFE\xFF\xAC\x12", 4), Utf16BigEndian, QStringLiteral("값"));
+    row("UTF-16 LE", QByteArray("1\0;\0", 4), Utf16LittleEndian, QStringLiteral("1;"));
+    row("UTF-16 BE", QByteArray("\0001\0;", 4), Utf16BigEndian, QStringLiteral("1;"));
+}
+
+void TestCsv::findsTheEncoding()
+{
+    QFETCH(QByteArray, bytes);
+    QFETCH(TextEncoding, encoding);
+    EncodingGuess guess;
+    for (const char byte : bytes) // wherever a file is cut into pieces
+        guess.add(QByteArrayView(&byte, 1));
+    QCOMPARE(guess.encoding(), encoding);
+    TextDecoder decoder(encoding);
+    QString text;
+    for (const char byte : bytes)
+        text += decoder.decode(QByteArrayView(&byte, 1));
+    QTEST(text, "text");
+}
+
+/// Some programs shorten texts within a character.
+void TestCsv::aBrokenCharacterIsNoOtherEncoding()
+{
+    EncodingGuess guess;
+    guess.add("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30));
+    QCOMPARE(guess.encoding(), TextEncoding::Utf8);
+}
+
+void TestCsv::takesRowsApart_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QList<CsvRow>>("rows");
+    const auto row = [](const char *label, const char *text, const QList<CsvRow> &rows) {
+        QTest::newRow(label) << QString::fromUtf8(text) << rows;
+    };
+    const auto cells = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char('/')); };
+    row("nothing", "", {});
+    row("CR LF", "a,b\r\nc,d\r\n", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
+    row("LF, the last line without", "a,b\nc,d", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
+    row("CR", "a\rb", {{1, cells("a"), false}, {2, cells("b"), false}});
+    row("empty lines", "\n\na\n\nb\n", {{3, cells("a"), false}, {5, cells("b"), false}});
+    row("empty cells", ",a,\n,,\n", {{1, cells("/a/"), false}, {2, cells("//"), false}});
+    row("quotation marks", R"("a ""b"", c",d)", {{1, cells(R"(a "b", c/d)"), false}});
+    row("line breaks in a cell", "\"a\r\nb\nc\",d\ne",
+        {{1, cells("a\r\nb\nc/d"), false}, {4, cells("e"), false}});
+    row("a quotation mark within", "6\" pipe,b", {{1, cells("6\" pipe/b"), false}});
+    row("one that never ends", "a\n\"b,c\nd", {{1, cells("a"), false}, {2, cells("b,c\nd"), true}});
+    row("spaces belong to cells", " a , b", {{1, cells(" a / b"), false}});
+}
+
+void TestCsv::takesRowsApart()
+{
+    QFETCH(QString, text);
+    CsvReader whole(QLatin1Char(','));
+    QList<CsvRow> rows = whole.read(text);
+    rows += whole.end();
+    QTEST(rows, "rows");
+    CsvReader pieces(QLatin1Char(','));
+    rows.clear();
+    for (const QChar c : text)
+        rows += pieces.read(QStringView(&c, 1));
+    rows += pieces.end();
+    QTEST(rows, "rows");
+}
+
+void TestCsv::readsNumbers_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QString>("withPoint");
+    QTest::addColumn<QString>("withComma");
+    const auto row = [](const char *text, const char *withPoint, const char *withComma) {
+        QTest::newRow(text) << QString::fromUtf8(text) << QString::fromLatin1(withPoint)
+                            << QString::fromLatin1(withComma);
+    };
+    row("72", "72", "72");
+    row("72.4", "72.4", "");
+    row("45,85", "", "45.85");
+    row("1.234", "1.234", "1234");
+    row("1.234,56", "", "1234.56");
+    row("1,234,567.8", "1234567.8", "");
+    row("1 234,5", "", "1234.5");
+    row("1\u00A0234", "1234", "1234");
+    row("1'234.50", "1234.50", "");
+    row("0.123", "0.123", "");
+    row("12.34.56", "", "");
+    row("1,2345", "", "1.2345");
+    row("1234,567", "", "1234.567");
+    row("-5", "-5", "-5");
+    row("\u2212 5,5", "", "-5.5");
+    row("+5", "5", "5");
+    row("$1,234.56", "1234.56", "");
+    row("-\u20AC 3", "-3", "-3");
+    row("45,85 \u20AC", "", "45.85");
+    row("8,500원", "8500", "");
+    row("\u0664\u0665", "45", "45");
+    row("", "", "");
+    row("-", "", "");
+    row("5 kg", "", "");
+    row("1,00,000.50", "100000.50", "");
+    row("1,00", "", "1.00");
+    row("1e3", "", "");
+    row("03.04.2026", "", "");
+}
+
+void TestCsv::readsNumbers()
+{
+    QFETCH(QString, text);
+    QTEST(plainNumber(text, QLatin1Char('.')).value_or(QString()), "withPoint");
+    QTEST(plainNumber(text, QLatin1Char(',')).value_or(QString()), "withComma");
+}
+
+void TestCsv::readsTimes_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<DateOrder>("order");
+    QTest::addColumn<QString>("time");
+    const auto row = [](const char *text, DateOrder order, const char *time) {
+        QTest::addRow("%s, rule %d", text, static_cast<int>(order))
+            << QString::fromUtf8(text) << order << QString::fromLatin1(time);
+    };
+    using enum DateOrder;
+    row("03/04/2026", DayFirst, "2026-04-03T00:00:00+02:00");
+    row("03/04/2026", MonthFirst, "2026-03-04T00:00:00+01:00");
+    row("03/04/2026", YearFirst, "");
+    row("13/04/2026", MonthFirst, "");
+    row("03.04.2026", MonthFirst, "");
+    row("3.4.26 9:05", DayFirst, "2026-04-03T09:05:00+02:00");
+    row("26-04-03", YearFirst, "2026-04-03T00:00:00+02:00");
+    row("1.12.69", DayFirst, "1969-12-01T00:00:00+01:00");
+    for (const DateOrder order : {DayFirst, MonthFirst, YearFirst}) {
+        row("2026-04-03", order, "2026-04-03T00:00:00+02:00");
+        row("29-Jun-2022", order, "2022-06-29T00:00:00+02:00");
+        row("June 29, 2022, 3:05 PM", order, "2022-06-29T15:05:00+02:00");
+        row("29. sept. 2022", order, "2022-09-29T00:00:00+02:00");
+        row("2026-Apr-03", order, "2026-04-03T00:00:00+02:00");
+        row("June 29, 2022,\u00A03:05\u202FPM", order, "2022-06-29T15:05:00+02:00");
+        row("2026년 4월 3일 오후 3:05", order, "2026-04-03T15:05:00+02:00");
+        row("2026. 4. 3. 오전 12:05", order, "2026-04-03T00:05:00+02:00");
+    }
+    row("2026-01-13T09:10:00.123+09:00", DayFirst, "2026-01-13T09:10:00.123+09:00");
+    row("2026-01-13T09:10:00Z", DayFirst, "2026-01-13T09:10:00Z");
+    row("2026-01-13 09:10:00 -0330", DayFirst, "2026-01-13T09:10:00-03:30");
+    row("0001-01-01T00:30:00Z", DayFirst, "0001-01-01T00:30:00Z");
+    row("0001-01-01T00:30:00+01:00", DayFirst, "");
+    row("31/02/2026", DayFirst, "");
+    row("2026-04-03 25:00", DayFirst, "");
+    row("2026-04-03 noon", DayFirst, "");
+    row("29-Foo-2022", DayFirst, "");
+    row("3/4/202", DayFirst, "");
+    row("2026-03-29 02:30", DayFirst, ""); // the clocks were put forward over it
+    row("2026-03-29 02:30+01:00", DayFirst, "2026-03-29T02:30:00+01:00");
+    row("12.5", DayFirst, "");
+}
+
+void TestCsv::readsTimes()
+{
+    QFETCH(QString, text);
+    QFETCH(DateOrder, order);
+    const auto written = WrittenTime::read(text);
+    const auto at = written ? written->recordedAt(order) : Error{ErrorKind::InvalidTime, {}};
+    QTEST(at ? at->toRfc3339() : QString(), "time");
+}
+
+namespace {
+
+/// The rules in short: separator, decimal point, order of dates, columns; `?` for what only a person knows.
+QString inShort(const CsvRules &rules)
+{
+    QString text =
+        QString(*rules.separator) + rules.decimalPoint.value_or(QLatin1Char('?')) +
+        (rules.dateOrder ? QLatin1Char("DMY"[static_cast<int>(*rules.dateOrder)]) : QLatin1Char('?'));
+    for (const std::optional<int> &column : rules.columns)
+        text += *column == noColumn ? QStringLiteral("-") : QString::number(*column);
+    return text;
+}
+
+QString inShort(const std::variant<EntryFields, BadRow> &read)
+{
+    if (const auto *bad = std::get_if<BadRow>(&read))
+        return QStringLiteral("line %1: %2 %3")
+            .arg(bad->line)
+            .arg(bad->why == ErrorKind::InvalidValue  ? QStringLiteral("value")
+                 : bad->why == ErrorKind::InvalidTime ? QStringLiteral("time")
+                                                      : QStringLiteral("other"))
+            .arg(bad->text);
+    const auto &fields = std::get<EntryFields>(read);
+    return QStringList{fields.value.toString(), fields.recordedAt.toRfc3339().left(16), fields.category,
+                       fields.note}
+        .join(QLatin1Char('|'));
+}
+
+QStringList readAll(const QString &text, CsvRules &rules)
+{
+    if (!rules.separator)
+        rules.separator = guessSeparator(text);
+    CsvReader reader(*rules.separator);
+    const QList<CsvRow> rows = reader.read(text) + reader.end();
+    CsvGuess guess;
+    for (const CsvRow &row : rows)
+        guess.add(row);
+    rules = guess.complete(rules);
+    QStringList entries;
+    std::optional<Instant> before;
+    for (const CsvRow &row : rows) {
+        if (!rules.isComplete() || row.line <= rules.namesLine)
+            continue;
+        const auto read = readCsvEntry(row, rules, before);
+        if (const auto *fields = std::get_if<EntryFields>(&read))
+            before = fields->recordedAt.instant;
+        entries += inShort(read);
+    }
+    return entries;
+}
+
+} // namespace
+
+void TestCsv::readsAWholeFileByOneRule_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QString>("rules");
+    QTest::addColumn<QStringList>("entries");
+    const auto row = [](const char *label, const char *text, const char *rules, const char *entries = "") {
+        QTest::newRow(label) << QString::fromUtf8(text) << QString::fromUtf8(rules)
+                             << QString::fromUtf8(entries).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    };
+    row("R-30", "Date;Amount\n03/04/2026;45,85\n13/04/2026;1.234,56\n29-Jun-2022;7\n31/02/2026;8\n",
+        ";,D10----",
+        "45.85|2026-04-03T00:00||\n1234.56|2026-04-13T00:00||\n7|2022-06-29T00:00||\nline 5: time "
+        "31/02/2026");
+    row("month first", "1.5,04/03/2026\n2,04/13/2026\n", ",.M01----",
+        "1.5|2026-04-03T00:00||\n2|2026-04-13T00:00||");
+    row("dates that mean one thing or another", "1.5,03/04/2026\n2,05/06/2026\n", ",.?01----");
+    row("with points they mean one thing", "1.5,03.04.2026\n", ",.D01----", "1.5|2026-04-03T00:00||");
+    row("the same day either way", "1.5,03/03/2026\n", ",.D01----", "1.5|2026-03-03T00:00||");
+    row("numbers that do", "1.234;2026-04-03\n5.678;2026-04-04\n", ";?D01----");
+    row("one that tells", "1.234;2026-04-03\n45,85;2026-04-04\n", ";,D01----",
+        "1234|2026-04-03T00:00||\n45.85|2026-04-04T00:00||");
+    row("tabs, the time in its own column", "day\tTime\tvalue\n2026-04-03\t09:15\t1\n2026-04-04\tlate\t2\n",
+        "\t.D201---", "1|2026-04-03T09:15||\nline 3: time 2026-04-04 late");
+    row("the time in its own column, beside midnights",
+        "day,Time,value\n2026-04-03 00:00:00,09:15,1\n2026-04-04 00:00:00,10:15,2\n", ",.D201---",
+        "1|2026-04-03T09:15||\n2|2026-04-04T10:15||");
+    row("one of two columns of numbers may count the rows", "No;Date;Price\n1;2026-04-03;5\n", ";.D-1----");
+    row("blanks after the separators", "2026-04-03, 5, Lunch, with Ana\n2026-04-04, 6, Lunch,\n", ",.D10-23-",
+        "5|2026-04-03T00:00|Lunch| with Ana\n6|2026-04-04T00:00|Lunch|");
+    row("blanks in an export of ours", "recordedAt,value,category,note\n2026-04-03T00:00:00+02:00,5, a,\n",
+        ",.D10-23-", "5|2026-04-03T00:00| a|");
+    row("text by its content", "2026-04-03|5|Lunch|with Ana, outside\n2026-04-04|x|Lunch|\n", "|.D10-23-",
+        "5|2026-04-03T00:00|Lunch|with Ana, outside\nline 2: value x");
+    row("a note is no category, however few there are", "time,value,note\n2026-04-03,1,a\n", ",.D10--2-",
+        "1|2026-04-03T00:00||a");
+    row("Korean names",
+        "번호,날짜,금액,분류,메모\n1,2026. 4. 3.,\"12,500\",점심,김밥\n2,2026. 4. 4.,\"1,234,000\",집,\n",
+        ",.D21-34-", "12500|2026-04-03T00:00|점심|김밥\n1234000|2026-04-04T00:00|집|");
+    row("an export of what was unsynced",
+        "recordedAt,value,category,note,change,problem,clientEntryId\r\n"
+        "2026-01-13T09:10:00+01:00,5,\"a\",\"b\",added,,0190a4f2-7f2e-4c3a-9d1e-0123456789ab\r\n"
+        "2026-01-13T09:10:00+01:00,6,\"a\",\"b\",deleted,,0190a4f2-7f2e-4c3a-9d1e-0123456789ac\r\n",
+        ",.D10-234", "5|2026-01-13T09:10|a|b\nline 3: other 6");
+    row("an export saved by a German spreadsheet",
+        "recordedAt;value;category;note\n2026-01-13T09:10:00+01:00;72,5;;\n2026-01-13T09:11:00+01:00;1,234;;"
+        "\n",
+        ";,D10-23-", "72.5|2026-01-13T09:10||\n1.234|2026-01-13T09:11||");
+    row("an export with three decimals everywhere",
+        "recordedAt,value,category,note\r\n2026-01-13T09:10:00Z,1.234,,\r\n", ",.D10-23-",
+        "1.234|2026-01-13T09:10||");
+    row("too exact to be kept", "1.2345,2026-04-03\n1.5,2026-04-03\n", ",.D01----",
+        "line 1: value 1.2345\n1.5|2026-04-03T00:00||");
+    row("what a bank writes above its table",
+        "Account;DE12 3456 / Current\nUntil;17.12.2026;\nBalance;2.345,67;\n\n"
+        "Booked;Valued;Kind;Payee;Amount;\n17.12.2026;17.12.2026;Debit;Baker;-4,80;\n"
+        "16.13.2026;16.12.2026;Debit;Broken;x;\n",
+        ";,D40-23-", "-4.8|2026-12-17T00:00|Debit|Baker\nline 7: value x");
+    row("words in a row of their own", "1;2026-04-13\nall;of;them;words\n", ";.D01-23-",
+        "1|2026-04-13T00:00||\nline 2: value all");
+    row("no value at all", "2026-04-03,a\n2026-04-04,b\n", ",.D-0--1-");
+    row("dates without separators", "Datum;Omschrijving;Bedrag (EUR)\n20260113;AH;12,30\n", ";,D20--1-",
+        "12.3|2026-01-13T00:00||AH");
+    row("two columns of them", "20260113;20260114;5\n", ";.D20----", "5|2026-01-13T00:00||");
+    row("nothing", "", ",.D------");
+}
+
+void TestCsv::readsAWholeFileByOneRule()
+{
+    QFETCH(QString, text);
+    CsvRules rules;
+    const QStringList entries = readAll(text, rules);
+    QTEST(inShort(rules), "rules");
+    QTEST(entries, "entries");
+}
+
+/// In Chile clocks are put forward at midnight.
+void TestCsv::aDayMayBeginLater()
+{
+    qputenv("TZ", "America/Santiago");
+    const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
+    for (const auto *text : {"2026-09-06", "2026-09-06 00:00:00"}) {
+        const auto at = WrittenTime::read(QString::fromLatin1(text))->recordedAt(DateOrder::DayFirst);
+        QVERIFY(at);
+        QCOMPARE(at->toRfc3339(), QStringLiteral("2026-09-06T01:00:00-03:00"));
+    }
+}
+
+void TestCsv::aMonthMayBeginAsAnother()
+{
+    const auto locale = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+    QLocale::setDefault(QLocale(QLocale::Czech));
+    for (const auto &[text, month] : {std::pair(u"5. červen 2026", 6),
+                                      {u"5. června 2026", 6},
+                                      {u"5. červenec 2026", 7},
+                                      {u"5. července 2026", 7}})
+        QCOMPARE(WrittenTime::read(QString::fromUtf16(text))->date(DateOrder::DayFirst),
+                 std::optional(QDate(2026, month, 5)));
+}
+
+void TestCsv::whatIsKnownIsNotGuessed()
+{
+    CsvRules rules;
+    rules.dateOrder = DateOrder::MonthFirst;
+    rules.column(CsvPurpose::Value) = 1;
+    rules.column(CsvPurpose::Category) = noColumn;
+    rules.category = QStringLiteral("Weight");
+    QCOMPARE(readAll(QStringLiteral("7,1.5,03/04/2026,Lunch\n"), rules),
+             QStringList(QStringLiteral("1.5|2026-03-04T00:00|Weight|Lunch")));
+}
+
+void TestCsv::theClocksArePutBackInALog()
+{
+    const auto hours = [](const char *text) {
+        QStringList offsets;
+        std::optional<Instant> before;
+        for (const QString &time : QString::fromLatin1(text).split(QLatin1Char(' '))) {
+            const auto at = WrittenTime::read(QStringLiteral("2026-10-25 ") + time)
+                                ->recordedAt(DateOrder::DayFirst, before);
+            before = at->instant;
+            offsets += at->toRfc3339().right(5).left(2);
+        }
+        return offsets.join(QLatin1Char(' '));
+    };
+    QCOMPARE(hours("01:00 02:00 02:00 03:00"), QStringLiteral("02 02 01 01"));
+    QCOMPARE(hours("02:15 02:45 02:15 02:45"), QStringLiteral("02 02 01 01"));
+    QCOMPARE(hours("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // the latest first: nothing tells
+}
+
+void TestCsv::formulasAreTextAndComeBack()
+{
+    for (const char *text : {"=1+1", "-5", "+x", "@x", "\tx", "'=1", "''-", "'a", "a=1", "", "'"}) {
+        const QString written = asPlainText(QString::fromLatin1(text));
+        QVERIFY2(!QByteArray("=+-@\t").contains(written.toLatin1().left(1)) || written.isEmpty(), text);
+        QCOMPARE(asWritten(written), QString::fromLatin1(text));
+    }
+}
+
+DAYBOOK_TEST(TestCsv)
+
+} // namespace daybook::tst_csv
+
+#include "tst_csv.moc"

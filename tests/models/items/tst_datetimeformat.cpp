@@ -1,0 +1,101 @@
+#include "models/items/datetimeformat.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_datetimeformat {
+
+class TestRecordedText : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { qputenv("TZ", "UTC"); }
+
+    void saysTheDay_data()
+    {
+        QTest::addColumn<QString>("locale");
+        QTest::addColumn<QDate>("day");
+        QTest::addColumn<QString>("expected");
+        const QDate sameYear(2026, 1, 5);
+        const QDate otherYear(2025, 12, 5);
+        QTest::newRow("two days ago") << "en_US" << QDate(2026, 1, 11) << "Sun, Jan 11";
+        QTest::newRow("tomorrow") << "en_US" << QDate(2026, 1, 14) << "Wed, Jan 14";
+        QTest::newRow("year last") << "en_US" << sameYear << "Mon, Jan 5";
+        QTest::newRow("another year") << "en_US" << otherYear << "Fri, Dec 5, 2025";
+        QTest::newRow("day before month") << "de_DE" << sameYear << QString::fromUtf8("Mo., 5. Jan.");
+        QTest::newRow("tied with a word") << "pt_BR" << sameYear << "seg., 5 de jan.";
+        QTest::newRow("followed by a word") << "ru_RU" << sameYear << QString::fromUtf8("пн, 5 янв.");
+        QTest::newRow("year first") << "ja_JP" << sameYear << QString::fromUtf8("1月5日月曜日");
+        QTest::newRow("weekday of one syllable")
+            << "ko_KR" << sameYear << QString::fromUtf8("1월 5일 월요일");
+        QTest::newRow("year first, with a dot") << "hu_HU" << sameYear << QString::fromUtf8("jan. 5., H");
+        QTest::newRow("weekday last") << "tr_TR" << sameYear << "5 Oca Pzt";
+        QTest::newRow("year within stays")
+            << "lv_LV" << sameYear << QString::fromUtf8("pirmd., 2026. gada 5. janv.");
+    }
+
+    void saysTheDay()
+    {
+        QFETCH(QString, locale);
+        QFETCH(QDate, day);
+        QFETCH(QString, expected);
+        QCOMPARE(dayText(day, QDate(2026, 1, 13), QLocale(locale)), expected);
+    }
+
+    void todayAndYesterdayHaveRelativeNames()
+    {
+        const QLocale locale(QLocale::English, QLocale::UnitedStates);
+        const QDate day(2026, 1, 13);
+        const QString today = dayText(day, day, locale);
+        const QString yesterday = dayText(day.addDays(-1), day, locale);
+        QVERIFY(!today.isEmpty() && !yesterday.isEmpty());
+        QVERIFY(today != yesterday);
+        const QDate newYear(2027, 1, 1);
+        QCOMPARE(dayText(newYear, newYear, locale), today);
+        QCOMPARE(dayText(newYear.addDays(-1), newYear, locale), yesterday);
+    }
+
+    void theDayIsThatOfItsOwnWallClock_data()
+    {
+        QTest::addColumn<QString>("recordedAt");
+        QTest::addColumn<QDate>("day");
+        QTest::newRow("here") << "2026-01-13T23:59:59Z" << QDate(2026, 1, 13);
+        QTest::newRow("east") << "2026-01-13T00:30:00+09:00" << QDate(2026, 1, 13);
+        QTest::newRow("west") << "2026-01-12T23:30:00-08:00" << QDate(2026, 1, 12);
+    }
+
+    void theDayIsThatOfItsOwnWallClock()
+    {
+        QFETCH(QString, recordedAt);
+        QFETCH(QDate, day);
+        QCOMPARE(recordedDay(*RecordedAt::fromRfc3339(recordedAt.toStdString())), day);
+    }
+
+    void anOffsetIsShownOnlyWhereItIsNotThatOfHere()
+    {
+        const QLocale c = QLocale::c();
+        QCOMPARE(recordedTimeText(*RecordedAt::fromRfc3339("2026-01-13T08:05:09Z"), c),
+                 QStringLiteral("08:05"));
+        QCOMPARE(recordedTimeText(*RecordedAt::fromRfc3339("2026-01-13T08:05:09-03:30"), c),
+                 QStringLiteral("08:05 UTC-03:30"));
+    }
+
+    /// In the hour that comes again 02:30 alone does not tell which one it was.
+    void anOffsetIsShownWhereItTellsTwoMomentsApart()
+    {
+        qputenv("TZ", "Europe/Berlin");
+        const auto shown = [](const char *time) {
+            return recordedTimeText(*RecordedAt::fromRfc3339(time), QLocale::c());
+        };
+        const QStringList texts{shown("2026-10-25T02:30:00+02:00"), shown("2026-10-25T02:30:00+01:00"),
+                                shown("2026-10-25T03:30:00+01:00")};
+        qputenv("TZ", "UTC");
+        QCOMPARE(texts, QStringList({QStringLiteral("02:30 UTC+02:00"), QStringLiteral("02:30 UTC+01:00"),
+                                     QStringLiteral("03:30")}));
+    }
+};
+
+DAYBOOK_TEST(TestRecordedText)
+
+} // namespace daybook::tst_datetimeformat
+
+#include "tst_datetimeformat.moc"

@@ -1,0 +1,720 @@
+#include "models/items/entrytablemodel.h"
+
+#include "models/items/datetimeformat.h"
+#include "tests/support/fakeclock.h"
+#include "tests/support/syntheticentrysource.h"
+#include "tests/support/testing.h"
+
+#include <QAbstractItemModelTester>
+#include <QRandomGenerator>
+#include <QSignalSpy>
+
+namespace daybook::tst_entrytablemodel {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int million = 1'000'000;
+constexpr int patience = 60'000; // counting so many takes a while under a sanitizer
+
+/// A model with its source and every signal it may send; short lists are under Qt's tester, which looks at
+/// every row on every signal.
+struct Table
+{
+    explicit Table(int entries) : source(entries), model(source, clock)
+    {
+        if (entries < million)
+            tester.emplace(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        idAt(0); // as a view does when it paints
+    }
+
+    int rows() const { return model.rowCount(); }
+    ClientEntryId idAt(int row) const
+    {
+        return model.index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>();
+    }
+    QString textAt(int row, int column) const { return model.index(row, column).data().toString(); }
+    void changed(const Entry &entry)
+    {
+        source.put(entry);
+        model.entriesChanged({entry.id});
+    }
+    void gone(const ClientEntryId &id)
+    {
+        source.remove(id);
+        model.entriesChanged({id});
+    }
+    /// As far as the end of the \p pieces th piece, and not a turn of the event loop further.
+    void countPieces(int pieces) const
+    {
+        while (source.measures < pieces)
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    }
+    /// What is shown equals what the source has, row by row.
+    bool agreesWithSource(int first, int count) const
+    {
+        const auto expected = source.entriesAfter({}, {}, count, first);
+        for (int i = 0; i < count; ++i) {
+            if (model.entry(first + i) != expected->at(i))
+                return false;
+        }
+        return true;
+    }
+
+    FakeClock clock;
+    SyntheticEntries source;
+    EntryTableModel model;
+    std::optional<QAbstractItemModelTester> tester;
+    QSignalSpy inserted{&model, &QAbstractItemModel::rowsInserted};
+    QSignalSpy removed{&model, &QAbstractItemModel::rowsRemoved};
+    QSignalSpy moved{&model, &QAbstractItemModel::rowsMoved};
+    QSignalSpy updated{&model, &QAbstractItemModel::dataChanged};
+    QSignalSpy reset{&model, &QAbstractItemModel::modelReset};
+};
+
+Entry newEntry(int minutesAfterNewest)
+{
+    Entry entry = SyntheticEntries::entry(0);
+    entry.id = ClientEntryId(QUuid::createUuid());
+    entry.fields.recordedAt.instant += std::chrono::minutes(minutesAfterNewest);
+    return entry;
+}
+
+/// Adds an entry, takes one away, or gives one another time or badge.
+ClientEntryId changeSomething(SyntheticEntries &source, int entries, QRandomGenerator &random)
+{
+    Entry entry = SyntheticEntries::entry(random.bounded(entries));
+    switch (random.bounded(4)) {
+    case 0: source.remove(entry.id); return entry.id;
+    case 1: entry.id = ClientEntryId(QUuid::createUuid()); break;
+    case 2: entry.fields.recordedAt.instant -= std::chrono::seconds(random.bounded(60 * entries)); break;
+    default: entry.sync.state = SyncState::Synced; break;
+    }
+    source.put(entry);
+    return entry.id;
+}
+
+QString todayText() { return dayText(QDate(2026, 1, 13), QDate(2026, 1, 13), QLocale()); }
+QString yesterdayText() { return dayText(QDate(2026, 1, 12), QDate(2026, 1, 13), QLocale()); }
+
+} // namespace
+
+class TestEntryTableModel : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("TZ", "UTC");
+        QLocale::setDefault(QLocale::c());
+    }
+
+    void showsAShortListWhole()
+    {
+        Table table(3);
+        QCOMPARE(table.rows(), 3);
+        QCOMPARE(table.textAt(1, EntryTableModel::Value), QStringLiteral("1"));
+        QCOMPARE(table.textAt(1, EntryTableModel::Category), QStringLiteral("Weight (kg)"));
+        QCOMPARE(table.textAt(1, EntryTableModel::Note), QStringLiteral("note 1"));
+        QCOMPARE(table.textAt(1, EntryTableModel::Day), todayText());
+        QCOMPARE(table.textAt(1, EntryTableModel::Time), QStringLiteral("07:59"));
+        const auto status = table.model.index(1, 0).data(EntryTableModel::SyncStatusRole).value<SyncStatus>();
+        QCOMPARE(status.state, SyncState::Waiting);
+        const auto key = table.model.index(1, 0).data(EntryTableModel::KeyRole).value<EntryKey>();
+        QVERIFY(key == keyOf(SyntheticEntries::entry(1)));
+        QCOMPARE(table.source.measures, 0);
+    }
+
+    /// Two came in, one of them where nothing is in memory, and its page would be forgotten by now.
+    void keptEntryHasItsRowBeforeTheCount()
+    {
+        constexpr int all = 10'000;
+        Table table(all);
+        WAIT_COMPARE(table.rows(), all);
+        const ClientEntryId kept = table.idAt(5000);
+        table.model.keep(kept);
+        for (int row = 0; row < all; row += EntryWindow::pageSize)
+            table.idAt(row);
+        const Entry fresh = newEntry(1);
+        const Entry early = newEntry(-4000);
+        table.source.put(fresh);
+        table.source.put(early);
+        const int measures = table.source.measures;
+        table.model.entriesChanged({fresh.id, early.id});
+        QCOMPARE(table.source.measures, measures);
+        QCOMPARE(table.idAt(5001), kept);
+        table.model.settle();
+        QCOMPARE(table.idAt(5002), kept);
+        QCOMPARE(table.rows(), all + 2);
+    }
+
+    void showsTheFirstPageBeforeItCounts()
+    {
+        const SyntheticEntries source(million);
+        const FakeClock clock;
+        EntryTableModel model(source, clock);
+        QCOMPARE(model.rowCount(), EntryWindow::pageSize);
+        QCoreApplication::processEvents();
+        QCOMPARE(source.measures, 0); // nobody has looked yet
+        QVERIFY(model.index(0, 0).data(EntryTableModel::IdRole).isValid());
+        QCOMPARE(source.measures, 0);
+        WAIT_VERIFY(source.measures > 0);
+    }
+
+    void countsPieceByPiece()
+    {
+        Table table(million);
+        table.countPieces(3);
+        QCOMPARE(table.rows(), EntryWindow::pageSize + EntryCounter::pieceLength);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        // One above the first page, one for it, and those below, which come to the view as fewer and fewer.
+        QCOMPARE(table.source.measures, million / EntryCounter::pieceLength + 3);
+        QVERIFY(table.inserted.size() < 30);
+        int rows = EntryWindow::pageSize;
+        for (const QList<QVariant> &insertion : table.inserted) { // only at the end, where nobody sees them
+            QCOMPARE(insertion.at(1).toInt(), rows);
+            rows = insertion.at(2).toInt() + 1;
+        }
+        QCOMPARE(table.removed.size() + table.moved.size() + table.reset.size() + table.updated.size(), 0);
+        for (int row = million - 1; row > 0; row -= 77'777) // jumps
+            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
+        QVERIFY(table.source.longestWalk <= EntryCounter::pieceLength + EntryWindow::pageSize);
+    }
+
+    void jumpsStayShortWhileEntriesComeAndGo()
+    {
+        Table table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        const int measures = table.source.measures;
+        QRandomGenerator random(7);
+        for (int i = 0; i < testSize(30, 120); ++i) {
+            const int row = random.bounded(table.rows());
+            const ClientEntryId id = table.idAt(row);
+            if (i % 3 == 0) {
+                table.gone(id);
+            } else {
+                table.idAt(std::max(0, row - EntryWindow::pageSize)); // its neighbours are in memory
+                Entry added = *table.model.entry(row);
+                added.id = ClientEntryId(QUuid::createUuid());
+                added.fields.recordedAt.instant += 30s;
+                table.changed(added);
+                QCOMPARE(table.idAt(row), added.id);
+            }
+        }
+        QCOMPARE(table.source.measures, measures); // nothing had to be counted
+        QVERIFY(table.source.longestWalk <= EntryCounter::pieceLength + EntryWindow::pageSize + 200);
+        QCOMPARE(table.rows(), table.source.count());
+        for (int row = 0; row < table.rows() - 100; row += testSize(500'000, 50'000))
+            QVERIFY(table.agreesWithSource(row, 100));
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void holdsAWindowHoweverFarOneScrolls()
+    {
+        Table table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        constexpr int window = EntryWindow::pageSize * EntryWindow::maximumPages;
+        const int scrolled = testSize(2 * window, 50'000);
+        for (int row = 0; row < scrolled; ++row) {
+            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
+            QVERIFY(table.model.loadedRows() <= window);
+        }
+        QCOMPARE(table.source.jumps, 0); // page after page, each from the key above it
+        QVERIFY(table.source.fetched <= scrolled + 2 * EntryWindow::pageSize);
+
+        for (const int row : {million - 1, million / 2, 0, million / 3})
+            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
+        QVERIFY(table.model.loadedRows() <= window);
+        QVERIFY(table.source.fetched <= scrolled + 6 * EntryWindow::pageSize);
+    }
+
+    void takesInANewEntryAtTheTop()
+    {
+        Table table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        table.inserted.clear();
+        const QPersistentModelIndex kept = table.model.index(700'000, 0);
+        const Entry added = newEntry(5);
+        table.changed(added);
+        QCOMPARE(table.rows(), million + 1);
+        QCOMPARE(table.idAt(0), added.id);
+        QCOMPARE(kept.row(), 700'001);
+        QCOMPARE(table.inserted.size(), 1);
+        QCOMPARE(table.reset.size(), 0);
+        QVERIFY(table.agreesWithSource(690'000, 300));
+    }
+
+    void syncOnlyChangesJustUpdateRows()
+    {
+        Table table(1000);
+        WAIT_COMPARE(table.rows(), 1000);
+        table.inserted.clear();
+        QList<ClientEntryId> ids;
+        for (const int number : {0, 5, 6, 900}) { // 900 is not in memory
+            Entry entry = SyntheticEntries::entry(number);
+            entry.sync.state = SyncState::Synced;
+            table.source.put(entry);
+            ids << entry.id;
+        }
+        const int measures = table.source.measures;
+        table.model.entriesChanged(ids);
+        QCOMPARE(table.updated.size(), 3);
+        WAIT_VERIFY(table.source.measures > measures);
+        QCOMPARE(table.inserted.size() + table.removed.size() + table.moved.size() + table.reset.size(), 0);
+        QVERIFY(table.agreesWithSource(880, 60));
+    }
+
+    void anEditedTimeMovesTheRow_data()
+    {
+        QTest::addColumn<int>("number");
+        QTest::addColumn<int>("minutesNewer");
+        QTest::addColumn<int>("expectedRow");
+        QTest::newRow("up to the top") << 40 << 100 << 0;
+        QTest::newRow("up a little") << 40 << 2 << 38;
+        QTest::newRow("down a little") << 40 << -20 << 59;
+        QTest::newRow("nowhere") << 40 << 0 << 40;
+        QTest::newRow("down to where nothing is in memory") << 40 << -5000 << 5039;
+        QTest::newRow("down to the end") << 40 << -20'000 << 5999;
+    }
+
+    void anEditedTimeMovesTheRow()
+    {
+        QFETCH(int, number);
+        QFETCH(int, minutesNewer);
+        QFETCH(int, expectedRow);
+        Table table(6000);
+        WAIT_COMPARE(table.rows(), 6000);
+        const QPersistentModelIndex selected = table.model.index(number, 0);
+        Entry entry = SyntheticEntries::entry(number);
+        entry.fields.recordedAt.instant += std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s);
+        table.changed(entry);
+        QCOMPARE(selected.row(), expectedRow);
+        QCOMPARE(table.idAt(expectedRow), entry.id);
+        QCOMPARE(table.moved.size(), expectedRow == number ? 0 : 1);
+        QCOMPARE(table.removed.size() + table.reset.size(), 0);
+        QVERIFY(table.agreesWithSource(0, 6000));
+    }
+
+    void movesOfOneBatchSurviveAFullWindow()
+    {
+        Table table(10'000);
+        WAIT_COMPARE(table.rows(), 10'000);
+        for (int page = 0; page < EntryWindow::maximumPages; ++page)
+            table.idAt(page * EntryWindow::pageSize);
+        QList<ClientEntryId> ids;
+        for (const auto &[number, minutes] : {std::pair(2000, -4000), std::pair(200, -7000)}) {
+            Entry entry = SyntheticEntries::entry(number);
+            entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
+            table.source.put(entry);
+            ids << entry.id;
+        }
+        table.tester.reset(); // it reads rows, and so decides what is in memory
+        const int measures = table.source.measures;
+        table.model.entriesChanged(ids);
+        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
+        WAIT_VERIFY(table.source.measures > measures);
+        WAIT_VERIFY(table.agreesWithSource(0, 10'000));
+        QCOMPARE(table.rows(), 10'000);
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void aListenerMayReadWhileOthersChange()
+    {
+        Table table(10'000);
+        WAIT_COMPARE(table.rows(), 10'000);
+        for (int page = 0; page < EntryWindow::maximumPages; ++page)
+            table.idAt(page * EntryWindow::pageSize);
+        connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(9000); });
+        QList<ClientEntryId> ids;
+        for (const int number : {1, 130, 4000}) { // the page of 130 is forgotten for that of 9000
+            Entry entry = SyntheticEntries::entry(number);
+            entry.sync.state = SyncState::Synced;
+            table.source.put(entry);
+            ids << entry.id;
+        }
+        table.model.entriesChanged(ids);
+        QVERIFY(table.agreesWithSource(0, 5000));
+    }
+
+    /// The list is read between a change and the word of it.
+    void anEntryIsNeverShownTwice_data()
+    {
+        QTest::addColumn<int>("minutes");
+        QTest::newRow("moved down") << -5000;
+        QTest::newRow("moved up") << 5000;
+    }
+    void anEntryIsNeverShownTwice()
+    {
+        QFETCH(int, minutes);
+        Table table(12'000);
+        WAIT_COMPARE(table.rows(), 12'000);
+        table.tester.reset(); // it reads rows, and so decides what is in memory
+        const int from = 6000;
+        QCOMPARE(table.idAt(from), SyntheticEntries::idOf(from));
+        Entry entry = SyntheticEntries::entry(from);
+        entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
+        table.source.put(entry);
+        const int to = from - minutes;
+        const auto timesShown = [&] {
+            int times = 0;
+            for (const int place : {from, to}) {
+                for (int row = place - 2; row <= place + 2; ++row)
+                    times += table.idAt(row) == entry.id ? 1 : 0;
+            }
+            return times;
+        };
+        QCOMPARE(timesShown(), 1);
+        table.model.entriesChanged({entry.id});
+        QCOMPARE(timesShown(), 1);
+        WAIT_VERIFY(table.agreesWithSource(0, 12'000));
+    }
+
+    /// As where an import and the queue tell of the same entries at the same moment.
+    void anEntryNamedTwiceArrivesOnce()
+    {
+        Table table(100);
+        const Entry arrived = newEntry(5);
+        table.source.put(arrived);
+        table.model.entriesChanged({arrived.id, arrived.id});
+        QCOMPARE(table.rows(), 101);
+        QVERIFY(table.agreesWithSource(0, 101));
+    }
+
+    void aListenerMayReadWhatArrives()
+    {
+        Table table(2000);
+        WAIT_COMPARE(table.rows(), 2000);
+        table.tester.reset();
+        connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(129); });
+        Entry arrived = newEntry(-128);
+        arrived.fields.recordedAt.instant -= 30s; // at the top of a page that is not in memory
+        Entry edited = SyntheticEntries::entry(1);
+        edited.sync.state = SyncState::Synced;
+        table.source.put(arrived);
+        table.source.put(edited);
+        table.model.entriesChanged({edited.id, arrived.id});
+        WAIT_COMPARE(table.rows(), 2001);
+        WAIT_VERIFY(table.agreesWithSource(0, 2001));
+    }
+
+    void deletedRowsGoOneRunAtATime()
+    {
+        Table table(200);
+        WAIT_COMPARE(table.rows(), 200);
+        QCOMPARE(table.idAt(128), SyntheticEntries::idOf(128)); // the second page is in memory as well
+        QList<ClientEntryId> ids;
+        for (const int number : {10, 11, 12, 50, 127, 128}) {
+            table.source.remove(SyntheticEntries::idOf(number));
+            ids << SyntheticEntries::idOf(number);
+        }
+        table.model.entriesChanged(ids);
+        QCOMPARE(table.rows(), 194);
+        QCOMPARE(table.removed.size(), 3);
+        QVERIFY(table.agreesWithSource(0, 194));
+    }
+
+    void changesAmongRowsNotInMemoryAreCounted()
+    {
+        constexpr int many = 200'000;
+        Table table(many);
+        table.tester.reset();
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), many, patience);
+        QCOMPARE(table.idAt(120'000), SyntheticEntries::idOf(120'000));
+        const QPersistentModelIndex seen = table.model.index(120'000, 0);
+        const QPersistentModelIndex unseen = table.model.index(60'000, 0);
+        table.gone(SyntheticEntries::idOf(60'010));
+        table.changed(newEntry(-180'000));
+        table.gone(SyntheticEntries::idOf(40'000));
+        table.gone(SyntheticEntries::idOf(199'999));
+        table.gone(SyntheticEntries::idOf(199'998));
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), many - 3, patience);
+        QCOMPARE(table.idAt(seen.row()), SyntheticEntries::idOf(120'000));
+        QVERIFY(!unseen.isValid() || table.idAt(unseen.row()) == SyntheticEntries::idOf(60'000));
+        QVERIFY(table.agreesWithSource(0, 100));
+        QVERIFY(table.agreesWithSource(59'900, 300));
+        QVERIFY(table.agreesWithSource(119'900, 300));
+        QVERIFY(table.agreesWithSource(many - 103, 100));
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void thousandsOfNewEntriesComeInFewSteps()
+    {
+        const int count = testSize(4300, 6000); // more than the window holds
+        Table table(0);
+        QCOMPARE(table.rows(), 0);
+        QList<ClientEntryId> ids;
+        for (int i = 0; i < count; ++i) {
+            const Entry entry = newEntry(i);
+            table.source.put(entry);
+            ids << entry.id;
+        }
+        table.model.entriesChanged(ids);
+        QVERIFY(table.rows() < 300); // no key waits until all have been read
+        WAIT_COMPARE(table.rows(), count);
+        QVERIFY(table.inserted.size() < 30);
+        QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
+        QVERIFY(table.agreesWithSource(0, count));
+    }
+
+    void equalTimesKeepTheirOrder()
+    {
+        Table table(10);
+        for (int i = 0; i < 20; ++i) {
+            Entry entry = newEntry(0);
+            table.changed(entry);
+        }
+        QVERIFY(table.agreesWithSource(0, 30));
+    }
+
+    void refreshFindsWhatNobodyNamed()
+    {
+        Table table(500);
+        WAIT_COMPARE(table.rows(), 500);
+        const QPersistentModelIndex selected = table.model.index(20, 0);
+        table.source.put(newEntry(3));
+        table.source.remove(SyntheticEntries::idOf(4));
+        table.source.put(newEntry(-400));
+        table.updated.clear();
+        const qint64 fetched = table.source.fetched;
+        for (int i = 0; i < 5; ++i)
+            table.model.refresh();
+        QCOMPARE(table.source.fetched, fetched); // all of them are one, a little later
+        QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
+        WAIT_VERIFY(table.rows() == 501 && table.agreesWithSource(0, 501));
+        for (const QList<QVariant> &update : table.updated) // no row in memory has become another
+            QCOMPARE(update.at(2).value<QList<int>>(), {EntryTableModel::DayStartRole});
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void anUnheardChangeIsNoticedWhileScrolling()
+    {
+        Table table(1000);
+        WAIT_COMPARE(table.rows(), 1000);
+        for (int number = 990; number < 1000; ++number)
+            table.source.remove(SyntheticEntries::idOf(number));
+        const QPersistentModelIndex selected = table.model.index(20, 0);
+        QVERIFY(!table.model.entry(999));
+        WAIT_COMPARE(table.rows(), 990);
+        QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
+        WAIT_VERIFY(table.agreesWithSource(0, 990)); // once it has counted to the end
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void aFilterDropsTheCountOfTheFormer()
+    {
+        Table table(million);
+        table.countPieces(5);
+        EntryFilter filter;
+        for (const char *typed : {"n", "no", "not", "note"}) {
+            filter.search = QString::fromLatin1(typed);
+            table.model.setFilter(filter);
+            QCOMPARE(table.rows(), EntryWindow::pageSize);
+            QVERIFY(table.source.measuredFilter == EntryFilter());
+        }
+        QCOMPARE(table.reset.size(), 4);
+        QCOMPARE(table.source.fetched, 5 * EntryWindow::pageSize); // a page each
+        const int measures = table.source.measures;
+        QCoreApplication::processEvents();
+        QCOMPARE(table.source.measures, measures);
+        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        QVERIFY(table.source.measuredFilter == filter);
+        QCOMPARE(table.source.measures, measures + million / EntryCounter::pieceLength + 3);
+        table.model.setFilter(filter);
+        QCOMPARE(table.reset.size(), 4);
+    }
+
+    void aFailingCountIsReportedAndGoesOn()
+    {
+        Table table(million);
+        QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
+        table.countPieces(5);
+        table.source.failing = true;
+        WAIT_COMPARE(failed.size(), 1);
+        const int rows = table.rows();
+        QCOMPARE(rows, EntryWindow::pageSize + 3 * EntryCounter::pieceLength);
+        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
+        table.source.failing = false;
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        QCOMPARE(failed.size(), 1);
+        QCOMPARE(table.removed.size() + table.reset.size(), 0);
+        WAIT_VERIFY(table.agreesWithSource(rows - 100, 200));
+    }
+
+    void aListThatCouldNotBeReadComesLater()
+    {
+        const FakeClock clock;
+        SyntheticEntries source(1000);
+        source.failing = true;
+        EntryTableModel model(source, clock);
+        QCOMPARE(model.rowCount(), 0);
+        source.failing = false;
+        WAIT_COMPARE(model.rowCount(), 1000);
+        QVERIFY(model.entry(500));
+    }
+
+    void aFailingSourceIsReportedAndSurvived()
+    {
+        Table table(1000);
+        WAIT_COMPARE(table.rows(), 1000);
+        QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
+        table.source.failing = true;
+        QVERIFY(!table.model.entry(900));
+        WAIT_VERIFY(!failed.isEmpty());
+        QCOMPARE(failed.first().first().value<Error>().kind, ErrorKind::StoreUnavailable);
+        QTest::qWait(0);
+        table.source.failing = false;
+        table.changed(newEntry(1));
+        WAIT_VERIFY(table.model.entry(900));
+        QCOMPARE(table.rows(), 1001);
+    }
+
+    /// Whatever happens in the source, told or untold, while somebody scrolls and the list is counted: in the
+    /// end the model shows the list, and what was selected is still the same entry.
+    void agreesAfterRandomChanges_data()
+    {
+        QTest::addColumn<int>("entries");
+        QTest::addColumn<uint>("seed");
+        for (const int entries : {40, 1500, testSize(18'000, 60'000)}) {
+            for (uint seed = 1; seed <= uint(testSize(1, 2)); ++seed)
+                QTest::addRow("%d entries, seed %u", entries, seed) << entries << seed;
+        }
+    }
+
+    void agreesAfterRandomChanges()
+    {
+        QFETCH(int, entries);
+        QFETCH(uint, seed);
+        Table table(entries);
+        if (entries > 1000)
+            table.tester.reset(); // it reads every row again and again
+        QRandomGenerator random(seed);
+        QHash<ClientEntryId, QPersistentModelIndex> selected;
+        for (int step = 0; step < testSize(100, 300); ++step) {
+            QList<ClientEntryId> changed;
+            for (int i = 0; i <= random.bounded(4); ++i)
+                changed << changeSomething(table.source, entries, random);
+            if (step % 10 == 0) {
+                table.model.refresh();
+            } else {
+                table.model.entriesChanged(changed);
+            }
+            const int row = random.bounded(std::max(1, table.rows()));
+            if (const auto entry = table.model.entry(row); entry && step % 20 == 5)
+                selected.insert(entry->id, table.model.index(row, 0));
+            if (step % 7 == 0)
+                QCoreApplication::processEvents();
+            QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
+        }
+        table.model.refresh();
+        const int rows = static_cast<int>(table.source.count());
+        WAIT_VERIFY(table.rows() == rows && table.agreesWithSource(0, rows));
+        for (auto kept = selected.cbegin(); kept != selected.cend(); ++kept) {
+            if (entries <= 1500 && kept->isValid()) // all rows are in memory
+                QCOMPARE(table.idAt(kept->row()), kept.key());
+        }
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void rowsKnowWhereADayStarts()
+    {
+        Table table(24 * 60); // 8:00 today back to 8:01 yesterday
+        const auto starts = [&table] {
+            QList<int> rows;
+            for (int row = 0; row < table.rows(); ++row) {
+                if (table.model.index(row, 0).data(EntryTableModel::DayStartRole).toBool())
+                    rows << row;
+            }
+            return rows;
+        };
+        WAIT_COMPARE(table.rows(), 24 * 60);
+        QCOMPARE(starts(), (QList{0, 481}));
+        QCOMPARE(table.textAt(480, EntryTableModel::Day), todayText());
+        QCOMPARE(table.textAt(481, EntryTableModel::Day), yesterdayText());
+
+        const auto heard = [&table](int row) {
+            const auto is = [row](const QList<QVariant> &update) {
+                return update.at(0).toModelIndex().row() == row &&
+                       update.at(2).value<QList<int>>().contains(EntryTableModel::DayStartRole);
+            };
+            return std::any_of(table.updated.begin(), table.updated.end(), is);
+        };
+        table.gone(SyntheticEntries::idOf(481));
+        QVERIFY(heard(481));
+        QCOMPARE(starts(), (QList{0, 481}));
+        Entry away = SyntheticEntries::entry(100); // the place stays, the date there is another
+        away.fields.recordedAt.utcOffset = 20h;
+        table.updated.clear();
+        table.changed(away);
+        QVERIFY(heard(101));
+        QCOMPARE(starts(), (QList{0, 100, 101, 481}));
+        table.updated.clear();
+        table.gone(away.id);
+        QVERIFY(heard(100));
+        table.updated.clear();
+        Entry moved = SyntheticEntries::entry(0);
+        moved.fields.recordedAt.instant -= 600min + 30s;
+        table.changed(moved);
+        QVERIFY(heard(0));
+        QVERIFY(heard(table.moved.last().at(4).toInt()));
+        QCOMPARE(starts(), (QList{0, 479}));
+        table.updated.clear();
+        table.changed(newEntry(5));
+        QVERIFY(heard(1));
+        QCOMPARE(starts(), (QList{0, 480}));
+    }
+
+    void atMidnightTodayBecomesYesterday()
+    {
+        FakeClock clock;
+        clock.setNow(SyntheticEntries::newest() + 16h - 20ms);
+        SyntheticEntries source(3);
+        EntryTableModel model(source, clock);
+        QSignalSpy updated(&model, &QAbstractItemModel::dataChanged);
+        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), todayText());
+        clock.advance(20ms);
+        WAIT_COMPARE(updated.size(), 1);
+        QCOMPARE(updated.first().at(0).toModelIndex(), model.index(0, EntryTableModel::Day));
+        QCOMPARE(updated.first().at(1).toModelIndex(), model.index(2, EntryTableModel::Day));
+        QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), yesterdayText());
+    }
+
+    void whatACellLeavesOutIsInItsTip()
+    {
+        Table table(0);
+        Entry entry = newEntry(0);
+        entry.fields.note = QStringLiteral("one\ntwo");
+        table.changed(entry);
+        const auto said = [&table](int column, int role) {
+            return table.model.index(0, column).data(role).toString();
+        };
+        for (const int role : {Qt::ToolTipRole, Qt::AccessibleTextRole}) {
+            QCOMPARE(said(EntryTableModel::Day, role), QStringLiteral("Tuesday, 13 January 2026"));
+            QVERIFY(said(EntryTableModel::Time, role).endsWith(QStringLiteral("2026 08:00")));
+            QCOMPARE(said(EntryTableModel::Note, role), entry.fields.note);
+            QCOMPARE(said(EntryTableModel::Category, role), entry.fields.category);
+        }
+        QCOMPARE(said(EntryTableModel::Note, Qt::DisplayRole), QStringLiteral("one ↵ two"));
+    }
+
+    void theOffsetIsShownOnlyWhereItDiffersFromHere()
+    {
+        Table table(0);
+        Entry entry = newEntry(0);
+        entry.fields.recordedAt.utcOffset = 9h;
+        table.changed(entry);
+        QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("17:00")));
+        QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC+09:00")));
+        entry.fields.recordedAt.utcOffset = 0h;
+        table.changed(entry);
+        QVERIFY(!table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC")));
+    }
+};
+
+DAYBOOK_TEST(TestEntryTableModel)
+
+} // namespace daybook::tst_entrytablemodel
+
+#include "tst_entrytablemodel.moc"

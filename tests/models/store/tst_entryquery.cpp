@@ -1,0 +1,530 @@
+#include "tests/support/storefixture.h"
+
+#include "models/store/entryquery.h"
+#include "models/store/importwriter.h"
+#include "models/store/trendquery.h"
+#include "sync/store/ftsquery.h"
+#include "tests/support/testing.h"
+
+#include <QSet>
+
+namespace daybook::tst_entryquery {
+
+class TestEntryList : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_world = std::make_unique<StoreWorld>();
+        m_list = std::make_unique<EntryList>(*m_world->connection, m_world->account.id);
+    }
+
+    void pagesAreTheWholeList_data();
+    void pagesAreTheWholeList();
+    void filters_data();
+    void filters();
+    void search_data();
+    void search();
+    void findsWhateverBeginsAlike();
+    void longSearchesAreCut();
+    void searchFollowsWhatIsShown();
+    void searchAmongMany();
+    void readsById();
+    void listsUsedCategories();
+    void findsTheLatestOfVeryManyCategories();
+    void theCategoryRecordedLastComesFirst();
+    void readsATrend_data();
+    void readsATrend();
+    void entriesAreLookedUpByTheirIds();
+    void pagesComeFromAnIndex_data();
+    void pagesComeFromAnIndex();
+
+private:
+    ClientEntryId add(qint64 value, const char *category, const char *note, int minutes)
+    {
+        return must(m_world->store->addEntry(fieldsWith(
+            value, QString::fromUtf8(note), QString::fromUtf8(category), std::chrono::minutes(minutes))));
+    }
+    QList<qint64> values(const QList<Entry> &entries) const
+    {
+        QList<qint64> found;
+        for (const Entry &entry : entries)
+            found.append(entry.fields.value.thousandths() / 1000);
+        return found;
+    }
+
+    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<EntryList> m_list;
+};
+
+void TestEntryList::pagesAreTheWholeList_data()
+{
+    QTest::addColumn<int>("differentTimes");
+    QTest::addColumn<int>("pageSize");
+    QTest::newRow("all at one time") << 1 << 4;
+    QTest::newRow("some at one time") << 5 << 4;
+    QTest::newRow("each its own") << 23 << 4;
+    QTest::newRow("one by one") << 5 << 1;
+    QTest::newRow("one page") << 5 << 23;
+}
+void TestEntryList::pagesAreTheWholeList()
+{
+    QFETCH(int, differentTimes);
+    QFETCH(int, pageSize);
+    constexpr int entries = 23;
+    for (int i = 0; i < entries; ++i)
+        add(i, "", "", i % differentTimes);
+    const QList<Entry> whole = must(m_list->entriesAfter({}, {}, 100));
+    QCOMPARE(whole.size(), entries);
+    QVERIFY(std::is_sorted(whole.begin(), whole.end(), [](const Entry &a, const Entry &b) {
+        return a.fields.recordedAt.instant > b.fields.recordedAt.instant;
+    }));
+
+    QList<Entry> paged;
+    std::optional<EntryKey> after;
+    for (;;) {
+        const QList<Entry> page = must(m_list->entriesAfter({}, after, pageSize));
+        if (page.isEmpty())
+            break;
+        if (after) {
+            const EntryStretch above{paged.size(), after};
+            QCOMPARE(must(m_list->measure({}, {}, paged.size())), above);
+            QCOMPARE(must(m_list->measure({}, {}, entries, after)), above);
+        }
+        QCOMPARE(must(m_list->entriesAfter({}, {}, pageSize, paged.size())), page);
+        paged += page;
+        after = keyOf(page.last());
+    }
+    QCOMPARE(paged, whole);
+    QCOMPARE(must(m_list->measure({}, {}, 100)).count, entries);
+    QCOMPARE(must(m_list->measure({}, after, 100)), EntryStretch());
+}
+
+void TestEntryList::filters_data()
+{
+    using Sync = EntryFilter::Sync;
+    QTest::addColumn<EntryFilter>("filter");
+    QTest::addColumn<QList<qint64>>("expected");
+    const auto row = [](const char *name, const EntryFilter &filter, const QList<qint64> &expected) {
+        QTest::newRow(name) << filter << expected;
+    };
+    const auto text = [](const char *search) {
+        return EntryFilter{Sync::All, QString::fromUtf8(search), {}};
+    };
+    row("all", {}, {5, 3, 2, 1});
+    row("not synced", {Sync::NotSynced, {}, {}}, {5, 4, 3, 2});
+    // A deletion that was refused needs the person as well.
+    row("needs attention", {Sync::NeedsAttention, {}, {}}, {4, 3});
+    row("conflicts", {Sync::Conflicts, {}, {}}, {2});
+    row("category", {Sync::All, {}, QStringLiteral("Weight")}, {3, 1});
+    row("no category", {Sync::All, {}, QString()}, {5});
+    row("category and chip", {Sync::NotSynced, {}, QStringLiteral("Weight")}, {4, 3});
+    row("cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("VALIDATION_FAILED")}, {3});
+    row("another cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, {4});
+    row("no such cause", {Sync::NeedsAttention, {}, {}, QString()}, {});
+    row("search the note", text("run"), {1});
+    row("search the category, other case", text("glu"), {2});
+    row("search both", text("wei run"), {1});
+    row("search with chip", {Sync::NotSynced, QStringLiteral("w"), {}}, {4, 3});
+    row("search with chip, deleted", {Sync::NeedsAttention, QStringLiteral("w"), {}}, {4, 3});
+    row("search with category", {Sync::All, QStringLiteral("a"), QStringLiteral("Weight")}, {1});
+    row("search with the category only noted", {Sync::All, QStringLiteral("a"), QStringLiteral("run")}, {});
+    row("search with no category", {Sync::All, QStringLiteral("100"), QString()}, {5});
+    row("search with everything",
+        {Sync::NeedsAttention, QStringLiteral("w"), QStringLiteral("Weight"), QStringLiteral("FORBIDDEN")},
+        {4});
+    row("only signs", text("%&* \\"), {5, 3, 2, 1});
+    row("nothing", text("absent"), {});
+}
+void TestEntryList::filters()
+{
+    QFETCH(EntryFilter, filter);
+    QFETCH(QList<qint64>, expected);
+    StoreWorld &w = *m_world;
+    const auto refusal = [](const char *code) {
+        return attemptEnd(AttemptResult::Refused, QLatin1String(code));
+    };
+    // 1 synced, 2 in conflict, 3 refused, 4 its deletion refused, 5 waiting
+    const auto addSynced = [&](qint64 value, const char *category, const char *note, int minutes) {
+        const ClientEntryId id = add(value, category, note, minutes);
+        w.confirm(w.lease(), serverHas(1, must(w.store->entry(id)).fields));
+        return id;
+    };
+    addSynced(1, "Weight", "after a run", 1);
+    const ClientEntryId contested = addSynced(9, "Glucose", "an 🍎", 2);
+    EntryFields mine = must(w.store->entry(contested)).fields;
+    const EntryFields theirs = fieldsWith(8, mine.note, mine.category, std::chrono::minutes(2));
+    mine.value = fieldsWith(2).value;
+    must(w.edit(contested, mine));
+    must(w.journal->recordConflict(w.lease(), attemptEnd(AttemptResult::Conflict), serverHas(2, theirs)));
+    add(3, "Weight", "", 3);
+    must(w.journal->recordRefused(w.lease(), refusal("VALIDATION_FAILED")));
+    const ClientEntryId deleted = addSynced(4, "Weight", "", 4);
+    must(w.store->deleteEntries({deleted}));
+    must(w.journal->recordRefused(w.lease(), refusal("FORBIDDEN")));
+    add(5, "", "100% a_b c\\d", 5);
+
+    QCOMPARE(values(must(m_list->entriesAfter(filter, {}, 100))), expected);
+    QCOMPARE(values(must(m_list->entriesAfter(filter, EntryKey{std::numeric_limits<qint64>::max()}, 100))),
+             expected);
+    QCOMPARE(must(m_list->measure(filter, {}, 100)).count, expected.size());
+    QList<ClientEntryId> all;
+    for (const EntryFilter::Sync sync : {EntryFilter::Sync::All, EntryFilter::Sync::NeedsAttention})
+        for (const Entry &entry : must(m_list->entriesAfter({sync, {}, {}}, {}, 100)))
+            if (!all.contains(entry.id))
+                all.append(entry.id);
+    QList<qint64> shown = values(must(m_list->entriesById(filter, all)));
+    std::sort(shown.begin(), shown.end(), std::greater<>());
+    QCOMPARE(shown, expected);
+
+    QCOMPARE(must(m_list->counts()), (EntryCounts{4, 2, 1}));
+    const QList<AttentionCause> causes = {{QStringLiteral("FORBIDDEN"), 1},
+                                          {QStringLiteral("VALIDATION_FAILED"), 1}};
+    QCOMPARE(must(m_list->attentionCauses()), causes);
+}
+
+void TestEntryList::search_data()
+{
+    QTest::addColumn<QString>("note");
+    QTest::addColumn<QString>("search");
+    QTest::addColumn<bool>("found");
+    const auto row = [](const char *note, const char *search, bool found) {
+        QTest::addRow("%s in %s", search, note)
+            << QString::fromUtf8(note) << QString::fromUtf8(search) << found;
+    };
+    row("measured at home", "m", true);
+    row("measured at home", "measured", true);
+    row("measured at home", "measuredx", false);
+    row("measured at home", "easured", false);
+    row("measured at home", "home MEASURED", true);
+    row("measured at home", "measured away", false);
+    row("measured at home", "m m me", true);
+    row("otorhinolaryngologist", "otorhinolaryngologi", true);
+    row("otorhinolaryngologist", "otorhinolaryngologe", false);
+    row("5.6 mmol/l", "5.6", true);
+    row("5.6 mmol/l", "mmol/l", true);
+    row("100% a_b c\\d", "100%", true);
+    row("100% a_b c\\d", "a_b", true);
+    row("100% a_b c\\d", "c\\d", true);
+    row("don't", "\"don't\"", true);
+    row("plain", "\"", true);
+    row("plain", "plain\" OR \"x", false);
+    row("plain or x", "plain\" OR \"x", true);
+    row("plain", "plain NOT", false);
+    row("plain", "NOT plain", false);
+    row("plain near and", "NEAR(plain AND", true);
+    row("plain", "(plain", true);
+    row("plain", "words:plain", false);
+    row("plain", "^plain*", true);
+    row("plain", "-plain +plain", true);
+    row("plain", "'; DROP TABLE entries; --", false);
+    row("after the r\u00e9sum\u00e9", "resume", true);
+    row("after the resume", "re\u0301sume\u0301", true);
+    row("re\u0301sume\u0301", "r\u00e9sum\u00e9", true);
+    row("\u00c4RGER", "\u00e4rger", true);
+    row("\u0301 mark", "\u0301", true);
+    row("\uc544\uce68 \ud608\ub2f9", "\ud608", true);
+    row("\uc544\uce68 \ud608\ub2f9", "\uce68", false);
+    row("\u0939\u093f\u0928\u094d\u0926\u0940", "\u0939\u093f", true);
+    row("\u0939\u093f\u0928\u094d\u0926\u0940", "\u0928", false);
+    row("an \U0001f34e a day", "\U0001f34e", true);
+    row("an \U0001f34e a day", "\U0001f34f", false);
+    row("account", "\ue000", true); // no word, so nothing is searched for
+    row("account", "\ue0002", false);
+    row("pasted", "\ufeffpasted", true);
+    row("\u20ba20", "\u20ba20", true);
+}
+void TestEntryList::search()
+{
+    QFETCH(QString, note);
+    QFETCH(QString, search);
+    QFETCH(bool, found);
+    EntryFields fields = fieldsWith(1);
+    fields.note = note;
+    must(m_world->store->addEntry(fields));
+    fields.note.clear();
+    fields.category = note;
+    must(m_world->store->addEntry(fields));
+    EntryFilter filter;
+    filter.search = search;
+    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), found ? 2 : 0);
+    filter.category = note;
+    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), found ? 1 : 0);
+}
+
+/// However many words of the index begin alike, and however long the beginning is.
+void TestEntryList::findsWhateverBeginsAlike()
+{
+    for (const int half : {0, 1}) {
+        QString words;
+        for (int i = 0; i < 125; ++i)
+            words += QStringLiteral("abcdefgh%1 ").arg(125 * half + i);
+        must(m_world->store->addEntry(fieldsWith(1 + half, words)));
+    }
+    add(3, "", "abcdefgh7 a", 3);
+    add(4, "", "\u00e1\U0001f34ecdefgh", 4);
+    const auto found = [this](const char *search) {
+        QList<qint64> values = this->values(
+            must(m_list->entriesAfter({EntryFilter::Sync::All, QString::fromUtf8(search), {}}, {}, 9)));
+        std::sort(values.begin(), values.end());
+        return values;
+    };
+    const QList<qint64> allAlike{1, 2, 3};
+    QCOMPARE(found("a"), (QList<qint64>{1, 2, 3, 4}));
+    for (const char *beginning : {"ab", "abc", "ABCD", "abcde", "abcdef", "abcdefg", "abcdefgh"})
+        QCOMPARE(found(beginning), allAlike);
+    QCOMPARE(found("abcdefgh20"), (QList<qint64>{1, 2}));
+    QCOMPARE(found("abcdefgh7 abc"), (QList<qint64>{1, 3}));
+    QCOMPARE(found("abcdefgh250"), QList<qint64>());
+    for (const char *beginning : {"a\U0001f34e", "A\U0001f34ec", "a\U0001f34ecdef"})
+        QCOMPARE(found(beginning), QList<qint64>{4});
+}
+
+void TestEntryList::longSearchesAreCut()
+{
+    QString words;
+    for (int i = 0; i < 100; ++i)
+        words += QStringLiteral("w%1 ").arg(i);
+    must(m_world->store->addEntry(fieldsWith(1, words)));
+    EntryFilter filter;
+    filter.search = words;
+    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), 1);
+}
+
+void TestEntryList::searchFollowsWhatIsShown()
+{
+    const auto found = [this](const char *search) {
+        return must(m_list->measure({EntryFilter::Sync::All, QLatin1String(search), {}}, {}, 10)).count;
+    };
+    const ClientEntryId id = add(1, "Weight", "before", 1);
+    QCOMPARE(found("before"), 1);
+    must(m_world->edit(id, fieldsWith(1, QStringLiteral("after"), QStringLiteral("Weight"))));
+    QCOMPARE(found("before"), 0);
+    QCOMPARE(found("after weight"), 1);
+    must(m_world->store->deleteEntries({id}));
+    QCOMPARE(found("after"), 0);
+    const Account other = m_world->signIn(QStringLiteral("a-2"));
+    const auto theirs = must(AccountStore::open(m_world->path, other.id, m_world->clock, m_world->random));
+    must(theirs->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
+    QCOMPARE(found("theirs"), 0);
+    QVERIFY(must(audit(*m_world->connection)).clean());
+}
+
+/// However many entries wait, a search among them gives the same as one through all of them.
+void TestEntryList::searchAmongMany()
+{
+    constexpr int entries = 264;
+    for (int i = 0; i < entries; ++i)
+        add(i, i % 2 == 0 ? "even" : "odd", i % 3 == 0 ? "third" : "", i);
+    const EntryFilter waiting{EntryFilter::Sync::NotSynced, QStringLiteral("thi"), QStringLiteral("even")};
+    const EntryStretch found = must(m_list->measure(waiting, {}, entries));
+    QCOMPARE(found.count, entries / 6);
+    const QList<Entry> page = must(m_list->entriesAfter(waiting, {}, entries));
+    QCOMPARE(page.size(), entries / 6);
+    QCOMPARE(found.last, keyOf(page.last()));
+    QCOMPARE(must(m_list->entriesAfter(waiting, keyOf(page[9]), 5)), page.mid(10, 5));
+    QCOMPARE(must(m_list->entriesAfter(waiting, keyOf(page[9]), 5, 7)), page.mid(17, 5));
+    QCOMPARE(must(m_list->measure(waiting, keyOf(page[9]), entries, keyOf(page[19]))),
+             (EntryStretch{10, keyOf(page[19])}));
+    for (int i = 0; i < 40; ++i)
+        m_world->confirm(m_world->lease(), serverHas(1, fieldsWith(i)));
+    QCOMPARE(must(m_list->counts()).notSynced, entries - 40);
+    EntryFilter all = waiting;
+    all.sync = EntryFilter::Sync::All;
+    QList<Entry> expected = must(m_list->entriesAfter(all, {}, entries));
+    expected.removeIf([](const Entry &entry) { return entry.sync.state == SyncState::Synced; });
+    QVERIFY(!expected.isEmpty());
+    QCOMPARE(must(m_list->entriesAfter(waiting, {}, entries)), expected);
+}
+
+void TestEntryList::readsById()
+{
+    const QList<ClientEntryId> ids = {add(1, "Weight", "", 1), add(2, "Glucose", "", 2),
+                                      add(3, "Weight", "", 3)};
+    must(m_world->store->deleteEntries({ids[2]}));
+    EntryFilter weight;
+    weight.category = QStringLiteral("Weight");
+    QCOMPARE(values(must(m_list->entriesById(weight, ids))), QList<qint64>{1});
+    QCOMPARE(must(m_list->entriesById({}, ids)).size(), 2);
+    QVERIFY(must(m_list->entriesById({}, {})).isEmpty());
+}
+
+void TestEntryList::listsUsedCategories()
+{
+    const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(6)).recordedAt.instant;
+    QVERIFY(must(m_list->categories(10, now)).isEmpty());
+    add(1, "Weight", "", 1);
+    add(2, "Glucose", "", 2);
+    add(3, "Weight", "", 3);
+    add(4, "", "", 4);
+    add(5, "Meter", "", 0);
+    must(m_world->store->deleteEntries({add(6, "Gone", "", 6)}));
+    add(7, "Planned", "", 7);
+    add(8, "Glucose", "", 8);
+    const QStringList used{QStringLiteral("Weight"), QStringLiteral("Glucose"), QStringLiteral("Meter"),
+                           QStringLiteral("Planned")};
+    QCOMPARE(must(m_list->categories(10, now)), used);
+    QCOMPARE(must(m_list->categories(1, now)), used.first(1));
+}
+
+/// Somebody has imported a table of payments, each with its payee.
+void TestEntryList::findsTheLatestOfVeryManyCategories()
+{
+    const AccountId account = m_world->account.id;
+    const auto writer =
+        must(ImportWriter::open(m_world->path, account, false, m_world->clock, m_world->random));
+    QList<ImportedEntry> payments;
+    for (int i = 0; i < 3000; ++i)
+        payments.append({fieldsWith(i, {}, QStringLiteral("Payee %1").arg(i), std::chrono::minutes(i))});
+    must(writer->add(payments));
+    add(1, "Weight", "", 3001);
+    add(2, "Zinc", "", 3002);
+    const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(3003)).recordedAt.instant;
+    const QStringList offered = must(m_list->categories(200, now));
+    QCOMPARE(offered.size(), 200);
+    QCOMPARE(offered.first(3),
+             (QStringList{QStringLiteral("Zinc"), QStringLiteral("Weight"), QStringLiteral("Payee 2999")}));
+}
+
+void TestEntryList::theCategoryRecordedLastComesFirst()
+{
+    const auto first = [this] { return must(m_world->store->categories(10)).value(0); };
+    add(1, "Weight", "", -1);
+    add(2, "Glucose", "", -2); // after the fact
+    QCOMPARE(first(), QStringLiteral("Glucose"));
+    must(m_world->store->undo());
+    QCOMPARE(first(), QStringLiteral("Weight"));
+}
+
+void TestEntryList::readsATrend_data()
+{
+    QTest::addColumn<QString>("category");
+    QTest::addColumn<int>("fromMinute"); // -1: from the first
+    QTest::addColumn<int>("untilMinute");
+    QTest::addColumn<QList<qint64>>("expected");
+    const QString weight = QStringLiteral("Weight");
+    QTest::newRow("all") << weight << -1 << -1 << QList<qint64>{3, 1, 4};
+    QTest::newRow("from a time on") << weight << 2 << -1 << QList<qint64>{1, 4};
+    QTest::newRow("until a time") << weight << -1 << 5 << QList<qint64>{3, 1};
+    QTest::newRow("in between") << weight << 2 << 5 << QList<qint64>{1};
+    QTest::newRow("without category") << QString() << -1 << -1 << QList<qint64>{7};
+    QTest::newRow("none") << QStringLiteral("Meter") << -1 << -1 << QList<qint64>();
+}
+void TestEntryList::readsATrend()
+{
+    QFETCH(QString, category);
+    QFETCH(int, fromMinute);
+    QFETCH(int, untilMinute);
+    QFETCH(QList<qint64>, expected);
+    add(4, "Weight", "", 5);
+    add(3, "Weight", "", 1);
+    const ClientEntryId middle = add(1, "Weight", "", 2);
+    add(2, "Glucose", "", 2);
+    add(7, "", "", 3);
+    must(m_world->store->deleteEntries({add(9, "Weight", "", 4)}));
+    const Instant start = fieldsWith(0).recordedAt.instant;
+    TrendRange range{category};
+    if (fromMinute >= 0)
+        range.from = start + std::chrono::minutes(fromMinute);
+    if (untilMinute >= 0)
+        range.until = start + std::chrono::minutes(untilMinute);
+    const QStringList before = m_world->connection->statements();
+
+    const Trend trend =
+        must(readTrend(*m_world->connection, m_world->account.id, range, [] { return true; }));
+    QList<qint64> values;
+    for (const TrendPoint &point : trend.points) {
+        values.append(point.value.thousandths() / 1000);
+        if (values.last() == 1)
+            QCOMPARE(point.key, keyOf(must(m_world->store->entry(middle))));
+        QCOMPARE(point.recordedAt.utcOffset, std::chrono::hours(9));
+    }
+    QCOMPARE(values, expected);
+    QCOMPARE(trend.count, expected.size());
+    for (const QString &sql : m_world->connection->statements()) {
+        if (before.contains(sql))
+            continue;
+        const QStringList plan = queryPlan(*m_world->connection, sql);
+        QCOMPARE(plan.size(), 1);
+        QVERIFY2(plan.first().contains(QLatin1String(
+                     "entries_by_category (account_id=? AND category=? AND rowid>? AND rowid<?)")),
+                 qPrintable(plan.first()));
+    }
+}
+
+/// Whatever the filter: the window reads them again with each change.
+void TestEntryList::entriesAreLookedUpByTheirIds()
+{
+    const QList<ClientEntryId> ids(50, ClientEntryId::random(m_world->random));
+    const auto connection = must(Connection::open(m_world->path));
+    const EntryList list(*connection, m_world->account.id);
+    const QStringList before = connection->statements();
+    using Sync = EntryFilter::Sync;
+    for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
+        for (const QString &text : {QString(), QStringLiteral("x")})
+            for (const auto &category : {std::optional<QString>(), std::optional(QStringLiteral("Weight"))})
+                must(list.entriesById({sync, text, category}, ids));
+    must(list.entriesById({Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, ids));
+    int looks = 0;
+    for (const QString &sql : connection->statements()) {
+        if (before.contains(sql) || !sql.contains(QLatin1String("local_id IN")))
+            continue;
+        ++looks;
+        const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
+        QVERIFY2(plan.contains(QLatin1String("entries_by_id (account_id=? AND local_id=?)")),
+                 qPrintable(plan));
+    }
+    QCOMPARE(looks, 17);
+}
+
+void TestEntryList::pagesComeFromAnIndex_data()
+{
+    using Sync = EntryFilter::Sync;
+    QTest::addColumn<EntryFilter>("filter");
+    QTest::addColumn<QString>("index");
+    const QString category = QStringLiteral("Weight");
+    QTest::newRow("all") << EntryFilter{} << "entries_shown";
+    QTest::newRow("search") << EntryFilter{Sync::All, QStringLiteral("x"), {}} << "rowid=?)";
+    QTest::newRow("search and category")
+        << EntryFilter{Sync::All, QStringLiteral("x"), category} << "rowid=?)";
+    QTest::newRow("search and badge")
+        << EntryFilter{Sync::NotSynced, QStringLiteral("x"), category} << "entries_not_synced";
+    QTest::newRow("badge and category") << EntryFilter{Sync::NotSynced, {}, category} << "entries_not_synced";
+    QTest::newRow("cause") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries_by_cause";
+    QTest::newRow("category") << EntryFilter{Sync::All, {}, category} << "entries_by_category";
+    QTest::newRow("not synced") << EntryFilter{Sync::NotSynced, {}, {}} << "entries_not_synced";
+    QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention, {}, {}} << "entries_needing_attention";
+    QTest::newRow("conflicts") << EntryFilter{Sync::Conflicts, {}, {}} << "entries_in_conflict";
+}
+void TestEntryList::pagesComeFromAnIndex()
+{
+    QFETCH(EntryFilter, filter);
+    QFETCH(QString, index);
+    const auto connection = must(Connection::open(m_world->path));
+    const EntryList list(*connection, m_world->account.id);
+    const QStringList before = connection->statements();
+    must(list.entriesAfter(filter, EntryKey{toEpochMilliseconds(m_world->clock.now()) * 32768}, 50));
+    must(list.entriesAfter(filter, {}, 50));
+    must(list.measure(filter, {}, 50));
+    for (const QString &sql : connection->statements()) {
+        if (before.contains(sql) || sql.contains(QLatin1String("temp."))) // dividing a search into words
+            continue;
+        const QStringList plan = queryPlan(*connection, sql);
+        // Two walks of at most a page each are sorted to be put together; no walk sorts what it walks over.
+        const bool inTwoWalks = sql.contains(QLatin1String("UNION ALL"));
+        QCOMPARE(plan.filter(QStringLiteral("TEMP B-TREE")).size(), inTwoWalks ? 2 : 0);
+        const QStringList reads = plan.filter(QLatin1String(" entries "));
+        QVERIFY(!reads.isEmpty());
+        for (const QString &step : reads)
+            QVERIFY2(step.startsWith(QLatin1String("SEARCH")) && step.contains(index),
+                     qPrintable(sql + QLatin1Char('\n') + step));
+    }
+}
+
+DAYBOOK_TEST(TestEntryList)
+
+} // namespace daybook::tst_entryquery
+
+#include "tst_entryquery.moc"

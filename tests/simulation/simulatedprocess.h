@@ -1,0 +1,95 @@
+#pragma once
+
+#include "sync/client/retry/abstracttimer.h"
+#include "sync/testhooks/failpoint.h"
+#include "tests/simulation/scheduler.h"
+
+#include <memory>
+#include <optional>
+
+namespace daybook {
+
+/// Thrown at a crash point; whatever it passes is what a killed process leaves undone.
+struct SimulatedCrash
+{
+    CrashPoint point;
+};
+
+/// A program of a simulated computer. Everything that happens in it goes through run(), so that it can be
+/// stopped, continued and killed.
+class Process
+{
+public:
+    bool isAlive() const { return m_alive; }
+    bool isStopped() const { return m_stopped; }
+    void kill() { m_alive = false; }
+    void stop() { m_stopped = true; }
+    void resume()
+    {
+        m_stopped = false;
+        for (const Schedule::Event &event : std::exchange(m_held, {}))
+            run(event);
+    }
+
+    /// Later where it is stopped, never where it is dead. A crash within kills it.
+    void run(const Schedule::Event &event)
+    {
+        if (!m_alive)
+            return;
+        if (m_stopped) {
+            m_held.push_back(event);
+            return;
+        }
+        try {
+            event();
+        } catch (const SimulatedCrash &crash) {
+            m_crashedAt = crash.point;
+            m_alive = false;
+        }
+    }
+
+    /// Where it crashed by itself.
+    const std::optional<CrashPoint> &crashedAt() const { return m_crashedAt; }
+
+private:
+    bool m_alive = true;
+    bool m_stopped = false;
+    std::optional<CrashPoint> m_crashedAt;
+    std::vector<Schedule::Event> m_held;
+};
+
+/// A timer of a process.
+class SimulatedWakeup final : public Wakeup
+{
+public:
+    SimulatedWakeup(Schedule &schedule, std::shared_ptr<Process> process)
+        : m_schedule(schedule),
+          m_process(std::move(process))
+    {
+    }
+    ~SimulatedWakeup() override { cancel(); }
+
+    void onWake(std::function<void()> handler) override { m_handler = std::move(handler); }
+    void schedule(Milliseconds delay) override
+    {
+        cancel();
+        m_pending = std::make_shared<bool>(true);
+        m_schedule.after(delay, [this, pending = std::weak_ptr(m_pending), process = m_process] {
+            process->run([this, pending] {
+                if (!pending.expired()) {
+                    m_pending.reset();
+                    m_handler();
+                }
+            });
+        });
+    }
+    void cancel() override { m_pending.reset(); }
+
+private:
+    Schedule &m_schedule;
+    std::shared_ptr<Process> m_process;
+    std::function<void()> m_handler;
+    std::shared_ptr<bool> m_pending; ///< alive while a call-back is due
+};
+
+} // namespace daybook

@@ -1,0 +1,84 @@
+#pragma once
+
+#include "models/entry/entrysource.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+/// A short list of entries that are looked through one by one: what a filter shows is told apart as the real
+/// list does.
+class ListedEntries final : public EntrySource
+{
+public:
+    /// Replaces the one with its id.
+    void put(Entry entry)
+    {
+        m_entries.removeIf([&entry](const Entry &other) { return other.id == entry.id; });
+        entry.position = toEpochMilliseconds(entry.fields.recordedAt.instant) * 32768;
+        const auto at = std::find_if(m_entries.begin(), m_entries.end(), [&entry](const Entry &other) {
+            return comesBefore(keyOf(entry), keyOf(other));
+        });
+        m_entries.insert(at, entry);
+    }
+
+    void remove(const ClientEntryId &id)
+    {
+        m_entries.removeIf([&id](const Entry &entry) { return entry.id == id; });
+    }
+
+    Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                      int limit, qint64 skip = 0) const override
+    {
+        QList<Entry> found;
+        for (const Entry &entry : m_entries) {
+            if (!shows(filter, entry) || (after && !comesBefore(*after, keyOf(entry))) || skip-- > 0)
+                continue;
+            if (found.size() < limit)
+                found.append(entry);
+        }
+        return found;
+    }
+
+    Result<EntryStretch> measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                 qint64 limit, const std::optional<EntryKey> &until = {}) const override
+    {
+        EntryStretch stretch;
+        const auto entries = entriesAfter(filter, after, static_cast<int>(limit));
+        for (const Entry &entry : *entries) {
+            if (until && comesBefore(*until, keyOf(entry)))
+                break;
+            ++stretch.count;
+            stretch.last = keyOf(entry);
+        }
+        return stretch;
+    }
+
+    Result<QList<Entry>> entriesById(const EntryFilter &filter,
+                                     const QList<ClientEntryId> &ids) const override
+    {
+        QList<Entry> found;
+        std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(found),
+                     [&](const Entry &entry) { return ids.contains(entry.id) && shows(filter, entry); });
+        return found;
+    }
+
+private:
+    static bool shows(const EntryFilter &filter, const Entry &entry)
+    {
+        const SyncState state = entry.sync.state;
+        const bool hasState =
+            filter.sync == EntryFilter::Sync::All ||
+            (filter.sync == EntryFilter::Sync::NotSynced && isUnsynced(state)) ||
+            (filter.sync == EntryFilter::Sync::NeedsAttention && state == SyncState::NeedsAttention) ||
+            (filter.sync == EntryFilter::Sync::Conflicts && state == SyncState::Conflict);
+        const QString text = entry.fields.category + QLatin1Char(' ') + entry.fields.note;
+        return hasState && text.contains(filter.search, Qt::CaseInsensitive) &&
+               (!filter.category || *filter.category == entry.fields.category) &&
+               (!filter.errorCode || *filter.errorCode == entry.sync.errorCode);
+    }
+
+    QList<Entry> m_entries; ///< the newest first
+};
+
+} // namespace daybook

@@ -1,0 +1,237 @@
+#include "sync/client/network/requestbuilder.h"
+#include "sync/client/operationbatch.h"
+#include "sync/protocol/messages.h"
+#include "sync/queue/payload.h"
+#include "tests/support/batchreply.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_responsevalidation {
+
+using namespace std::chrono_literals;
+using Kind = Verdict::Kind;
+
+namespace {
+
+constexpr OperationType create = OperationType::CreateEntry;
+constexpr OperationType update = OperationType::UpdateEntry;
+constexpr OperationType deletion = OperationType::DeleteEntry;
+
+constexpr Instant now = fromEpochMilliseconds(1'768'291'200'000);
+constexpr qint64 baseVersion = 3;
+/// A restored server continues with versions derived from the time of the restore.
+constexpr qint64 restoredVersion = 1'768'291'200;
+const ClientEntryId entryId = *ClientEntryId::fromString(u"11111111-1111-4111-8111-111111111111");
+const ClientEntryId otherId = *ClientEntryId::fromString(u"22222222-2222-4222-8222-222222222222");
+
+EntryFields sentFields()
+{
+    return {*DecimalValue::fromThousandths(70'000),
+            {now, 60min},
+            QStringLiteral("Weight"),
+            QStringLiteral("note")};
+}
+
+Operation sentOperation(OperationType type, quint64 seed = 1)
+{
+    SeededRandom random(seed);
+    const EntryFields fields = sentFields();
+    return makeOperation(type, entryId, &fields, type == create ? std::nullopt : std::optional(baseVersion),
+                         {}, random, now);
+}
+
+struct Success
+{
+    int status = 200;
+    qint64 version = baseVersion + 1;
+    EntryFields fields = sentFields();
+    ClientEntryId id = entryId;
+    bool isReplay = false;
+    QByteArray tagPrefix = {};
+};
+
+TransportReply success(const Success &response)
+{
+    const EntryResource entry{QStringLiteral("e1"), response.id, response.version, response.fields, now, now};
+    return ownReply(response.status, response.status == 204 ? QByteArray() : encodeEntry(entry),
+                    {{"ETag", response.tagPrefix + versionTag(response.version)},
+                     {header::idempotentReplayed, response.isReplay ? "true" : "false"}});
+}
+
+TransportReply rejection(ProblemCode code, qint64 version, bool isDeleted)
+{
+    Problem problem{code};
+    problem.current = CurrentEntry{QStringLiteral("e1"), entryId, version, isDeleted};
+    return ownReply(problem.status(), encodeProblem(problem));
+}
+
+TransportReply unknownError(int status, bool isRetryable)
+{
+    TransportReply reply = problemReply(status, "QUOTA_EXCEEDED");
+    if (isRetryable)
+        reply.body.replace("false", "true");
+    return reply;
+}
+
+void addColumns()
+{
+    QTest::addColumn<OperationType>("type");
+    QTest::addColumn<TransportReply>("reply");
+    QTest::addColumn<Kind>("kind");
+}
+
+void addRow(const QByteArray &tag, OperationType type, const TransportReply &reply, Kind kind)
+{
+    QTest::addRow("%s %s", name(type).latin1(), tag.constData()) << type << reply << kind;
+}
+
+/// Classifies the response of the current row, both alone and as a batch result.
+void verifyClassification()
+{
+    QFETCH(const OperationType, type);
+    QFETCH(const TransportReply, reply);
+    QFETCH(const Kind, kind);
+    QList<Lease> leases(2);
+    leases[0].operation = sentOperation(type);
+    leases[1].operation = sentOperation(create, 2);
+    QCOMPARE(classify(leases[0].operation, reply, now).kind, kind);
+
+    const TransportReply batch = batchReply(requestFor({}, leases, {}), [&](const TransportRequest &request) {
+        const bool isFirst =
+            request.header(header::idempotencyKey) == leases[0].operation.id.toString().toLatin1();
+        return isFirst ? reply : success({.status = 201});
+    });
+    const QList<Verdict> verdicts = classify(leases, batch, now);
+    QCOMPARE(verdicts[0].kind, kind);
+    QCOMPARE(verdicts[1].kind, Kind::Confirmed);
+}
+
+} // namespace
+
+class TestResponseValidation : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void rejectsMismatchedResponse_data()
+    {
+        addColumns();
+        const auto row = [](const QByteArray &tag, OperationType type, const TransportReply &reply) {
+            addRow(tag, type, reply, Kind::Unexpected);
+        };
+        row("base version", update, success({.version = baseVersion}));
+        row("older version", update, success({.version = 1}));
+        row("replayed base version", update, success({.version = baseVersion, .isReplay = true}));
+        row("base version", deletion, success({.status = 204, .version = baseVersion}));
+        row("201", update, success({.status = 201}));
+
+        QList<EntryFields> changed(4, sentFields());
+        changed[0].value = {};
+        changed[1].recordedAt.instant += 1ms;
+        changed[2].category.clear();
+        changed[3].note.clear();
+        TransportReply deleted = success({});
+        deleted.body.insert(1, "\"deleted\":true,");
+        for (const OperationType type : {create, update}) {
+            row("202", type, success({.status = 202}));
+            row("other entry", type, success({.id = otherId}));
+            row("deleted", type, deleted);
+            row("blank but not replayed", type, success({.fields = {{}, {now, 60min}, {}, {}}}));
+            for (int i = 0; i < changed.size(); ++i) {
+                row("field " + QByteArray::number(i), type, success({.fields = changed[i]}));
+                row("replayed field " + QByteArray::number(i), type,
+                    success({.fields = changed[i], .isReplay = true}));
+            }
+        }
+        row("410 with a live entry", deletion, rejection(ProblemCode::EntryDeleted, 4, false));
+        row("404 with a live entry", deletion, rejection(ProblemCode::EntryNotFound, 4, false));
+        row("412", create, rejection(ProblemCode::VersionConflict, 4, false));
+        row("id taken", update, rejection(ProblemCode::ClientEntryIdTaken, 4, false));
+    }
+    void rejectsMismatchedResponse() { verifyClassification(); }
+
+    void acceptsReplaysAndRestoredVersions_data()
+    {
+        addColumns();
+        EntryFields inUtc = sentFields();
+        inUtc.recordedAt.utcOffset = {};
+        addRow("exists with another offset", create, success({.fields = inUtc}), Kind::Confirmed);
+        addRow("replay", update, success({.isReplay = true}), Kind::Confirmed);
+        addRow("blank replay", update, success({.fields = {{}, {now, 60min}, {}, {}}, .isReplay = true}),
+               Kind::Confirmed);
+        addRow("restored", create, success({.status = 201, .version = restoredVersion}), Kind::Confirmed);
+        addRow("restored", update, success({.version = restoredVersion}), Kind::Confirmed);
+        addRow("restored", deletion, success({.status = 204, .version = restoredVersion}), Kind::Confirmed);
+        addRow("older entry", update, rejection(ProblemCode::VersionConflict, 1, false), Kind::Conflict);
+        addRow("blank conflict", update, rejection(ProblemCode::VersionConflict, 4, true), Kind::Conflict);
+        addRow("older tombstone", deletion, rejection(ProblemCode::EntryDeleted, 2, true),
+               Kind::DoneOnServer);
+    }
+    void acceptsReplaysAndRestoredVersions() { verifyClassification(); }
+
+    void validatesReceipt_data()
+    {
+        addColumns();
+        const auto row = [](const char *tag, OperationType type, int status, qint64 version, Kind kind) {
+            addRow(tag, type, ownReply(200, encodeReceipt({status, type, entryId, version, now, now})), kind);
+        };
+        row("no version", create, 201, 0, Kind::Unexpected);
+        row("base version", update, 200, baseVersion, Kind::Unexpected);
+        row("base version", deletion, 204, baseVersion, Kind::Unexpected);
+        row("status of a deletion", update, 204, 4, Kind::Unexpected);
+        row("restored", update, 200, restoredVersion, Kind::Confirmed);
+        row("rejected", update, 412, 1, Kind::Refused);
+    }
+    void validatesReceipt()
+    {
+        QFETCH(const OperationType, type);
+        QFETCH(const TransportReply, reply);
+        QTEST(classifyReceipt(sentOperation(type), reply, now).kind, "kind");
+    }
+
+    void acceptsWeakEntityTag_data()
+    {
+        addColumns();
+        addRow("201", create, success({.status = 201, .tagPrefix = "W/"}), Kind::Confirmed);
+        addRow("200", update, success({.tagPrefix = "W/"}), Kind::Confirmed);
+        addRow("204", deletion, success({.status = 204, .tagPrefix = "W/"}), Kind::Confirmed);
+    }
+    void acceptsWeakEntityTag() { verifyClassification(); }
+
+    void classifiesUnknownErrorCode_data()
+    {
+        addColumns();
+        addRow("422", create, unknownError(422, false), Kind::Refused);
+        addRow("422 retryable", create, unknownError(422, true), Kind::ServerError);
+        addRow("401", update, unknownError(401, false), Kind::SessionExpired);
+        addRow("404", deletion, unknownError(404, false), Kind::Refused);
+        addRow("410", deletion, unknownError(410, false), Kind::Refused);
+        addRow("429", update, unknownError(429, true), Kind::AccountBlocked);
+        addRow("507", update, unknownError(507, false), Kind::ServerError);
+        addRow("Retry-After", update, problemReply(403, "LOCKED", {{"Retry-After", "5"}}),
+               Kind::AccountBlocked);
+        addRow("200", update, unknownError(200, false), Kind::Unexpected);
+        addRow("other status in the body", update, ownReply(400, unknownError(422, false).body),
+               Kind::Unexpected);
+        addRow("malformed code", update, problemReply(422, "<b>"), Kind::Unexpected);
+    }
+    void classifiesUnknownErrorCode() { verifyClassification(); }
+
+    void reportsUnknownErrorCodeAndDetail()
+    {
+        const Verdict verdict = classifyFailure(unknownError(422, false), now);
+        QCOMPARE(verdict.end.errorCode, QStringLiteral("QUOTA_EXCEEDED"));
+        QCOMPARE(verdict.end.errorDetail, QStringLiteral("d"));
+    }
+
+    void unknownErrorCodeDoesNotProveAbsence()
+    {
+        QCOMPARE(classifyReceipt(sentOperation(update), unknownError(404, false), now).kind,
+                 Kind::ServerError);
+    }
+};
+
+DAYBOOK_TEST(TestResponseValidation)
+
+} // namespace daybook::tst_responsevalidation
+
+#include "tst_responsevalidation.moc"

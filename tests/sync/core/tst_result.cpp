@@ -1,0 +1,32 @@
+#include "sync/core/result.h"
+#include "tests/support/testing.h"
+
+#include <memory>
+
+namespace daybook::tst_result {
+
+class TestResult : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void whatATemporaryHeldOutlivesIt();
+};
+
+void TestResult::whatATemporaryHeldOutlivesIt()
+{
+    const auto shared = std::make_shared<int>(7);
+    const auto read = [&shared] { return Result<std::shared_ptr<int>>(shared); };
+    // As a range-based for loop takes hold of what it walks over.
+    const auto &dereferenced = *read();
+    QCOMPARE(shared.use_count(), 2);
+    const auto &value = read().value();
+    QCOMPARE(shared.use_count(), 3);
+    QCOMPARE(*dereferenced + *value, 14);
+}
+
+DAYBOOK_TEST(TestResult)
+
+} // namespace daybook::tst_result
+
+#include "tst_result.moc"

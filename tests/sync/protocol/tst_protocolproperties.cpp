@@ -1,0 +1,159 @@
+#include "sync/protocol/fingerprint.h"
+#include "tests/support/entrygenerators.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_protocolproperties {
+
+namespace {
+
+QByteArray jsonText(const QString &text)
+{
+    QByteArray json = "\"";
+    for (const QChar unit : text)
+        json += "\\u" + QByteArray::number(unit.unicode(), 16).rightJustified(4, '0');
+    return json + '"';
+}
+
+/// The same fields, spelled as no encoder of ours would: another exponent, another offset, all texts escaped.
+QByteArray otherSpelling(const EntryFields &fields, int exponent, int offset)
+{
+    const RecordedAt at{fields.recordedAt.instant, std::chrono::minutes(offset)};
+    const qint64 thousandths = fields.value.thousandths();
+    QByteArray digits = QByteArray::number(thousandths);
+    if (thousandths != 0) // no leading zeros
+        digits +=
+            exponent < 0 ? QByteArray(-exponent, '0') + 'e' + QByteArray::number(exponent - 3) : ".0E-03";
+    return "{ \"note\" : " + jsonText(fields.note) + ",\"recordedAt\":" + jsonText(at.toRfc3339()) +
+           ",\n\"category\":\t" + jsonText(fields.category) + ",\"value\":" + digits +
+           ",\"\\u0073chemaVersion\":1e0 }\r\n";
+}
+
+/// What an operation asks for.
+struct Request
+{
+    OperationType type = OperationType::CreateEntry;
+    ClientEntryId id;
+    EntryFields fields;
+
+    const EntryFields *content() const { return type == OperationType::DeleteEntry ? nullptr : &fields; }
+    QByteArray form() const { return canonicalForm(type, id, content()); }
+    QByteArray print() const { return fingerprint(type, id, content()); }
+    bool isLike(const Request &other) const
+    {
+        return type == other.type && id == other.id && (!content() || storedAlike(fields, other.fields));
+    }
+};
+
+void showValue(const Request &request, std::ostream &out) { out << request.form().toHex().toStdString(); }
+
+/// Out of few entries, and of contents that are often equal.
+rc::Gen<Request> requests()
+{
+    const auto id = gen::map(gen::inRange(1, 3), [](int number) {
+        return ClientEntryId(QUuid(1, 2, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, static_cast<uchar>(number)));
+    });
+    return gen::apply(
+        [](OperationType type, const ClientEntryId &entry, const EntryFields &fields) {
+            return Request{type, entry, fields};
+        },
+        gen::element(OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry), id,
+        fewFields());
+}
+
+} // namespace
+
+class TestProtocolProperties : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void requestsComeBack();
+    void entriesComeBack();
+    void equalFingerprintsMeanEqualContent();
+    void spellingDoesNotMatter();
+    void damagedBodiesAreRefusedOrReadAlike();
+};
+
+void TestProtocolProperties::requestsComeBack()
+{
+    const bool holds = rc::check("a create request comes back as it was", [] {
+        const auto id = *ids();
+        const auto fields = *anyFields();
+        const auto decoded = decodeCreateEntry(encodeCreateEntry(id, fields));
+        RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
+        RC_ASSERT((std::get<EntryRequest>(decoded) == EntryRequest{id, fields}));
+        RC_ASSERT(encodeCreateEntry(id, std::get<EntryRequest>(decoded).fields) ==
+                  encodeCreateEntry(id, fields));
+    });
+    QVERIFY(holds);
+}
+
+void TestProtocolProperties::entriesComeBack()
+{
+    const bool holds = rc::check("an entry in a reply comes back as it was", [] {
+        EntryResource entry;
+        entry.entryId = QStringLiteral("e");
+        entry.clientEntryId = *ids();
+        entry.version = *gen::inRange<qint64>(1, 1'000'000'000'000);
+        entry.fields = *anyFields();
+        entry.createdAt = (*times()).instant;
+        entry.updatedAt = (*times()).instant;
+        RC_ASSERT(decodeEntry(encodeEntry(entry)) == entry);
+    });
+    QVERIFY(holds);
+}
+
+void TestProtocolProperties::equalFingerprintsMeanEqualContent()
+{
+    const bool holds = rc::check("form and fingerprint are equal exactly when what is stored is", [] {
+        const Request a = *requests();
+        const Request other = *requests();
+        const Request b{*gen::element(a.type, other.type), *gen::element(a.id, other.id),
+                        *gen::element(a.fields, other.fields)};
+        RC_CLASSIFY(a.isLike(b), "alike");
+        RC_ASSERT((a.form() == b.form()) == a.isLike(b));
+        RC_ASSERT((a.print() == b.print()) == a.isLike(b));
+    });
+    QVERIFY(holds);
+}
+
+void TestProtocolProperties::spellingDoesNotMatter()
+{
+    const bool holds = rc::check("another spelling is the same request", [] {
+        const auto id = *ids();
+        const auto fields = *anyFields();
+        const auto body = otherSpelling(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
+        const auto decoded = decodeUpdateEntry(body);
+        RC_LOG() << body.toStdString();
+        RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
+        const auto &read = std::get<EntryRequest>(decoded).fields;
+        RC_ASSERT(storedAlike(read, fields));
+        RC_ASSERT(fingerprint(OperationType::UpdateEntry, id, &read) ==
+                  fingerprint(OperationType::UpdateEntry, id, &fields));
+    });
+    QVERIFY(holds);
+}
+
+void TestProtocolProperties::damagedBodiesAreRefusedOrReadAlike()
+{
+    const bool holds =
+        rc::check("a body with one byte changed is refused, or means what its own encoding means", [] {
+            QByteArray body = encodeUpdateEntry(*anyFields());
+            body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
+            const auto decoded = decodeUpdateEntry(body);
+            if (const auto *problem = std::get_if<Problem>(&decoded)) {
+                RC_ASSERT(problem->status() == 400 || problem->status() == 422);
+                return;
+            }
+            const auto &request = std::get<EntryRequest>(decoded);
+            RC_ASSERT(std::get<EntryRequest>(decodeUpdateEntry(encodeUpdateEntry(request.fields))) ==
+                      request);
+        });
+    QVERIFY(holds);
+}
+
+DAYBOOK_TEST(TestProtocolProperties)
+
+} // namespace daybook::tst_protocolproperties
+
+#include "tst_protocolproperties.moc"

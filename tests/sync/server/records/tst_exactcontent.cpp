@@ -1,0 +1,152 @@
+#include "tests/support/testing.h"
+#include "tests/sync/server/twouserservice.h"
+
+namespace daybook::tst_exactcontent {
+
+/// What is sent is what is kept and given back, to the digit and the character, or it is refused.
+class TestExactContent : public ConversationTest
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void r14_exactNumbers_data();
+    void r14_exactNumbers();
+    void r15_charactersThatCannotBeStored_data();
+    void r15_charactersThatCannotBeStored();
+    void r15_textsOfAccounts_data();
+    void r15_textsOfAccounts();
+};
+
+void TestExactContent::r14_exactNumbers_data()
+{
+    QTest::addColumn<QByteArray>("sent");
+    QTest::addColumn<QByteArray>("kept"); // empty: refused
+    const auto row = [](const char *sent, const char *kept) {
+        QTest::newRow(sent) << QByteArray(sent) << QByteArray(kept);
+    };
+    row("0.1", "0.1");
+    row("0.07", "0.07");
+    row("1.00", "1");
+    row("100000000.00000001", "");
+    row("9007199254740993", "");
+    row("0.1234567890123456789", "");
+    row("-0", "0");
+    row("-0.070", "-0.07");
+    row("999999999999.999", "999999999999.999");
+    row("999999999999.9990", "999999999999.999");
+    row("1000000000000", "");
+    row("7e-2", "0.07");
+    row("700000000000000000000e-22", "0.07");
+    row("1e400", "");
+    row("1e-400", "");
+    row("0e99999999999", "");
+}
+
+/// Sent, read, and saved again as it was read, five times over.
+void TestExactContent::r14_exactNumbers()
+{
+    QFETCH(const QByteArray, sent);
+    QFETCH(const QByteArray, kept);
+
+    if (kept.isEmpty()) {
+        m_service->play(
+            {create("k", sent).gets(422, "VALIDATION_FAILED"), read().gets(404, "ENTRY_NOT_FOUND")});
+        return;
+    }
+    const QByteArray member = "\"value\":" + kept + ",";
+    QVERIFY(m_service->ask(m_service->request(create("k", sent))).body.contains(member));
+    for (int version = 1; version <= 5; ++version) {
+        const QByteArray number = QByteArray::number(version);
+        const ServerReply saved =
+            m_service->ask(m_service->request(update("k" + number, '"' + number + '"', kept)));
+        QVERIFY2(saved.body.contains(member), saved.body);
+        QCOMPARE(m_service->ask(m_service->request(read())).body, saved.body);
+    }
+}
+
+void TestExactContent::r15_charactersThatCannotBeStored_data()
+{
+    QTest::addColumn<QByteArray>("text"); // between the quotes
+    QTest::addColumn<QByteArray>("code"); // empty: kept
+    const auto row = [](const char *name, const QByteArray &text, const char *code) {
+        QTest::newRow(name) << text << QByteArray(code);
+    };
+    row("U+0000", "a\\u0000b", "VALIDATION_FAILED");
+    row("a zero byte", QByteArray("a\0b", 3), "MALFORMED_JSON");
+    row("a lone surrogate", "a\\ud800b", "MALFORMED_JSON");
+    row("the other half alone", "a\\udc00b", "MALFORMED_JSON");
+    row("a lone surrogate in UTF-8",
+        "a\xED\xA0\x80"
+        "b",
+        "MALFORMED_JSON");
+    row("half a character", "a\xC3", "MALFORMED_JSON");
+    row("U+FFFF", "a\\uffffb", "VALIDATION_FAILED");
+    row("U+0007", "a\\u0007b", "");
+    row("a bell that is not escaped",
+        "a\x07"
+        "b",
+        "MALFORMED_JSON");
+    row("a character beyond 16 bits",
+        "a\xF0\x9F\x8C\xB1"
+        "b",
+        "");
+    row("a mark that is no byte order mark",
+        "\xEF\xBB\xBF"
+        "ab",
+        "");
+}
+
+void TestExactContent::r15_charactersThatCannotBeStored()
+{
+    QFETCH(const QByteArray, text);
+    QFETCH(const QByteArray, code);
+
+    for (const QByteArray member : {"note", "category"}) {
+        Step step = create("k-" + member, "1", member == "note" ? entryOne : entryTwo);
+        step.body.replace('"' + member + "\":\"\"", '"' + member + "\":\"" + text + '"');
+        QVERIFY(step.body.contains(text));
+        const int refused = code == "VALIDATION_FAILED" ? 422 : 400;
+        m_service->play({code.isEmpty() ? step.gets(201, "\"1\"", "false") : step.gets(refused, code)});
+        if (code.isEmpty())
+            QVERIFY(
+                m_service->ask(m_service->request(read(step.body.contains(entryOne) ? entryOne : entryTwo)))
+                    .body.contains('"' + member + "\":\"" + text + '"'));
+    }
+}
+
+void TestExactContent::r15_textsOfAccounts_data()
+{
+    QTest::addColumn<QByteArray>("target");
+    QTest::addColumn<QByteArray>("body"); // %1 is the text
+    QTest::newRow("user name") << QByteArray("/v1/accounts")
+                               << QByteArray(R"({"username":"%1","password":"a long secret"})");
+    QTest::newRow("password") << QByteArray("/v1/accounts")
+                              << QByteArray(R"({"username":"carl","password":"%1"})");
+    QTest::newRow("display name")
+        << QByteArray("/v1/accounts")
+        << QByteArray(R"({"username":"carl","password":"a long secret","displayName":"%1"})");
+    QTest::newRow("device name") << QByteArray("/v1/sessions")
+                                 << QByteArray(
+                                        R"({"username":"ann","password":"a long secret","deviceName":"%1"})");
+    QTest::newRow("user name at sign-in")
+        << QByteArray("/v1/sessions") << QByteArray(R"({"username":"%1","password":"a long secret"})");
+    QTest::newRow("refresh token") << QByteArray("/v1/sessions/refresh")
+                                   << QByteArray(R"({"refreshToken":"%1"})");
+}
+
+void TestExactContent::r15_textsOfAccounts()
+{
+    QFETCH(const QByteArray, target);
+    QFETCH(QByteArray, body);
+    const auto status = [&](const QByteArray &text) {
+        return m_service->ask(jsonRequest("POST", target, QByteArray(body).replace("%1", text))).status;
+    };
+    QCOMPARE(status("long enough\\u0000"), 422);
+    QCOMPARE(status("long enough\\ud800"), 400);
+}
+
+DAYBOOK_TEST(TestExactContent)
+
+} // namespace daybook::tst_exactcontent
+
+#include "tst_exactcontent.moc"

@@ -1,0 +1,189 @@
+#include "sync/core/random.h"
+#include "sync/server/common/response.h"
+#include "tests/support/entrygenerators.h"
+#include "tests/support/testing.h"
+#include "tests/sync/server/twouserservice.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace daybook::tst_idempotencyproperties {
+
+namespace {
+
+/// A change of one of two entries, whether it fits what is there or not.
+struct Change
+{
+    OperationType type = OperationType::CreateEntry;
+    size_t entry = 0;
+    qint64 ifMatch = 1;
+    int value = 0;
+
+    Step step(const QByteArray &key, const QByteArray &id) const
+    {
+        const QByteArray number = QByteArray::number(value);
+        if (type == OperationType::CreateEntry)
+            return create(key, number, id);
+        const QByteArray tag = entityTag(ifMatch);
+        return type == OperationType::UpdateEntry ? update(key, tag, number, id) : remove(key, tag, id);
+    }
+};
+
+void showValue(const Change &change, std::ostream &out)
+{
+    out << name(change.type).data() << " of " << change.entry << " v" << change.ifMatch << " to "
+        << change.value;
+}
+
+rc::Gen<Change> changes()
+{
+    using enum OperationType;
+    return gen::apply(
+        [](OperationType type, size_t entry, qint64 ifMatch, int value) {
+            return Change{type, entry, ifMatch, value};
+        },
+        gen::element(CreateEntry, CreateEntry, UpdateEntry, UpdateEntry, DeleteEntry),
+        gen::inRange<size_t>(0, 2), gen::inRange<qint64>(1, 4), gen::inRange(0, 3));
+}
+
+/// One operation and what was answered to it so far.
+struct Sent
+{
+    Change change;
+    ServerRequest request;
+    std::vector<ServerReply> replies = {};
+
+    int executions() const
+    {
+        int count = 0;
+        for (const ServerReply &reply : replies)
+            count += headerOf(reply, "Idempotent-Replayed") == "false" ? 1 : 0;
+        return count;
+    }
+    bool isAnsweredAlike() const
+    {
+        const ServerReply &first = replies.front();
+        return std::all_of(replies.begin(), replies.end(), [&first](const ServerReply &reply) {
+            return reply.status == first.status && reply.body == first.body &&
+                   reply.contentType == first.contentType &&
+                   headerOf(reply, "ETag") == headerOf(first, "ETag");
+        });
+    }
+    /// Whether it made a version; a create of what is there just so does not.
+    bool changedSomething() const
+    {
+        const int status = replies.front().status;
+        return status == 201 || status == 204 || (status == 200 && change.type == OperationType::UpdateEntry);
+    }
+};
+
+} // namespace
+
+/// What a repeat gets, whatever else is asked before it and at the same moment.
+class TestIdempotencyProperties : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_server = std::make_unique<Conversation>(TwoPeople::signedUp());
+        auto opened = Service::open(m_server->options, m_server->clock);
+        QVERIFY(opened);
+        m_second = std::move(opened).value();
+    }
+    void cleanupTestCase()
+    {
+        m_second.reset();
+        m_server.reset();
+    }
+
+    void anOperationIsExecutedOnce();
+    void theSameContentIsTheSameRequest();
+
+private:
+    QByteArray newId() { return ClientEntryId::random(m_random).toString().toLatin1(); }
+    /// All at the same moment, to both services in turn.
+    void deliver(const std::vector<size_t> &numbers, std::vector<Sent> &operations);
+
+    std::unique_ptr<Conversation> m_server;
+    std::unique_ptr<Service> m_second; ///< another process, as far as the database can tell
+    SeededRandom m_random{1};
+};
+
+void TestIdempotencyProperties::deliver(const std::vector<size_t> &numbers, std::vector<Sent> &operations)
+{
+    std::vector<std::future<ServerReply>> answers;
+    for (const size_t number : numbers) {
+        Service &service = answers.size() % 2 == 0 ? m_server->service() : *m_second;
+        answers.push_back(askAtOnce(service, operations[number].request));
+    }
+    for (size_t i = 0; i < numbers.size(); ++i)
+        operations[numbers[i]].replies.push_back(answers[i].get());
+    m_server->clock.advance(Milliseconds(1)); // what is done again would bear another time
+}
+
+void TestIdempotencyProperties::anOperationIsExecutedOnce()
+{
+    const bool holds = rc::check("however often, in whatever order and company it comes", [this] {
+        const std::array entries = {newId(), newId()};
+        std::vector<Sent> operations;
+        for (const Change &change : *gen::nonEmpty(gen::container<std::vector<Change>>(changes())))
+            operations.push_back({change, m_server->request(change.step(newId(), entries.at(change.entry)))});
+        const auto number = gen::inRange<size_t>(0, operations.size());
+        const auto atOnce = gen::container<std::vector<size_t>>(number);
+        for (const auto &numbers : *gen::container<std::vector<std::vector<size_t>>>(atOnce))
+            deliver(numbers, operations);
+
+        std::array<int, 2> versions = {};
+        for (const Sent &operation : operations) {
+            if (operation.replies.empty())
+                continue;
+            RC_ASSERT(operation.executions() == 1);
+            RC_ASSERT(operation.isAnsweredAlike());
+            versions.at(operation.change.entry) += operation.changedSomething() ? 1 : 0;
+        }
+        for (size_t i = 0; i < entries.size(); ++i) {
+            const QString stored =
+                m_server->read(QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
+                                   .arg(QLatin1String(entries.at(i))));
+            RC_ASSERT(stored == (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
+        }
+    });
+    QVERIFY(holds);
+}
+
+/// Both a key and an entry know what they were used for, by what the database kept of it.
+void TestIdempotencyProperties::theSameContentIsTheSameRequest()
+{
+    const bool holds = rc::check("a request is known again exactly when it would store the same", [this] {
+        const auto id = ClientEntryId::random(m_random);
+        const EntryFields first = *gen::oneOf(anyFields(), fewFields());
+        const EntryFields other = *gen::oneOf(anyFields(), fewFields());
+        const EntryFields second{
+            *gen::element(first.value, first.value, other.value),
+            {*gen::element(first.recordedAt.instant, first.recordedAt.instant, other.recordedAt.instant),
+             other.recordedAt.utcOffset},
+            *gen::element(first.category, first.category, other.category),
+            *gen::element(first.note, first.note, other.note)};
+        const bool alike = storedAlike(first, second);
+        RC_CLASSIFY(alike, "alike");
+        const auto ask = [&](const QByteArray &key, const EntryFields &fields) {
+            Step step = create(key, {});
+            step.body = encodeCreateEntry(id, fields);
+            return m_server->ask(m_server->request(step)).status;
+        };
+        const QByteArray key = newId();
+        RC_ASSERT(ask(key, first) == 201);
+        RC_ASSERT(ask(key, second) == (alike ? 201 : 409));
+        RC_ASSERT(ask(newId(), second) == (alike ? 200 : 409));
+    });
+    QVERIFY(holds);
+}
+
+DAYBOOK_TEST(TestIdempotencyProperties)
+
+} // namespace daybook::tst_idempotencyproperties
+
+#include "tst_idempotencyproperties.moc"

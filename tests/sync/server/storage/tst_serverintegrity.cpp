@@ -1,0 +1,83 @@
+#include "tests/support/testing.h"
+#include "tests/sync/server/twouserservice.h"
+
+namespace daybook::tst_serverintegrity {
+
+/// What `check` finds, and what `restored` changes.
+class TestCheck : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { m_known = TwoPeople::signedUp(); }
+    void init()
+    {
+        m_service = std::make_unique<Conversation>(m_known);
+        m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false"),
+                         update("k2", "\"1\"", "3").gets(200, "\"2\"", "false"),
+                         update("k3", "\"1\"", "4").gets(412, "VERSION_CONFLICT", "false"),
+                         create("k4", "9", entryTwo).by(Bob).gets(201, "\"1\"", "false")});
+        QCOMPARE(m_service->service().check().value(), QStringList());
+    }
+    void cleanup() { m_service.reset(); }
+
+    void damageIsFound_data();
+    void damageIsFound();
+    void aRestoredDatabaseHasANewEpoch();
+
+private:
+    TwoPeople m_known;
+    std::unique_ptr<Conversation> m_service;
+};
+
+void TestCheck::damageIsFound_data()
+{
+    QTest::addColumn<QString>("damage");
+    QTest::addColumn<QString>("found");
+
+    const auto row = [](const char *name, const char *damage, const char *found) {
+        QTest::newRow(name) << QString::fromLatin1(damage) << QString::fromLatin1(found);
+    };
+    row("a change without its number", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
+        "1 accounts have changes without a number");
+    row("a lost entry", "DELETE FROM entries WHERE version = 2", "1 accounts have changes without a number");
+    row("an entry older than its record", "UPDATE entries SET version = 1",
+        "1 operations are said to be done, but");
+    row("another entry under the id", "UPDATE entries SET entry_id = 'x' WHERE version = 1",
+        "1 operations are said to be done, but");
+    row("an entry that a refused operation wrote",
+        "UPDATE entries SET last_operation_id = 'k3' WHERE version = 2", "1 entries differ from");
+    row("a lost record", "DELETE FROM idempotency_records WHERE operation_id = 'k2'",
+        "1 entries were written by operations that are not known");
+    row("half an operation", "UPDATE idempotency_records SET status = 'processing' WHERE operation_id = 'k3'",
+        "1 operations were begun");
+    row("half an account", "UPDATE accounts SET password_hash = '', last_change = 9 WHERE username = 'ann'",
+        "1 accounts are removed only in part");
+    row("entries of nobody", "DELETE FROM accounts WHERE username = 'bob'", "rows belong to nobody");
+}
+
+void TestCheck::damageIsFound()
+{
+    QFETCH(const QString, damage);
+    QFETCH(const QString, found);
+    m_service->write(damage);
+    const QString all = m_service->service().check().value().join(QLatin1Char('\n'));
+    QVERIFY2(all.contains(found), qPrintable(all));
+}
+
+void TestCheck::aRestoredDatabaseHasANewEpoch()
+{
+    const QString epoch = QStringLiteral("SELECT value FROM meta WHERE name = 'epoch'");
+    const QString before = m_service->read(epoch);
+    QVERIFY(m_service->service().beginEpoch());
+    const QString after = m_service->read(epoch);
+    QCOMPARE(after.size(), before.size());
+    QVERIFY(after != before);
+    m_service->play({read().gets(200, "\"2\"")});
+}
+
+DAYBOOK_TEST(TestCheck)
+
+} // namespace daybook::tst_serverintegrity
+
+#include "tst_serverintegrity.moc"

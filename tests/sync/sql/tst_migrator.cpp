@@ -1,0 +1,190 @@
+#include "sync/sql/migrator.h"
+
+#include "tests/support/storefixture.h"
+#include "tests/sync/storebuilder.h"
+
+#include "models/store/entryquery.h"
+#include "sync/queue/operationqueue.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_migrator {
+
+namespace {
+
+/// The store of a program that knew schema \p version.
+std::unique_ptr<Connection> openOld(const QString &path, int version)
+{
+    auto connection = must(Connection::open(path));
+    StoreBuilder store(*connection);
+    for (const auto &[kind, name] :
+         std::initializer_list<std::pair<const char *, const char *>>{{"TABLE", "entries_search"},
+                                                                      {"VIEW", "entry_words"},
+                                                                      {"TABLE", "operation_attempts"},
+                                                                      {"TABLE", "offline_operations"},
+                                                                      {"TABLE", "entry_history"},
+                                                                      {"TABLE", "entries"},
+                                                                      {"TABLE", "accounts"},
+                                                                      {"TABLE", "meta"}})
+        store.run(QStringLiteral("DROP %1 %2").arg(QLatin1String(kind), QLatin1String(name)));
+    store.run(QStringLiteral("PRAGMA user_version = 0"));
+    must(migrate(*connection, version));
+    return connection;
+}
+
+const QString insertEntry = QStringLiteral(
+    "INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_offset, category, "
+    "note, deleted, sync_state, sync_error) VALUES (?, ?, ?, ?, 60, ?, ?, ?, 0, '')");
+
+/// What SQLite says a store is made of.
+QStringList schema(Connection &connection)
+{
+    return must(selectAll(connection,
+                          QStringLiteral("SELECT type || ' ' || name || ': ' || ifnull(sql, '') "
+                                         "FROM sqlite_master ORDER BY type, name"),
+                          readText));
+}
+
+/// All of an entry but its place.
+QStringList rows(Connection &connection)
+{
+    return must(selectAll(
+        connection,
+        QStringLiteral(R"(SELECT json_array(account_id, hex(local_id), value, recorded_at, recorded_offset,
+    category, note, deleted, server_id, version, server_value, server_recorded_at, server_recorded_offset,
+    server_category, server_note, server_deleted, sync_state, sync_error, next_attempt_at)
+FROM entries ORDER BY recorded_at DESC, local_id)"),
+        readText));
+}
+
+} // namespace
+
+class TestMigrations : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
+    }
+
+    void entriesKeepTheirOrderAndAreFound()
+    {
+        QStringList before;
+        {
+            const auto connection = openOld(m_path, 1);
+            StoreBuilder store(*connection);
+            store.run(QStringLiteral("INSERT INTO accounts (account_id, server_origin, server_account_id, "
+                                     "username, display_name, signed_in) VALUES (2, 'o', 'a', '', '', 1), "
+                                     "(3, 'o', 'b', '', '', 1)"));
+            // Ties within an account and across them, before 1970, deleted ones.
+            for (int i = 0; i < 60; ++i)
+                must(execute(*connection, insertEntry, 2 + i % 2, idNumber<ClientEntryId>(i * 7 % 60 + 1), i,
+                             (i % 5 - 2) * 1000, QStringLiteral("Category %1").arg(i % 3),
+                             QStringLiteral("note%1").arg(i), i % 10 == 0));
+            store.run(QStringLiteral("UPDATE entries SET server_id = 's', version = value, "
+                                     "server_value = value, server_recorded_at = recorded_at, "
+                                     "server_recorded_offset = 1, server_category = 'c', server_note = 'n', "
+                                     "server_deleted = 0, sync_error = 'E', next_attempt_at = 5 "
+                                     "WHERE value > 30"));
+            before = rows(*connection);
+        }
+        const auto connection = must(Connection::open(m_path));
+        QCOMPARE(before.size(), 60);
+        QCOMPARE(rows(*connection), before);
+        const auto inOldOrder = [&](int account) {
+            return must(selectAll(*connection,
+                                  QStringLiteral("SELECT value FROM entries WHERE account_id = ? "
+                                                 "AND deleted = 0 ORDER BY recorded_at DESC, local_id"),
+                                  readNumber, account));
+        };
+        for (const int account : {2, 3}) {
+            const EntryList list(*connection, AccountId(account));
+            QList<qint64> values;
+            for (const Entry &entry : must(list.entriesAfter({}, {}, 100)))
+                values.append(entry.fields.value.thousandths());
+            QVERIFY(!values.isEmpty());
+            QCOMPARE(values, inOldOrder(account));
+            EntryFilter filter;
+            filter.search = QStringLiteral("note");
+            QCOMPARE(must(list.measure(filter, {}, 100)).count, values.size());
+        }
+        const AuditReport report = must(audit(*connection));
+        for (const Finding &finding : report.findings) // the rest of the store is made up
+            QVERIFY2(!finding.detail.contains(QLatin1String("place")) &&
+                         !finding.detail.contains(QLatin1String("search")),
+                     qPrintable(finding.detail));
+        QVERIFY(report.found.at(0) == 0);
+    }
+
+    void moreEntriesThanAMillisecondHoldsSpill()
+    {
+        constexpr int entries = 40'000;
+        {
+            const auto connection = openOld(m_path, 1);
+            StoreBuilder(*connection)
+                .run(QStringLiteral(R"(WITH RECURSIVE n (i) AS (
+    SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %1)
+INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_offset, category, note, deleted,
+    sync_state, sync_error) SELECT 1, randomblob(16), i, 1000 + i / 39999, 0, '', '', 0, 7, '' FROM n)")
+                         .arg(entries));
+        }
+        const auto connection = must(Connection::open(m_path));
+        const AuditReport report = must(audit(*connection));
+        QVERIFY(report.clean());
+        QCOMPARE(report.entries, entries);
+        const EntryList list(*connection, AccountId(1));
+        const QList<Entry> newest = must(list.entriesAfter({}, {}, 3));
+        QCOMPARE(newest[0].fields.recordedAt.instant, fromEpochMilliseconds(1001));
+        QCOMPARE(newest[1].fields.recordedAt.instant, fromEpochMilliseconds(1001));
+        QCOMPARE(newest[2].fields.recordedAt.instant, fromEpochMilliseconds(1000));
+    }
+
+    void everyVersionBecomesTheLatest()
+    {
+        const QString latest = m_folder->filePath(QStringLiteral("latest.sqlite"));
+        const QStringList expected = schema(*must(Connection::open(latest)));
+        QVERIFY(expected.size() > 10);
+        for (int version = 1; version < latestSchemaVersion(); ++version) {
+            const QString path = m_folder->filePath(QStringLiteral("version%1.sqlite").arg(version));
+            QVERIFY(schema(*openOld(path, version)) != expected);
+            QCOMPARE(schema(*must(Connection::open(path))), expected);
+        }
+    }
+
+    void operationsStayAndAreWantedStill()
+    {
+        {
+            const auto connection = openOld(m_path, 2);
+            StoreBuilder store(*connection);
+            buildAccounts(store);
+            buildQueue(store);
+        }
+        const auto connection = must(Connection::open(m_path));
+        const AuditReport report = must(audit(*connection));
+        QVERIFY2(report.clean(), qPrintable(report.clean() ? QString() : report.findings.first().detail));
+        QCOMPARE(report.operations, 12);
+        OperationQueue queue(*connection, AccountId(2));
+        const OperationId id = idNumber<OperationId>(9);
+        const Operation kept = *must(queue.find(id));
+        QVERIFY(!kept.discardWanted);
+        Operation wish = kept;
+        wish.state = OperationState::Sending;
+        wish.discardWanted = true;
+        QVERIFY(must(inTransaction(*connection, [&](Transaction &transaction) {
+            return queue.transition(transaction, kept, wish);
+        })));
+        QVERIFY(must(queue.find(id))->discardWanted);
+    }
+
+private:
+    std::unique_ptr<QTemporaryDir> m_folder;
+    QString m_path;
+};
+
+DAYBOOK_TEST(TestMigrations)
+
+} // namespace daybook::tst_migrator
+
+#include "tst_migrator.moc"

@@ -1,0 +1,139 @@
+#include "tests/support/testing.h"
+#include "tests/ui/windowfixture.h"
+#include "ui/account/signindialog.h"
+
+#include <QAction>
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include <memory>
+
+namespace daybook::tst_sessionprompts {
+
+using namespace Qt::StringLiterals;
+
+/// Tests the confirmations for sign-in and sign-out, and the banner for an ended session.
+class TestSessionPrompts : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { WindowFixture::prepare(); }
+
+    void signOutWithoutConnectionRequiresConfirmation_data()
+    {
+        QTest::addColumn<WindowFacts::Connection>("connection");
+        QTest::newRow("offline") << WindowFacts::Connection::Offline;
+        QTest::newRow("working offline") << WindowFacts::Connection::WorkingOffline;
+        QTest::newRow("server not responding") << WindowFacts::Connection::ServerNotResponding;
+        QTest::newRow("no response yet") << WindowFacts::Connection::Unknown;
+    }
+
+    void signOutWithoutConnectionRequiresConfirmation()
+    {
+        QFETCH(WindowFacts::Connection, connection);
+        WindowFixture fixture(std::make_unique<ListedEntries>());
+        WindowFacts facts = WindowFixture::signedIn();
+        facts.connection = connection;
+        fixture.window.setFacts(facts);
+        QSignalSpy requests(&fixture.window, &MainWindow::signOutRequested);
+        auto *signOut = fixture.window.findChild<QAction *>(u"signOutAction"_s);
+        QVERIFY(signOut);
+
+        signOut->trigger();
+        QCOMPARE(requests.size(), 0);
+        fixture.answer(QDialogButtonBox::RejectRole);
+        QCOMPARE(requests.size(), 0);
+        signOut->trigger();
+        fixture.answer(QDialogButtonBox::AcceptRole);
+        QCOMPARE(requests.size(), 1);
+    }
+
+    void endedSessionShowsSignInBanner()
+    {
+        WindowFixture fixture(std::make_unique<ListedEntries>());
+        auto *button = fixture.window.findChild<QAbstractButton *>(u"signInAgainButton"_s);
+        QVERIFY(button);
+        QVERIFY(!button->isVisible());
+
+        WindowFacts facts = WindowFixture::signedIn();
+        facts.connection = WindowFacts::Connection::SignInAgain;
+        const QWidget *focus = fixture.window.focusWidget();
+        fixture.window.setFacts(facts);
+        QVERIFY(button->isVisible());
+        QVERIFY(fixture.window.focusWidget() == focus);
+        button->click();
+        auto *dialog = fixture.window.findChild<SignInDialog *>();
+        QVERIFY(dialog);
+        dialog->reject();
+        QVERIFY(button->isVisible());
+
+        fixture.window.setFacts(WindowFixture::signedIn());
+        QVERIFY(!button->isVisible());
+    }
+
+    void onlyLoopbackHostsDefaultToHttp()
+    {
+        QCOMPARE(serverOriginFromText(u"127.example.org"_s), u"https://127.example.org"_s);
+        QCOMPARE(serverOriginFromText(u"daybook.localhost"_s), u"http://daybook.localhost"_s);
+    }
+
+    void plainHttpRequiresConsent_data()
+    {
+        QTest::addColumn<bool>("isSignUp");
+        QTest::newRow("sign-in") << false;
+        QTest::newRow("sign-up") << true;
+    }
+
+    void plainHttpRequiresConsent()
+    {
+        QFETCH(bool, isSignUp);
+        Account account;
+        account.serverOrigin = u"http://127.example.org"_s;
+        account.username = u"ana"_s;
+        SignInDialog dialog(account);
+        auto *server = dialog.findChild<QLineEdit *>(u"serverEdit"_s);
+        auto *password = dialog.findChild<QLineEdit *>(u"passwordEdit"_s);
+        auto *signUp = dialog.findChild<QCheckBox *>(u"signUpCheckBox"_s);
+        QVERIFY(server && password && signUp);
+        password->setText(u"a long password"_s);
+        signUp->setChecked(isSignUp);
+        dialog.show();
+        QSignalSpy signIns(&dialog, &SignInDialog::signInRequested);
+        QSignalSpy signUps(&dialog, &SignInDialog::signUpRequested);
+        const QSignalSpy &requests = isSignUp ? signUps : signIns;
+        const auto confirmation = [&dialog] { return dialog.findChild<QMessageBox *>(); };
+
+        dialog.submit();
+        QVERIFY(confirmation());
+        confirmation()->defaultButton()->click();
+        WAIT_VERIFY(!confirmation());
+        QCOMPARE(requests.size(), 0);
+
+        dialog.submit();
+        auto *allow = dialog.findChild<QPushButton *>(u"allowPlainHttpButton"_s);
+        QVERIFY(allow);
+        allow->click();
+        WAIT_VERIFY(!confirmation());
+        QCOMPARE(requests.size(), 1);
+
+        // The consent covers a retry, but not another server.
+        dialog.showError(u"Wrong password."_s);
+        dialog.submit();
+        QCOMPARE(requests.size(), 2);
+        dialog.showError(u"Wrong password."_s);
+        server->setText(u"http://other.example.org"_s);
+        dialog.submit();
+        QVERIFY(confirmation());
+        QCOMPARE(requests.size(), 2);
+    }
+};
+
+DAYBOOK_TEST(TestSessionPrompts)
+
+} // namespace daybook::tst_sessionprompts
+
+#include "tst_sessionprompts.moc"

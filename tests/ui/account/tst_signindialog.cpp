@@ -1,0 +1,284 @@
+#include "ui/account/signindialog.h"
+
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include <algorithm>
+
+namespace daybook::tst_signindialog {
+
+class TestSignInDialog : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void originIsWhatThePersonMeans_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("origin");
+        const auto row = [](const char *typed, const char *origin) {
+            QTest::newRow(typed) << QString::fromLatin1(typed) << QString::fromLatin1(origin);
+        };
+        row("daybook.example.org", "https://daybook.example.org");
+        row(" https://daybook.example.org/ ", "https://daybook.example.org");
+        row("https://daybook.example.org:8443", "https://daybook.example.org:8443");
+        row("127.0.0.1:8640", "http://127.0.0.1:8640");
+        row("localhost:8640", "http://localhost:8640");
+        row("http://192.168.1.2:8640", "http://192.168.1.2:8640");
+        row("", "");
+        row("ftp://example.org", "");
+        row("https://example.org/path", "");
+        row("https://user:secret@example.org", "");
+        row("https://example.org?x=1", "");
+        row("two words", "");
+    }
+
+    void originIsWhatThePersonMeans()
+    {
+        QFETCH(QString, typed);
+        QTEST(serverOriginFromText(typed), "origin");
+    }
+
+    void signsIn()
+    {
+        SignInDialog dialog({});
+        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        fill(dialog, QStringLiteral("localhost:1"), QStringLiteral(" ann "), QStringLiteral(" secret "));
+        submit(dialog);
+        QCOMPARE(asked.size(), 1);
+        const QVariantList expected{QStringLiteral("http://localhost:1"), QStringLiteral("ann"),
+                                    QStringLiteral(" secret "), false};
+        QCOMPARE(asked.first(), expected);
+        QVERIFY(!button(dialog)->isEnabled()); // once is enough
+    }
+
+    void signsUp()
+    {
+        SignInDialog dialog({});
+        QSignalSpy asked(&dialog, &SignInDialog::signUpRequested);
+        fill(dialog, QStringLiteral("example.org"), QStringLiteral("ann"), QStringLiteral("a secret"));
+        const auto boxes = dialog.findChildren<QCheckBox *>();
+        QVERIFY(!field(dialog, "displayNameEdit")->isVisibleTo(&dialog));
+        for (QCheckBox *box : boxes)
+            box->setChecked(true);
+        QVERIFY(field(dialog, "displayNameEdit")->isVisibleTo(&dialog));
+        field(dialog, "displayNameEdit")->setText(QStringLiteral("Ann Example"));
+        submit(dialog);
+        const QVariantList expected{QStringLiteral("https://example.org"), QStringLiteral("ann"),
+                                    QStringLiteral("a secret"), QStringLiteral("Ann Example"), true};
+        QCOMPARE(asked.value(0), expected);
+    }
+
+    void whatIsMissingIsSaid()
+    {
+        SignInDialog dialog({});
+        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        dialog.show();
+        field(dialog, "passwordEdit")->setFocus();
+        QStringList messages;
+        for (const char *name : {"serverEdit", "usernameEdit", "passwordEdit"}) {
+            submit(dialog);
+            QCOMPARE(dialog.focusWidget(), field(dialog, name));
+            messages << error(dialog)->text();
+            field(dialog, name)->setText(QStringLiteral("localhost")); // valid in all three fields
+        }
+        QVERIFY(areDistinct(messages));
+        QCOMPARE(asked.size(), 0);
+    }
+
+    void keptWorkOfNamesakesNamesTheServer()
+    {
+        const auto work = [](const char *username, const char *server, qint64 entries) {
+            Account account;
+            account.username = QString::fromLatin1(username);
+            account.serverOrigin = QString::fromLatin1(server);
+            return KeptWork{account, entries};
+        };
+        SignInDialog dialog({});
+        dialog.setKeptWork({work("ana", "https://one.example", 1), work("ana", "https://two.example", 2),
+                            work("bob", "https://two.example", 3)});
+        const auto buttons = visibleChildren<QPushButton>(dialog, "keptWorkButton");
+        QCOMPARE(buttons.size(), 3);
+        VERIFY_CONTAINS(buttons[0]->text(), "1", "ana", "https://one.example");
+        VERIFY_CONTAINS(buttons[1]->text(), "2", "ana", "https://two.example");
+        VERIFY_CONTAINS(buttons[2]->text(), "3", "bob");
+        QVERIFY(!buttons[2]->text().contains(QStringLiteral("two.example")));
+    }
+
+    void whoCannotSignInAnyMoreIsTold()
+    {
+        Account account;
+        account.username = QStringLiteral("ana");
+        const QString command = QStringLiteral("daybook-cli export entries.csv --account-id 1");
+        QStringList buttonTexts;
+        for (const bool isReplaced : {false, true}) {
+            SignInDialog dialog({});
+            dialog.setKeptWork({{account, 2, isReplaced, command}});
+            dialog.show();
+            const auto isTold = [&dialog, &command] {
+                const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
+                return std::any_of(labels.begin(), labels.end(), [&command](const QLabel *label) {
+                    return label->isVisible() && label->text().contains(command) &&
+                           label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse);
+                });
+            };
+            QVERIFY(!isTold());
+            buttonTexts << childNamed<QPushButton>(dialog, "keptWorkButton")->text();
+            VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
+            childNamed<QPushButton>(dialog, isReplaced ? "keptWorkButton" : "cannotSignInButton")->click();
+            QVERIFY(isTold());
+            QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // it leads nowhere
+        }
+        QVERIFY(areDistinct(buttonTexts));
+    }
+
+    void theLatestAccountIsFilledIn()
+    {
+        const auto filledIn = [](const Account &known, const Account &latest) {
+            SignInDialog dialog(known);
+            dialog.setLatestAccount(latest);
+            return field(dialog, "usernameEdit")->text() + QLatin1Char('@') +
+                   field(dialog, "serverEdit")->text();
+        };
+        Account ana;
+        ana.username = QStringLiteral("ana");
+        ana.serverOrigin = QStringLiteral("https://one.example");
+        QCOMPARE(filledIn({}, ana), QStringLiteral("ana@https://one.example"));
+        QCOMPARE(filledIn({}, {}), QStringLiteral("@"));
+        Account bob = ana;
+        bob.username = QStringLiteral("bob");
+        QCOMPARE(filledIn(ana, bob), QStringLiteral("ana@https://one.example"));
+        ana.signedIn = true; // somebody else is to sign in
+        QCOMPARE(filledIn({}, ana), QStringLiteral("@https://one.example"));
+    }
+
+    void theLengthOfAPasswordIsChecked_data()
+    {
+        QTest::addColumn<QString>("password");
+        QTest::addColumn<bool>("signUp");
+        QTest::addColumn<bool>("sent");
+        QTest::newRow("short, new") << QStringLiteral("1234567") << true << false;
+        QTest::newRow("short, old") << QStringLiteral("1234567") << false << true;
+        QTest::newRow("shortest") << QStringLiteral("12345678") << true << true;
+        QTest::newRow("four pairs") << QStringLiteral("😀").repeated(4) << true << false;
+        QTest::newRow("longest") << QStringLiteral("😀").repeated(256) << true << true;
+        QTest::newRow("too long") << QString(257, u'x') << true << false;
+        QTest::newRow("too long, old") << QString(257, u'x') << false << false;
+    }
+
+    void theLengthOfAPasswordIsChecked()
+    {
+        QFETCH(QString, password);
+        QFETCH(bool, signUp);
+        QFETCH(bool, sent);
+        SignInDialog dialog({});
+        QSignalSpy signUps(&dialog, &SignInDialog::signUpRequested);
+        QSignalSpy signIns(&dialog, &SignInDialog::signInRequested);
+        fill(dialog, QStringLiteral("localhost:1"), QStringLiteral("ann"), password);
+        for (QCheckBox *box : dialog.findChildren<QCheckBox *>())
+            box->setChecked(signUp);
+        submit(dialog);
+        QCOMPARE(signUps.size() + signIns.size(), sent ? 1 : 0);
+        QCOMPARE(error(dialog)->text().isEmpty(), sent);
+        if (!sent)
+            VERIFY_CONTAINS(error(dialog)->text(), "8", "256");
+    }
+
+    void cancelWorksWhileSigningIn()
+    {
+        SignInDialog dialog({});
+        QSignalSpy cancelled(&dialog, &QDialog::rejected);
+        fill(dialog, QStringLiteral("localhost:1"), QStringLiteral("ann"), QStringLiteral("secret"));
+        submit(dialog);
+        dialog.findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Cancel)->click();
+        QCOMPARE(cancelled.size(), 1);
+    }
+
+    void aRefusalLeavesWhatWasTyped()
+    {
+        SignInDialog dialog({});
+        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        fill(dialog, QStringLiteral("localhost:1"), QStringLiteral("ann"), QStringLiteral("secret"));
+        dialog.show();
+        submit(dialog);
+        dialog.showError(QStringLiteral("No."));
+        QVERIFY(error(dialog)->isVisible());
+        QCOMPARE(field(dialog, "passwordEdit")->text(), QStringLiteral("secret"));
+        submit(dialog);
+        QCOMPARE(asked.size(), 2);
+    }
+
+    void aKnownAccountIsFilledIn()
+    {
+        Account known;
+        known.serverOrigin = QStringLiteral("https://example.org");
+        known.username = QStringLiteral("ann");
+        SignInDialog dialog(known);
+        QCOMPARE(field(dialog, "serverEdit")->text(), known.serverOrigin);
+        QCOMPARE(field(dialog, "usernameEdit")->text(), known.username);
+        QCOMPARE(field(dialog, "passwordEdit")->echoMode(), QLineEdit::Password);
+    }
+
+    void hintsStayWhateverComesAndGoes()
+    {
+        SignInDialog dialog({});
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog));
+        const auto isAllShown = [&dialog] {
+            QCoreApplication::processEvents(); // what was changed is laid out then
+            const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
+            return std::all_of(labels.begin(), labels.end(), [](const QLabel *label) {
+                return !label->isVisible() || label->height() >= label->heightForWidth(label->width());
+            });
+        };
+        QVERIFY(isAllShown());
+        fill(dialog, QStringLiteral("127.0.0.1:1"), QStringLiteral("ann"), QStringLiteral("secret"));
+        submit(dialog);
+        dialog.showError(QStringLiteral("The server does not answer. Check its address. ").repeated(3));
+        QVERIFY(isAllShown());
+        QTest::keyClicks(field(dialog, "serverEdit"), QStringLiteral(" two words"));
+        QVERIFY(isAllShown());
+        submit(dialog);
+        QVERIFY(isAllShown());
+        QTest::keyClick(field(dialog, "serverEdit"), Qt::Key_Backspace);
+        QVERIFY(isAllShown());
+        for (int i = 0; i < 2; ++i) {
+            dialog.findChild<QCheckBox *>()->toggle();
+            QVERIFY(isAllShown());
+        }
+    }
+
+private:
+    static QLineEdit *field(const SignInDialog &dialog, const char *name)
+    {
+        return childNamed<QLineEdit>(dialog, name);
+    }
+    static void fill(const SignInDialog &dialog, const QString &server, const QString &username,
+                     const QString &password)
+    {
+        field(dialog, "serverEdit")->setText(server);
+        field(dialog, "usernameEdit")->setText(username);
+        field(dialog, "passwordEdit")->setText(password);
+    }
+    static QAbstractButton *button(const SignInDialog &dialog)
+    {
+        return childNamed<QAbstractButton>(dialog, "signInButton");
+    }
+    static void submit(const SignInDialog &dialog) { button(dialog)->click(); }
+    static MessageLine *error(const SignInDialog &dialog) { return dialog.findChild<MessageLine *>(); }
+};
+
+DAYBOOK_TEST(TestSignInDialog)
+
+} // namespace daybook::tst_signindialog
+
+#include "tst_signindialog.moc"

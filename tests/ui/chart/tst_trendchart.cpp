@@ -1,0 +1,284 @@
+#include "ui/chart/trendchart.h"
+
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/windowfixture.h"
+#include "ui/chart/trendpanel.h"
+#include "ui/entries/filterbar.h"
+
+#include <QAccessible>
+#include <QSignalSpy>
+
+namespace daybook::tst_trendchart {
+
+using namespace std::chrono_literals;
+
+class TestTrendChart : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { WindowFixture::prepare(); }
+    void cleanup() { m_fixture.reset(); }
+
+    void ticksOfValuesAreRound_data()
+    {
+        QTest::addColumn<qint64>("lowest");
+        QTest::addColumn<qint64>("highest");
+        QTest::addColumn<int>("most");
+        QTest::addColumn<QString>("ticks");
+        const auto row = [](const char *name, qint64 lowest, qint64 highest, int most, const char *ticks) {
+            QTest::newRow(name) << lowest << highest << most << QString::fromLatin1(ticks);
+        };
+        row("weight", 70'200, 74'900, 6, "70 71 72 73 74 75");
+        row("fewer", 70'200, 74'900, 5, "70 72 74");
+        row("decimals", 1, 9, 6, "0.002 0.004 0.006 0.008");
+        row("across zero", -3000, 12'000, 5, "0 5 10");
+        row("below zero", -12'000, -3000, 5, "-12 -10 -8 -6 -4");
+        row("one value", 72'400, 72'400, 5, "70 72 74 76");
+        row("zero", 0, 0, 3, "-0.001 0 0.001");
+        row("everything", -DecimalValue::maximumThousandths, DecimalValue::maximumThousandths, 5,
+            "-500000000000 0 500000000000");
+    }
+
+    void ticksOfValuesAreRound()
+    {
+        QFETCH(qint64, lowest);
+        QFETCH(qint64, highest);
+        QFETCH(int, most);
+        QFETCH(QString, ticks);
+        QStringList made;
+        for (const DecimalValue tick : valueTicks(valueRange(value(lowest), value(highest)), most))
+            made += tick.toString();
+        QCOMPARE(made.join(u' '), ticks);
+    }
+
+    void ticksOfTimeFollowTheCalendar_data()
+    {
+        QTest::addColumn<QString>("from");
+        QTest::addColumn<QString>("until");
+        QTest::addColumn<QString>("locale");
+        QTest::addColumn<QString>("ticks");
+        const auto row = [](const char *name, const char *from, const char *until, const char *locale,
+                            const char *ticks) {
+            QTest::newRow(name) << QString::fromLatin1(from) << QString::fromLatin1(until)
+                                << QString::fromLatin1(locale) << QString::fromUtf8(ticks);
+        };
+        row("a day", "2026-01-13", "2026-01-14", "de_DE", "13.01.|06:00|12:00|18:00");
+        row("a week", "2026-01-07", "2026-01-14", "en_US", "1/7|1/9|1/11|1/13");
+        row("a month", "2025-12-14", "2026-01-14", "ko_KR", "12. 15.|12. 22.|12. 29.|1. 5.|1. 12.");
+        row("a year", "2025-01-14", "2026-01-14", "de_DE", "Apr|Jul|Okt|2026");
+        row("ten years", "2016-02-01", "2026-01-14", "en_US", "2018|2020|2022|2024|2026");
+    }
+
+    void ticksOfTimeFollowTheCalendar()
+    {
+        QFETCH(QString, from);
+        QFETCH(QString, until);
+        QFETCH(QString, locale);
+        QFETCH(QString, ticks);
+        QStringList made;
+        for (const TimeTick &tick : timeTicks(startOf(from), startOf(until), 5, QLocale(locale)))
+            made += tick.text;
+        QCOMPARE(made.join(u'|'), ticks);
+    }
+
+    void longStretchesHaveNoLine_data()
+    {
+        QTest::addColumn<QList<int>>("days");
+        QTest::addColumn<int>("longest");
+        QTest::newRow("nothing") << QList<int>{} << 0;
+        QTest::newRow("two") << QList<int>{0, 40} << 120;
+        QTest::newRow("daily, then a holiday") << QList<int>{0, 1, 2, 3, 4, 5, 20, 21} << 3;
+        QTest::newRow("without times of day") << QList<int>{0, 0, 0, 1, 1, 1, 2, 2, 2} << 3;
+        QTest::newRow("weekdays") << QList<int>{0, 1, 2, 3, 4, 7, 8, 9, 10, 11, 14} << 3;
+        QTest::newRow("a few days each month") << QList<int>{0, 1, 2, 3, 4, 30, 31, 32, 33, 34} << 3;
+    }
+
+    void longStretchesHaveNoLine()
+    {
+        QFETCH(QList<int>, days);
+        QFETCH(int, longest);
+        QList<TrendPoint> points;
+        for (const int day : days)
+            points.append(point(day, 1000));
+        QCOMPARE(longestLine(points), Milliseconds(24h * longest));
+    }
+
+    void rangesEndWithToday()
+    {
+        const QDate today(2026, 3, 31);
+        const auto range = [&](TrendSpan span) { return trendRange(QStringLiteral("W"), span, today); };
+        const std::optional<Instant> tomorrow = startOf(QStringLiteral("2026-04-01"));
+        QCOMPARE(range(TrendSpan::Week).from, std::optional(startOf(QStringLiteral("2026-03-25"))));
+        QCOMPARE(range(TrendSpan::Month).from, std::optional(startOf(QStringLiteral("2026-03-01"))));
+        QCOMPARE(range(TrendSpan::Year).from, std::optional(startOf(QStringLiteral("2025-04-01"))));
+        QCOMPARE(range(TrendSpan::Year).until, tomorrow);
+        QCOMPARE(range(TrendSpan::All), TrendRange{QStringLiteral("W")});
+    }
+
+    void saysWhatIsSeen()
+    {
+        TrendChart chart;
+        QCOMPARE(chart.accessibleDescription(), QString());
+        chart.setTrend({}, {});
+        QVERIFY(!chart.summary().isEmpty());
+        QCOMPARE(numbersIn(chart.summary()), QString());
+        chart.setTrend({}, {1, {point(0, 70'200)}});
+        VERIFY_CONTAINS(chart.summary().simplified(), "70.2", "1/13/2026 8:00 AM");
+        chart.setTrend({}, {14, {point(0, 71'000), point(1, 70'200), point(2, 74'900)}});
+        VERIFY_CONTAINS(chart.accessibleDescription(), "14", "70.2", "74.9");
+        QCOMPARE(QAccessible::queryAccessibleInterface(&chart)->role(), QAccessible::Chart);
+        chart.mark(EntryKey{1});
+        VERIFY_CONTAINS(chart.accessibleDescription().simplified(), "70.2", "1/14/2026 8:00 AM");
+    }
+
+    void keysLeadFromValueToValue()
+    {
+        TrendChart chart;
+        QSignalSpy chosen(&chart, &TrendChart::chosen);
+        QTest::keyClick(&chart, Qt::Key_Left);
+        QTest::keyClick(&chart, Qt::Key_Return);
+        QCOMPARE(chosen.size(), 0);
+        chart.setTrend({}, {4, {point(0, 1), point(1, 2), point(2, 3), point(3, 4)}});
+        const auto chosenAfter = [&](const QList<Qt::Key> &keys) {
+            for (const Qt::Key key : keys)
+                QTest::keyClick(&chart, key);
+            QTest::keyClick(&chart, Qt::Key_Return);
+            return chosen.last().first().value<EntryKey>().position;
+        };
+        QCOMPARE(chosenAfter({Qt::Key_Left}), 3); // from the newest on
+        QCOMPARE(chosenAfter({Qt::Key_Left, Qt::Key_Left}), 1);
+        QCOMPARE(chosenAfter({Qt::Key_Home, Qt::Key_Left}), 0);
+        QCOMPARE(chosenAfter({Qt::Key_Right}), 1);
+        QCOMPARE(chosenAfter({Qt::Key_End, Qt::Key_Right}), 3);
+        chart.setTrend({}, {3, {point(0, 1), point(3, 4), point(5, 4)}}); // others came and went
+        QCOMPARE(chosenAfter({}), 3);
+    }
+
+    void aClickChoosesTheNearestValue()
+    {
+        TrendChart chart;
+        chart.resize(600, 300);
+        chart.setTrend({}, {2, {point(0, 70'000), point(9, 75'000)}});
+        QSignalSpy chosen(&chart, &TrendChart::chosen);
+        QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(300, 20));
+        QCOMPARE(chosen.size(), 0);
+        // The newest is the highest: at the top, a little before the end of its day.
+        for (int x = 599; x > 0 && chosen.isEmpty(); x -= 5)
+            QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(x, chart.fontMetrics().height()));
+        QCOMPARE(chosen.size(), 1);
+        QCOMPARE(chosen.first().first().value<EntryKey>().position, 9);
+    }
+
+    void asksForWhatIsLookedAt()
+    {
+        open();
+        QSignalSpy asked(&window(), &MainWindow::trendRequested);
+        QSignalSpy kept(&window(), &MainWindow::chartChosen);
+        const auto last = [&] { return asked.last().first().value<std::optional<TrendRange>>(); };
+        QTest::keyClick(&window(), Qt::Key_F6);
+        QVERIFY(panel().isVisible());
+        QCOMPARE(asked.size(), 1);
+        QCOMPARE(last()->category, QStringLiteral("Weight (kg)"));
+        chart().setFocus();
+        QTest::keyClick(&chart(), Qt::Key_Minus);
+        QTest::keyClick(&chart(), Qt::Key_Minus);
+        QTest::keyClick(&chart(), Qt::Key_Minus);
+        QCOMPARE(last(), std::optional(TrendRange{QStringLiteral("Weight (kg)")}));
+        QTest::keyClick(&chart(), Qt::Key_Plus);
+        QVERIFY(last()->from);
+        QCOMPARE(kept.last(), (QVariantList{true, QVariant::fromValue(TrendSpan::Year)}));
+        window().findChild<FilterBar *>()->reset(QStringLiteral("Steps"));
+        QCOMPARE(last()->category, QStringLiteral("Steps"));
+        QTest::keyClick(&window(), Qt::Key_F6);
+        QVERIFY(!last());
+        QCOMPARE(kept.last(), (QVariantList{false, QVariant::fromValue(TrendSpan::Year)}));
+    }
+
+    /// Also far down in a list that is not known so far.
+    void aValueLeadsToItsEntry_data()
+    {
+        QTest::addColumn<int>("row");
+        QTest::newRow("in sight") << 3;
+        QTest::newRow("far down") << 10'000;
+        QTest::newRow("last") << 19'999;
+    }
+
+    void aValueLeadsToItsEntry()
+    {
+        QFETCH(int, row);
+        open();
+        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(row)));
+        WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
+        QCOMPARE(m_fixture->table().selectedEntries().first().id, SyntheticEntries::idOf(row));
+        const QRect shown = m_fixture->table().visualRect(m_fixture->table().currentIndex());
+        QVERIFY(m_fixture->table().viewport()->rect().contains(shown.center()));
+    }
+
+    void whatHidesTheEntryGoes()
+    {
+        auto listed = std::make_unique<ListedEntries>();
+        constexpr int count = 300; // more than are read at once
+        for (int number = 0; number < count; ++number)
+            listed->put(SyntheticEntries::entry(number));
+        open(std::move(listed));
+        auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
+        search->setText(QStringLiteral("note 77"));
+        WAIT_COMPARE(m_fixture->model.rowCount(), 1);
+        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(77)));
+        WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
+        QCOMPARE(m_fixture->model.rowCount(), 1); // it was there
+        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(212)));
+        WAIT_COMPARE(m_fixture->model.rowCount(), count);
+        const auto selected = [this] {
+            const QList<Entry> entries = m_fixture->table().selectedEntries();
+            return entries.size() == 1 ? entries.first().id : ClientEntryId();
+        };
+        WAIT_COMPARE(selected(), SyntheticEntries::idOf(212));
+        QVERIFY(search->text().isEmpty());
+    }
+
+    void theSelectedEntryIsMarked()
+    {
+        open();
+        window().setChart(true, TrendSpan::All);
+        const Entry entry = SyntheticEntries::entry(4);
+        window().setTrend({QStringLiteral("Weight (kg)")},
+                          {1, {{keyOf(entry), entry.fields.recordedAt, entry.fields.value}}});
+        const QString unmarked = chart().summary();
+        m_fixture->select(4);
+        VERIFY_CONTAINS(chart().summary(), "4");
+        QVERIFY(chart().summary() != unmarked);
+        m_fixture->select(5);
+        QCOMPARE(chart().summary(), unmarked);
+    }
+
+private:
+    static DecimalValue value(qint64 thousandths) { return *DecimalValue::fromThousandths(thousandths); }
+    static Instant startOf(const QString &day)
+    {
+        return fromEpochMilliseconds(QDate::fromString(day, Qt::ISODate).startOfDay().toMSecsSinceEpoch());
+    }
+    static TrendPoint point(int day, qint64 thousandths)
+    {
+        return {{day}, {SyntheticEntries::newest() + 24h * day, {}}, value(thousandths)};
+    }
+
+    void open(std::unique_ptr<EntrySource> entries = std::make_unique<SyntheticEntries>(20'000))
+    {
+        m_fixture = std::make_unique<WindowFixture>(std::move(entries));
+        window().setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});
+    }
+    MainWindow &window() const { return m_fixture->window; }
+    TrendPanel &panel() const { return *window().findChild<TrendPanel *>(); }
+    TrendChart &chart() const { return *window().findChild<TrendChart *>(); }
+
+    std::unique_ptr<WindowFixture> m_fixture;
+};
+
+DAYBOOK_TEST(TestTrendChart)
+
+} // namespace daybook::tst_trendchart
+
+#include "tst_trendchart.moc"

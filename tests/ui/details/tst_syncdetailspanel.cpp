@@ -1,0 +1,474 @@
+#include "ui/details/syncdetailspanel.h"
+
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/details/attempttext.h"
+#include "ui/presentation/syncbadge.h"
+#include "ui/presentation/timetext.h"
+
+#include <QAbstractButton>
+#include <QAccessible>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTabBar>
+#include <QTimer>
+#include <QTreeView>
+
+namespace daybook::tst_syncdetailspanel {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+OperationId operationId(int number)
+{
+    return *OperationId::fromString(
+        QStringLiteral("22222222-2222-4222-8222-%1").arg(number, 12, 10, QLatin1Char('0')));
+}
+
+ClientEntryId entryId(int number)
+{
+    return *ClientEntryId::fromString(
+        QStringLiteral("11111111-1111-4111-8111-%1").arg(number, 12, 10, QLatin1Char('0')));
+}
+
+} // namespace
+
+class TestWhyPanel : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("TZ", "UTC");
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedKingdom));
+    }
+
+    void init()
+    {
+        m_clock = std::make_unique<FakeClock>();
+        m_panel = std::make_unique<WhyPanel>(*m_clock);
+        m_panel->resize(260, 480);
+        m_panel->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
+        m_details = {};
+        m_details.entry.id = entryId(1);
+        m_details.entry.fields.value = *DecimalValue::fromThousandths(72'500);
+        m_details.entry.fields.category = QStringLiteral("Weight (kg)");
+        m_details.entry.sync = {SyncState::Synced, {}, {}};
+    }
+
+    void cleanup() { m_panel.reset(); }
+
+    void showsTheNoteAsFarAsThereIsRoom()
+    {
+        const auto shown = [this](const QString &note) {
+            m_details.entry.fields.note = note;
+            m_panel->setDetails(m_details);
+            return labelText("noteLabel");
+        };
+        const QString format = shown(QStringLiteral("%1"));
+        VERIFY_CONTAINS(format, "%1");
+        QCOMPARE(shown(QStringLiteral("one\ntwo")), format.arg(QStringLiteral("one\ntwo")));
+        QCOMPARE(shown(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")),
+                 format.arg(QStringLiteral("1\n2\n3\n4\n5\n6…")));
+        QCOMPARE(shown(u'x' + QStringLiteral("😀").repeated(999)), // never half a character
+                 format.arg(u'x' + QStringLiteral("😀").repeated(149) + QStringLiteral("…")));
+    }
+
+    void saysWhatToSelect()
+    {
+        QVERIFY(!labelText("selectionHintLabel").isEmpty());
+        QCOMPARE(numbersIn(labelText("selectionHintLabel")), QString());
+        m_panel->setSelectedCount(3);
+        VERIFY_CONTAINS(labelText("selectionHintLabel"), "3");
+        QVERIFY(m_panel->detailsText().isEmpty());
+        m_panel->setDetails(m_details);
+        QCOMPARE(labelText("selectionHintLabel"), QString());
+        m_panel->setDetails({});
+        QCOMPARE(visibleChildren<QLabel>(*m_panel).size(), 1);
+        QVERIFY(offered().isEmpty());
+    }
+
+    void saysWhichEntryAndHowItStands()
+    {
+        m_panel->setDetails(m_details);
+        QCOMPARE(labelText("headlineLabel"), QStringLiteral("72.5 Weight (kg)"));
+        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
+        QVERIFY(!labelText("noOperationsLabel").isEmpty());
+        QCOMPARE(offered(), QStringList{QStringLiteral("copyDetailsButton")});
+    }
+
+    void offersOnlyWhatIsPossible_data()
+    {
+        QTest::addColumn<OperationState>("state");
+        QTest::addColumn<QList<AttemptResult>>("results");
+        QTest::addColumn<SyncStatus>("status");
+        QTest::addColumn<QStringList>("choices");
+        const QString retry = QStringLiteral("retryButton");
+        const QStringList decide{QStringLiteral("editButton"), QStringLiteral("sendAsNewButton")};
+        const QString discard = QStringLiteral("discardButton");
+        const QString code = QStringLiteral("VALIDATION_FAILED");
+        const Instant later = FakeClock().now() + 40s;
+        using Results = QList<AttemptResult>;
+        using State = OperationState;
+
+        QTest::newRow("new") << State::Pending << Results{} << SyncStatus{SyncState::Waiting, {}, {}}
+                             << QStringList{retry, discard};
+        QTest::newRow("not reachable") << State::Pending << Results{AttemptResult::NotReachable}
+                                       << SyncStatus{SyncState::Waiting, QStringLiteral("NOT_REACHABLE"), {}}
+                                       << QStringList{retry, discard};
+        QTest::newRow("sending") << State::Sending << Results{} << SyncStatus{SyncState::Sending, {}, {}}
+                                 << QStringList{retry, discard};
+        QTest::newRow("will retry") << State::RetryWaiting << Results{AttemptResult::NotNow}
+                                    << SyncStatus{SyncState::RetryWaiting, {}, later}
+                                    << QStringList{retry, discard};
+        QTest::newRow("no answer") << State::RetryWaiting << Results{AttemptResult::Unknown}
+                                   << SyncStatus{SyncState::AwaitingReply, {}, later}
+                                   << QStringList{retry, discard};
+        QTest::newRow("no answer, then not reachable")
+            << State::Pending << Results{AttemptResult::Unknown, AttemptResult::NotReachable}
+            << SyncStatus{SyncState::AwaitingReply, {}, {}} << QStringList{retry, discard};
+        QTest::newRow("refused") << State::PermanentFailed << Results{AttemptResult::Refused}
+                                 << SyncStatus{SyncState::NeedsAttention, code, {}}
+                                 << QStringList{retry, decide[0], decide[1], discard};
+        QTest::newRow("refused after no answer")
+            << State::PermanentFailed << Results{AttemptResult::Unknown, AttemptResult::Refused}
+            << SyncStatus{SyncState::NeedsAttention, code, {}}
+            << QStringList{retry, decide[0], decide[1], discard};
+        QTest::newRow("conflict") << State::Conflict << Results{AttemptResult::Conflict}
+                                  << SyncStatus{SyncState::Conflict, code, {}}
+                                  << QStringList{QStringLiteral("resolveButton")};
+        QTest::newRow("quarantined") << State::Quarantined << Results{}
+                                     << SyncStatus{SyncState::NeedsAttention, {}, {}} << QStringList{discard};
+        QTest::newRow("done") << State::Done << Results{AttemptResult::Confirmed}
+                              << SyncStatus{SyncState::Synced, {}, {}} << QStringList{};
+    }
+
+    void offersOnlyWhatIsPossible()
+    {
+        QFETCH(OperationState, state);
+        QFETCH(QList<AttemptResult>, results);
+        QFETCH(SyncStatus, status);
+        QFETCH(QStringList, choices);
+        addOperation(state);
+        for (const AttemptResult result : results)
+            addAttempt(result);
+        if (state == OperationState::Sending)
+            addAttempt({});
+        m_details.entry.sync = status;
+        m_panel->setDetails(m_details);
+        QCOMPARE(offered(), choices << QStringLiteral("copyDetailsButton"));
+    }
+
+    void aRefusedDeletionHasNothingToEdit()
+    {
+        addOperation(OperationState::PermanentFailed);
+        addAttempt(AttemptResult::Refused);
+        m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
+        m_details.entry.deleted = true;
+        m_panel->setDetails(m_details);
+        QCOMPARE(offered(),
+                 (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
+                              QStringLiteral("discardButton"), QStringLiteral("copyDetailsButton")}));
+    }
+
+    void asksForWhatIsPressed()
+    {
+        refuse();
+        m_panel->setDetails(m_details);
+        const auto check = [this](const char *name, auto signal) {
+            QSignalSpy spy(m_panel.get(), signal);
+            QTest::mouseClick(button(name), Qt::LeftButton);
+            QCOMPARE(spy.size(), 1);
+            QCOMPARE(spy.first().first().value<ClientEntryId>(), entryId(1));
+            button(name)->setFocus();
+            QTest::keyClick(button(name), Qt::Key_Space);
+            QCOMPARE(spy.size(), 2);
+        };
+        check("retryButton", &WhyPanel::retryRequested);
+        check("editButton", &WhyPanel::editRequested);
+        check("sendAsNewButton", &WhyPanel::sendAsNewRequested);
+        check("discardButton", &WhyPanel::discardRequested);
+    }
+
+    void putsBackWhatWas()
+    {
+        refuse();
+        m_panel->setDetails(m_details);
+        auto *tabs = m_panel->findChild<QTabBar *>();
+        QVERIFY(!tabs->isVisible());
+        const Entry &entry = m_details.entry;
+        EntryFields former = entry.fields;
+        former.note = QStringLiteral("as it was");
+        m_details.past = {{HistoryReason::ChangedRemotely, m_clock->now(), 2, former}};
+        m_panel->setDetails(m_details);
+        QVERIFY(tabs->isVisible());
+        tabs->setCurrentIndex(1);
+        QVERIFY(!button("restoreButton")->isEnabled());
+        QTreeView *past = list("revisionView");
+        QTest::keyClick(past, Qt::Key_Down);
+        QVERIFY(text(past->currentIndex()).contains(QStringLiteral("as it was")));
+        // While it grows, what is selected stays so; what is shown anyway cannot be put back.
+        m_details.past.prepend({HistoryReason::Edited, m_clock->now(), {}, entry.fields});
+        m_panel->setDetails(m_details);
+        QCOMPARE(past->currentIndex().row(), 1);
+        QSignalSpy asked(m_panel.get(), &WhyPanel::putBackRequested);
+        QTest::mouseClick(button("restoreButton"), Qt::LeftButton);
+        QCOMPARE(asked.size(), 1);
+        const auto edit = asked.first().first().value<EntryEdit>();
+        QCOMPARE(edit.base, entry.fields);
+        QCOMPARE(edit.fields, former);
+        QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
+        QVERIFY(QGuiApplication::clipboard()->text().endsWith(QStringLiteral("\nas it was")));
+        QTest::keyClick(past, Qt::Key_Up);
+        QVERIFY(!button("restoreButton")->isEnabled());
+        m_details.past.clear();
+        m_panel->setDetails(m_details);
+        QVERIFY(tree()->isVisible());
+    }
+
+    void copiesIdsAndCodes()
+    {
+        refuse();
+        m_panel->setDetails(m_details);
+        QTest::mouseClick(button("copyDetailsButton"), Qt::LeftButton);
+        const QString copied = QGuiApplication::clipboard()->text();
+        QCOMPARE(copied, m_panel->detailsText());
+        QVERIFY(copied.contains(operationId(1).toString()));
+        QVERIFY(!copied.contains(QStringLiteral("Weight")));
+    }
+
+    void countsDownWhileItCanBeSeen()
+    {
+        addOperation(OperationState::RetryWaiting);
+        addAttempt(AttemptResult::NotNow);
+        m_details.entry.sync = {SyncState::RetryWaiting, {}, m_clock->now() + 3s};
+        m_panel->setDetails(m_details);
+        QCOMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("3"));
+        QVERIFY(ticks()->isActive());
+        m_clock->advance(1s);
+        WAIT_COMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("2"));
+        m_panel->hide();
+        QVERIFY(!ticks()->isActive());
+        m_panel->show();
+        QVERIFY(ticks()->isActive());
+        m_clock->advance(2s);
+        WAIT_COMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
+        QVERIFY(!ticks()->isActive());
+        QVERIFY(offered().contains(QStringLiteral("retryButton"))); // it stays under the pointer
+    }
+
+    void aHoldIsSaidAndCountsToo()
+    {
+        addOperation(OperationState::Pending);
+        m_details.entry.sync = {SyncState::Waiting, {}, {}};
+        m_panel->setDetails(m_details);
+        QVERIFY(!ticks()->isActive());
+        m_panel->setHold({QStringLiteral("the server cannot be reached"), QStringLiteral("Check it."),
+                          m_clock->now() + 4s, false});
+        VERIFY_CONTAINS(labelText("syncStateLabel"), "the server cannot be reached",
+                        countdownText(m_clock->now() + 4s, m_clock->now()));
+        QCOMPARE(labelText("adviceLabel"), QStringLiteral("Check it."));
+        QVERIFY(ticks()->isActive());
+        QVERIFY(offered().contains(QStringLiteral("retryButton")));
+        m_panel->setHold({QStringLiteral("nothing is sent while you work offline"), {}, {}, true});
+        QVERIFY(!ticks()->isActive());
+        QVERIFY(!offered().contains(QStringLiteral("retryButton")));
+    }
+
+    void listsOperationsAndAttempts()
+    {
+        addOperation(OperationState::Done);
+        addAttempt(AttemptResult::Unknown);
+        addAttempt(AttemptResult::Confirmed);
+        m_details.operations.last().attempts.last().replayed = true;
+        m_details.operations.last().attempts.last().httpStatus = 201;
+        addOperation(OperationState::Superseded);
+        m_details.operations.last().operation.supersededBy = operationId(7);
+        m_panel->setDetails(m_details);
+
+        const QAbstractItemModel &model = *tree()->model();
+        QCOMPARE(model.rowCount(), 2);
+        VERIFY_CONTAINS(text(index(0)), stateWords(OperationState::Superseded));
+        VERIFY_CONTAINS(text(index(1)), stateWords(OperationState::Done));
+        QVERIFY(tree()->isExpanded(index(1)));
+        QCOMPARE(model.rowCount(index(1)), 2);
+        const Attempt &newest = m_details.operations.first().attempts.last();
+        QCOMPARE(text(index(1, 0)),
+                 attemptLine(newest, m_clock->now()) + QLatin1Char('\n') + resultWords(newest));
+        for (const QModelIndex &each : {index(0), index(1), index(1, 0), index(1, 1)}) {
+            QVERIFY(!each.data(Qt::AccessibleTextRole).toString().isEmpty());
+            QVERIFY(!each.data(Qt::DecorationRole).value<QIcon>().isNull());
+        }
+    }
+
+    void fitsIntoItsWidth()
+    {
+        addOperation(OperationState::RetryWaiting);
+        for (int attempt = 0; attempt < 9; ++attempt)
+            addAttempt(AttemptResult::Aborted);
+        m_details.entry.sync = {SyncState::AwaitingReply, QStringLiteral("ABORTED"), {}};
+        m_panel->setDetails(m_details);
+        QCoreApplication::processEvents(); // which is when it would become wider
+        QCOMPARE(m_panel->width(), 260);
+        QVERIFY(m_panel->minimumSizeHint().width() <= 260);
+        QCOMPARE(tree()->horizontalScrollBar()->maximum(), 0);
+        const int narrow = tree()->visualRect(index(0, 0)).height();
+        QVERIFY(narrow >= 3 * tree()->fontMetrics().height()); // wrapped
+        m_panel->resize(600, 480);
+        WAIT_VERIFY(tree()->visualRect(index(0, 0)).height() < narrow);
+    }
+
+    void theSameEntryKeepsWhatThePersonDid()
+    {
+        addOperation(OperationState::Done);
+        for (int attempt = 0; attempt < 30; ++attempt)
+            addAttempt(AttemptResult::Unknown);
+        addOperation(OperationState::Pending);
+        addAttempt(AttemptResult::NotReachable);
+        m_panel->setDetails(m_details);
+        tree()->setFocus();
+        tree()->collapse(index(0));
+        const QPersistentModelIndex chosen = index(1, 20);
+        tree()->setCurrentIndex(chosen);
+        tree()->scrollTo(chosen, QAbstractItemView::PositionAtCenter);
+        const int place = tree()->visualRect(chosen).top();
+        QVERIFY(tree()->verticalScrollBar()->value() > 0);
+
+        addAttempt(AttemptResult::Unknown); // of the second operation
+        addOperation(OperationState::Pending);
+        m_panel->setDetails(m_details);
+        QVERIFY(tree()->hasFocus());
+        QCOMPARE(tree()->currentIndex(), QModelIndex(chosen));
+        QVERIFY(tree()->selectionModel()->isSelected(chosen));
+        QCOMPARE(tree()->visualRect(chosen).top(), place);
+        QVERIFY(tree()->isExpanded(index(0)));
+        QVERIFY(!tree()->isExpanded(index(1)));
+    }
+
+    void anotherEntryStartsAnew()
+    {
+        addOperation(OperationState::Done);
+        addAttempt(AttemptResult::Confirmed);
+        m_panel->setDetails(m_details);
+        tree()->collapse(index(0));
+        m_details.entry.id = m_details.operations.first().operation.entryId = entryId(2);
+        m_details.operations.first().operation.id = operationId(9);
+        m_panel->setDetails(m_details);
+        QVERIFY(tree()->isExpanded(index(0)));
+    }
+
+    void aButtonThatGoesLeavesTheFocusInThePanel()
+    {
+        refuse();
+        m_panel->setDetails(m_details);
+        m_panel->activateWindow();
+        button("retryButton")->setFocus();
+        WAIT_VERIFY(button("retryButton")->hasFocus());
+        m_details.operations.first().operation.state = OperationState::Pending;
+        m_details.entry.sync = {SyncState::Waiting, {}, {}};
+        m_panel->setDetails(m_details);
+        QVERIFY(button("retryButton")->hasFocus());
+        m_details.operations.first().operation.state = OperationState::Done;
+        m_details.entry.sync = {SyncState::Synced, {}, {}};
+        m_panel->setDetails(m_details);
+        QVERIFY(button("copyDetailsButton")->hasFocus());
+    }
+
+    void everythingHasAnAccessibleName()
+    {
+        refuse();
+        m_panel->setDetails(m_details);
+        int focusable = 0;
+        for (QWidget *widget : m_panel->findChildren<QWidget *>()) {
+            if (!widget->isVisible() || !(widget->focusPolicy() & Qt::TabFocus))
+                continue;
+            ++focusable;
+            QAccessibleInterface *interface = QAccessible::queryAccessibleInterface(widget);
+            QVERIFY(interface);
+            QVERIFY2(!interface->text(QAccessible::Name).isEmpty(), widget->metaObject()->className());
+        }
+        QCOMPARE(focusable, 6);
+        QAccessibleInterface *rows = QAccessible::queryAccessibleInterface(tree());
+        QCOMPARE(rows->role(), QAccessible::Tree);
+        QStringList names;
+        for (int i = 0; i < rows->childCount(); ++i)
+            names << rows->child(i)->text(QAccessible::Name);
+        QVERIFY2(names.value(1).contains(stateWords(OperationState::PermanentFailed)),
+                 qPrintable(names.join(QLatin1Char('|'))));
+    }
+
+private:
+    void addOperation(OperationState state)
+    {
+        Operation operation;
+        operation.sequence = m_details.operations.size() + 1;
+        operation.id = operationId(static_cast<int>(operation.sequence));
+        operation.entryId = m_details.entry.id;
+        operation.state = state;
+        operation.createdAt = m_clock->now();
+        m_details.operations.append({operation, {}});
+    }
+
+    void addAttempt(std::optional<AttemptResult> result)
+    {
+        OperationDetails &last = m_details.operations.last();
+        Attempt attempt;
+        attempt.operationId = last.operation.id;
+        attempt.number = static_cast<int>(last.attempts.size()) + 1;
+        attempt.startedAt = m_clock->now();
+        attempt.result = result;
+        if (result)
+            attempt.finishedAt = m_clock->now() + 300ms;
+        last.attempts.append(attempt);
+        last.operation.attemptCount = attempt.number;
+    }
+
+    void refuse()
+    {
+        addOperation(OperationState::PermanentFailed);
+        addAttempt(AttemptResult::Refused);
+        m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
+    }
+
+    QString labelText(const char *name) const { return visibleText(*m_panel, name); }
+
+    QStringList offered() const
+    {
+        QStringList names;
+        for (const QAbstractButton *each : m_panel->findChildren<QAbstractButton *>()) {
+            if (each->isVisible())
+                names << each->objectName();
+        }
+        return names;
+    }
+
+    QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_panel, name); }
+
+    QTreeView *tree() const { return list("attemptView"); }
+    QTreeView *list(const char *name) const { return childNamed<QTreeView>(*m_panel, name); }
+    QTimer *ticks() const { return m_panel->findChild<QTimer *>(); }
+    QModelIndex index(int operation) const { return tree()->model()->index(operation, 0); }
+    QModelIndex index(int operation, int attempt) const
+    {
+        return tree()->model()->index(attempt, 0, index(operation));
+    }
+    static QString text(const QModelIndex &index) { return index.data().toString(); }
+
+    std::unique_ptr<FakeClock> m_clock;
+    std::unique_ptr<WhyPanel> m_panel;
+    EntryDetails m_details;
+};
+
+DAYBOOK_TEST(TestWhyPanel)
+
+} // namespace daybook::tst_syncdetailspanel
+
+#include "tst_syncdetailspanel.moc"

@@ -1,0 +1,208 @@
+#include "ui/diagnostics/diagnosticsdialog.h"
+
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QAccessible>
+#include <QClipboard>
+#include <QDir>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTreeWidget>
+
+namespace daybook::tst_diagnosticsdialog {
+
+class TestDiagnosticsDialog : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_dialog = std::make_unique<DiagnosticsDialog>();
+        m_asked = std::make_unique<QSignalSpy>(m_dialog.get(), &DiagnosticsDialog::figuresRequested);
+        QCOMPARE(m_asked->size(), 0);
+        m_dialog->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
+    }
+
+    void asksWhenItOpensAndByRefresh()
+    {
+        QCOMPARE(m_asked->size(), 1);
+        click("refreshButton");
+        QCOMPARE(m_asked->size(), 2);
+        m_dialog->close();
+        m_dialog->show();
+        QCOMPARE(m_asked->size(), 3);
+    }
+
+    void figuresStandInGroups()
+    {
+        m_dialog->setFigures(
+            {{QStringLiteral("Queue"), QStringLiteral("Waiting"), QStringLiteral("3"),
+              QStringLiteral("depth{state=\"pending\"}")},
+             {QStringLiteral("Server"), QStringLiteral("Clock"), {}, QStringLiteral("clock")},
+             {QStringLiteral("Queue"), QStringLiteral("Sending"), QStringLiteral("0"),
+              QStringLiteral("depth{state=\"leased\"}")}});
+        QCOMPARE(figures()->topLevelItemCount(), 2);
+        const QTreeWidgetItem *queue = figures()->topLevelItem(0);
+        QCOMPARE(queue->text(0), QStringLiteral("Queue"));
+        QVERIFY(queue->isExpanded());
+        QCOMPARE(queue->childCount(), 2);
+        QCOMPARE(queue->child(1)->text(0), QStringLiteral("Sending"));
+        QCOMPARE(queue->child(0)->text(1), QStringLiteral("3"));
+        QCOMPARE(queue->child(0)->text(2), QStringLiteral("depth{state=\"pending\"}"));
+        const QString unknown = figures()->topLevelItem(1)->child(0)->text(1);
+        QVERIFY(!unknown.isEmpty());
+        QCOMPARE(numbersIn(unknown), QString());
+    }
+
+    void aRefreshLeavesSelectionScrollAndWhatIsFolded()
+    {
+        m_dialog->setFigures(many(0));
+        m_dialog->resize(500, 300);
+        figures()->topLevelItem(0)->setExpanded(false);
+        QTreeWidgetItem *selected = figures()->topLevelItem(2)->child(4);
+        figures()->setCurrentItem(selected);
+        figures()->verticalScrollBar()->setValue(9);
+        QList<DiagnosticFigure> later = many(1);
+        later.removeAt(25); // below the selected one, in its group
+        m_dialog->setFigures(later);
+        QCOMPARE(figures()->selectedItems(), QList{selected});
+        QCOMPARE(selected->text(1), QStringLiteral("25"));
+        QCOMPARE(figures()->topLevelItem(2)->childCount(), 9);
+        QVERIFY(!figures()->topLevelItem(0)->isExpanded());
+        QCOMPARE(figures()->verticalScrollBar()->value(), 9);
+    }
+
+    void selectedFiguresAreCopied()
+    {
+        m_dialog->setFigures(many(0));
+        figures()->setFocus();
+        figures()->setCurrentItem(figures()->topLevelItem(0)->child(9));
+        QTest::keyClick(figures(), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(figures(), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(figures(), Qt::Key_C, Qt::ControlModifier);
+        QCOMPARE(QApplication::clipboard()->text(),
+                 QStringLiteral("Figure 9\t9\tfigure_9\nGroup 1\nFigure 10\t10\tfigure_10\n"));
+    }
+
+    void verifyIsBusyUntilItsOutcome()
+    {
+        QSignalSpy verify(m_dialog.get(), &DiagnosticsDialog::verifyRequested);
+        const auto *busy = m_dialog->findChild<QProgressBar *>();
+        const auto *findings = m_dialog->findChild<QPlainTextEdit *>();
+        QVERIFY(!busy->isVisible());
+        const QString idleText = visibleText(*m_dialog, "outcomeLabel");
+        click("verifyButton");
+        click("verifyButton"); // nothing: it runs
+        QCOMPARE(verify.size(), 1);
+        QVERIFY(busy->isVisible());
+        QVERIFY(areDistinct({idleText, visibleText(*m_dialog, "outcomeLabel")}));
+        m_dialog->setVerified({false,
+                               QStringLiteral("Two findings."),
+                               {QStringLiteral("Rule 1: a"), QStringLiteral("Rule 2: b")}});
+        QVERIFY(!busy->isVisible());
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("Two findings."));
+        QVERIFY(findings->isVisible());
+        QCOMPARE(findings->toPlainText(), QStringLiteral("Rule 1: a\nRule 2: b"));
+        click("verifyButton");
+        QVERIFY(!findings->isVisible());
+        m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
+        QVERIFY(!findings->isVisible());
+    }
+
+    void anErrorEndsTheWaitAndIsSaid()
+    {
+        const auto *line = m_dialog->findChild<MessageLine *>();
+        const QString idleText = visibleText(*m_dialog, "outcomeLabel");
+        click("verifyButton");
+        m_dialog->showError(QStringLiteral("It cannot be read."));
+        QVERIFY(!m_dialog->findChild<QProgressBar *>()->isVisible());
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), idleText);
+        QVERIFY(button("verifyButton")->isEnabled());
+        QVERIFY(line->isVisible());
+        click("refreshButton");
+        QVERIFY(!line->isVisible());
+    }
+
+    void anErrorOfARefreshLeavesTheOutcome()
+    {
+        click("verifyButton");
+        m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
+        click("refreshButton");
+        m_dialog->showError(QStringLiteral("It cannot be read."));
+        QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
+    }
+
+    void theReportGoesWhereThePersonSays()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("mine.txt"));
+        QSignalSpy save(m_dialog.get(), &DiagnosticsDialog::saveReportRequested);
+        click("saveReportButton");
+        auto *choice = m_dialog->findChild<QFileDialog *>();
+        WAIT_VERIFY(choice && choice->isVisible());
+        const QString suggested = choice->selectedFiles().value(0);
+        QVERIFY2(QFileInfo(suggested).fileName().startsWith(QStringLiteral("daybook-report-")) &&
+                     suggested.endsWith(QStringLiteral(".txt")),
+                 qPrintable(suggested));
+        auto *name = choice->findChild<QLineEdit *>();
+        name->setText(path);
+        QTest::keyClick(name, Qt::Key_Return);
+        WAIT_COMPARE(save.size(), 1);
+        QCOMPARE(save.first().first().toString(), path);
+        m_dialog->reportSaved(path);
+        VERIFY_CONTAINS(visibleText(*m_dialog, "savedLabel"), QDir::toNativeSeparators(path));
+    }
+
+    void everyControlHasANameAndAKeyOfItsOwn()
+    {
+        m_dialog->setVerified({false, QStringLiteral("One."), {QStringLiteral("Rule 1: a")}});
+        QSet<QString> keys;
+        for (QWidget *widget : m_dialog->findChildren<QWidget *>()) {
+            if (!(widget->focusPolicy() & Qt::TabFocus) || qobject_cast<QScrollBar *>(widget))
+                continue;
+            QAccessibleInterface *interface = QAccessible::queryAccessibleInterface(widget);
+            QVERIFY2(interface && !interface->text(QAccessible::Name).isEmpty(),
+                     widget->metaObject()->className());
+            if (const auto *control = qobject_cast<QPushButton *>(widget))
+                keys.insert(QKeySequence::mnemonic(control->text()).toString());
+        }
+        QCOMPARE(keys.size(), 4);
+        QVERIFY(!keys.contains(QString()));
+    }
+
+private:
+    /// Three groups of ten figures.
+    static QList<DiagnosticFigure> many(int more)
+    {
+        QList<DiagnosticFigure> figures;
+        for (int i = 0; i < 30; ++i)
+            figures.append({QStringLiteral("Group %1").arg(i / 10), QStringLiteral("Figure %1").arg(i),
+                            QString::number(i + more), QStringLiteral("figure_%1").arg(i)});
+        return figures;
+    }
+    QTreeWidget *figures() const { return m_dialog->findChild<QTreeWidget *>(); }
+    QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }
+    void click(const char *name) const { QTest::mouseClick(button(name), Qt::LeftButton); }
+
+    std::unique_ptr<DiagnosticsDialog> m_dialog;
+    std::unique_ptr<QSignalSpy> m_asked;
+};
+
+DAYBOOK_TEST(TestDiagnosticsDialog)
+
+} // namespace daybook::tst_diagnosticsdialog
+
+#include "tst_diagnosticsdialog.moc"

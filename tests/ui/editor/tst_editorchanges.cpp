@@ -1,0 +1,103 @@
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "ui/editor/categoryedit.h"
+#include "ui/editor/entryeditdialog.h"
+#include "ui/editor/valueedit.h"
+
+#include <QCompleter>
+#include <QDateTimeEdit>
+#include <QDialogButtonBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace daybook::tst_editorchanges {
+
+using namespace Qt::StringLiterals;
+
+class TestEditorChanges : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_initial = {*DecimalValue::fromThousandths(1000),
+                     *RecordedAt::fromRfc3339("2026-06-15T09:00:30.250+01:00"), u" Glucose "_s,
+                     u"first\r\nsecond"_s};
+        Entry entry;
+        entry.fields = m_initial;
+        m_saved = {};
+        m_editor = std::make_unique<EntryEditor>(entry, QStringList{u"Weight"_s}, m_clock);
+        connect(m_editor.get(), &EntryEditor::saveRequested, this,
+                [this](const EntryEdit &edit) { m_saved = edit.fields; });
+        QVERIFY(!m_editor->isBegun());
+    }
+
+    void cleanup() { m_editor.reset(); }
+
+    void savesSuggestedCategory()
+    {
+        auto *category = m_editor->findChild<CategoryEdit *>();
+        m_editor->show();
+        m_editor->activateWindow();
+        category->setFocus(); // QLineEdit connects to its completer when it receives focus.
+        WAIT_VERIFY(category->hasFocus());
+        Q_EMIT category->completer()->activated(u"Weight"_s);
+        QCOMPARE(category->text(), u"Weight"_s);
+        save();
+        QCOMPARE(m_saved.category, u"Weight"_s);
+        QVERIFY(m_editor->isBegun());
+    }
+
+    void detectsChangeWithoutTyping_data()
+    {
+        QTest::addColumn<QByteArray>("field");
+        for (const char *field : {"value", "time", "category", "note"})
+            QTest::newRow(field) << QByteArray(field);
+    }
+
+    void detectsChangeWithoutTyping()
+    {
+        QFETCH(QByteArray, field);
+        if (field == "value")
+            m_editor->findChild<ValueEdit *>()->setText(u"2"_s);
+        else if (field == "time")
+            m_editor->findChild<QDateTimeEdit *>()->setTime(QTime(10, 0));
+        else if (field == "category")
+            m_editor->findChild<CategoryEdit *>()->setText(u"Weight"_s);
+        else
+            m_editor->findChild<QPlainTextEdit *>()->setPlainText(u"changed"_s);
+        QVERIFY(m_editor->isBegun());
+        save();
+        QCOMPARE(m_saved.value != m_initial.value, field == "value");
+        QCOMPARE(m_saved.recordedAt != m_initial.recordedAt, field == "time");
+        QCOMPARE(m_saved.category != m_initial.category, field == "category");
+        QCOMPARE(m_saved.note != m_initial.note, field == "note");
+    }
+
+    void revertedTypingKeepsOriginalText()
+    {
+        auto *category = m_editor->findChild<CategoryEdit *>();
+        for (QWidget *field : QWidgetList{category, m_editor->findChild<QPlainTextEdit *>()}) {
+            QTest::keyClick(field, Qt::Key_X);
+            QTest::keyClick(field, Qt::Key_Backspace);
+        }
+        QVERIFY(!m_editor->isBegun());
+        save();
+        QVERIFY(m_saved == m_initial);
+    }
+
+private:
+    void save() { m_editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click(); }
+
+    FakeClock m_clock;
+    EntryFields m_initial;
+    EntryFields m_saved;
+    std::unique_ptr<EntryEditor> m_editor;
+};
+
+DAYBOOK_TEST(TestEditorChanges)
+
+} // namespace daybook::tst_editorchanges
+
+#include "tst_editorchanges.moc"

@@ -1,0 +1,363 @@
+#include "ui/editor/quickentrybar.h"
+
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/editor/timestampedit.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QAbstractItemView>
+#include <QClipboard>
+#include <QCompleter>
+#include <QDateTimeEdit>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+
+namespace daybook::tst_quickentrybar {
+
+using namespace std::chrono_literals;
+
+class TestQuickEntry : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("TZ", "UTC");
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+        qRegisterMetaType<EntryFields>();
+    }
+
+    void init()
+    {
+        m_row = std::make_unique<QuickEntry>(m_clock);
+        m_row->setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Glucose")});
+        m_saved = std::make_unique<QSignalSpy>(m_row.get(), &QuickEntry::saveRequested);
+        m_row->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_row.get()));
+        value()->setFocus();
+    }
+
+    void cleanup()
+    {
+        m_saved.reset();
+        m_row.reset();
+    }
+
+    void isFilledInAndSavedByKeyboardAlone()
+    {
+        QTest::keyClicks(value(), QStringLiteral("72.5"));
+        press(Qt::Key_Tab);
+        QTest::keyClicks(focused(), QStringLiteral("Mood ")); // which would look like "Mood" everywhere
+        press(Qt::Key_Tab);
+        QVERIFY(m_row->findChild<QDateTimeEdit *>()->hasFocus());
+        note()->setFocus();
+        QTest::keyClicks(note(), QStringLiteral("  after breakfast "));
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        const EntryFields fields = saved();
+        QCOMPARE(fields.value.thousandths(), 72'500);
+        QCOMPARE(fields.category, QStringLiteral("Mood"));
+        QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
+        QVERIFY(fields.recordedAt == recordedHere(m_clock.now()));
+    }
+
+    void enterSavesFromEveryField()
+    {
+        value()->setText(QStringLiteral("1"));
+        const QList<QWidget *> fields{value(), category(), m_row->findChild<QDateTimeEdit *>(), note()};
+        for (QWidget *field : fields)
+            QTest::keyClick(field, Qt::Key_Enter);
+        QCOMPARE(m_saved->size(), fields.size());
+    }
+
+    void whatWasTypedStaysUntilSuccess()
+    {
+        value()->setText(QStringLiteral("5"));
+        category()->setText(QStringLiteral("Glucose"));
+        note()->setText(QStringLiteral("fasting"));
+        note()->setFocus();
+        press(Qt::Key_Return);
+        m_row->showError(QStringLiteral("The disk is full."));
+        QVERIFY(error()->isVisible());
+        QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
+        QCOMPARE(value()->text() + category()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
+        QVERIFY(note()->hasFocus());
+
+        m_row->clear();
+        QVERIFY(!error()->isVisible());
+        QCOMPARE(value()->text() + category()->text() + note()->text(), QString());
+        QVERIFY(value()->hasFocus());
+    }
+
+    void whatCannotBeKeptIsToldInWords_data()
+    {
+        QTest::addColumn<QString>("typedValue");
+        QTest::addColumn<QString>("typedCategory");
+        QTest::addColumn<QString>("typedNote");
+        QTest::addColumn<QString>("focusedField");
+        QTest::addColumn<QStringList>("parts");
+        const QString one = QStringLiteral("1");
+        QTest::newRow("nothing") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
+                                 << QStringList{};
+        QTest::newRow("no number") << QStringLiteral("abc") << QString() << QString()
+                                   << QStringLiteral("quickEntryValue") << QStringList{QStringLiteral("abc")};
+        QTest::newRow("four decimals")
+            << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringList{QStringLiteral("1.2345"), QStringLiteral("3")};
+        QTest::newRow("too large") << QStringLiteral("1000000000000") << QString() << QString()
+                                   << QStringLiteral("quickEntryValue")
+                                   << QStringList{QStringLiteral("999,999,999,999.999")};
+        QTest::newRow("long category")
+            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryCategory")
+            << QStringList{QStringLiteral("65"), QStringLiteral("64")};
+        QTest::newRow("long note") << one << QString() << QString(2001, u'n')
+                                   << QStringLiteral("quickEntryNote")
+                                   << QStringList{QStringLiteral("2001"), QStringLiteral("2000")};
+    }
+
+    void whatCannotBeKeptIsToldInWords()
+    {
+        QFETCH(QString, typedValue);
+        QFETCH(QString, typedCategory);
+        QFETCH(QString, typedNote);
+        QFETCH(QStringList, parts);
+        value()->setText(typedValue);
+        category()->setText(typedCategory);
+        note()->setText(typedNote);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        QVERIFY(error()->isVisible());
+        QTEST(focused()->objectName(), "focusedField");
+        QVERIFY(!error()->text().isEmpty());
+        for (const QString &part : parts)
+            VERIFY_CONTAINS(error()->text(), part);
+        if (typedValue.isEmpty()) // no limit was exceeded
+            QCOMPARE(numbersIn(error()->text()), QString());
+        QCOMPARE(value()->text(), typedValue);
+        QCOMPARE(category()->text(), typedCategory);
+        QCOMPARE(note()->text(), typedNote);
+    }
+
+    void limitsAreInCodePoints()
+    {
+        value()->setText(QStringLiteral("1"));
+        category()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+    }
+
+    void pastedTextIsCleaned()
+    {
+        value()->setText(QStringLiteral(" 1 "));
+        QString pasted = QStringLiteral("a");
+        pasted += QChar(0);
+        pasted += QChar(0xD800);
+        pasted += QStringLiteral("b😀");
+        note()->setText(pasted);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().note, QStringLiteral("ab😀"));
+    }
+
+    void anOfferedCategoryIsTakenOnlyWhenChosen()
+    {
+        value()->setText(QStringLiteral("1"));
+        category()->setFocus();
+        QTest::keyClicks(category(), QStringLiteral("weig"));
+        QWidget *popup = category()->completer()->popup();
+        WAIT_VERIFY(popup->isVisible());
+        QTest::keyClick(popup, Qt::Key_Return); // as it is
+        WAIT_COMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().category, QStringLiteral("weig"));
+
+        category()->clear();
+        QTest::keyClicks(category(), QStringLiteral("weig"));
+        WAIT_VERIFY(popup->isVisible());
+        QTest::keyClick(popup, Qt::Key_Down);
+        QTest::keyClick(popup, Qt::Key_Return); // takes the offer
+        QCOMPARE(category()->text(), QStringLiteral("Weight (kg)"));
+        QCOMPARE(m_saved->size(), 1);
+        QTest::keyClick(category(), Qt::Key_Return);
+        QCOMPARE(saved().category, QStringLiteral("Weight (kg)"));
+    }
+
+    void theTimeFollowsTheClockUntilTouched()
+    {
+        value()->setText(QStringLiteral("1"));
+        m_clock.advance(90s);
+        press(Qt::Key_Return);
+        QVERIFY(saved().recordedAt == recordedHere(m_clock.now()));
+
+        auto *time = m_row->findChild<QDateTimeEdit *>();
+        time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), utcZone));
+        m_clock.advance(1h);
+        press(Qt::Key_Return);
+        QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
+
+        m_row->clear();
+        value()->setText(QStringLiteral("1"));
+        press(Qt::Key_Return);
+        QVERIFY(saved().recordedAt == recordedHere(m_clock.now()));
+    }
+
+    void theClockDoesNotOverwriteHalfATime()
+    {
+        const auto text = [](const TimeEdit &edit) { return edit.findChild<QDateTimeEdit *>()->text(); };
+        m_clock.advance(std::chrono::ceil<std::chrono::minutes>(m_clock.now() + 1ms) - m_clock.now() - 50ms);
+        TimeEdit typedIn(m_clock);
+        TimeEdit untouched(m_clock);
+        typedIn.followClock();
+        untouched.followClock(); // its clock strikes after that of the other
+        auto *field = typedIn.findChild<QLineEdit *>();
+        QTest::keyClick(field, Qt::Key_End);
+        QTest::keyClick(field, Qt::Key_Backspace);
+        const QString half = text(typedIn);
+        const QString before = text(untouched);
+        QVERIFY(half != before);
+        m_clock.advance(1s);
+        WAIT_VERIFY(text(untouched) != before);
+        QCOMPARE(text(typedIn), half);
+    }
+
+    void theLastDayIsWholeEverywhere() // and the field wide enough for each time of a day
+    {
+        qputenv("TZ", "Asia/Seoul");
+        const TimeEdit time(m_clock);
+        qputenv("TZ", "UTC");
+        auto *edit = time.findChild<QDateTimeEdit *>();
+        edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));
+        QCOMPARE(edit->time(), QTime(23, 59));
+    }
+
+    void aValueWithTwoReadingsIsAskedAbout_data()
+    {
+        QTest::addColumn<int>("tabs");
+        QTest::addColumn<qint64>("thousandths");
+        QTest::newRow("grouped") << 1 << qint64(1'234'000);
+        QTest::newRow("decimals") << 2 << qint64(1234);
+    }
+
+    void aValueWithTwoReadingsIsAskedAbout()
+    {
+        QFETCH(int, tabs);
+        QFETCH(qint64, thousandths);
+        m_row->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        QTest::keyClicks(value(), QStringLiteral("1.234"));
+        press(Qt::Key_Return);
+        press(Qt::Key_Return); // in a hurry
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "1.234", "1234", "1,234");
+        QCOMPARE(suggestions(), (QStringList{QStringLiteral("1234"), QStringLiteral("1,234")}));
+        QVERIFY(value()->hasFocus());
+        for (int i = 0; i < tabs; ++i)
+            press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.thousandths(), thousandths);
+        QVERIFY(!error()->isVisible());
+    }
+
+    void aCommaForAPointIsAskedAbout()
+    {
+        QTest::keyClicks(value(), QStringLiteral("72,4"));
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "72.4");
+        QCOMPARE(suggestions(), QStringList{QStringLiteral("72.4")});
+        press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.thousandths(), 72'400);
+    }
+
+    void aUnitIsNoPartOfTheValue_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("meant");
+        QTest::newRow("behind") << QStringLiteral("72.4 kg") << QStringLiteral("72.4");
+        QTest::newRow("currency") << QStringLiteral("€ -12.30") << QStringLiteral("-12.3");
+        QTest::newRow("sign before the currency") << QStringLiteral("-$5") << QString();
+        QTest::newRow("two numbers") << QStringLiteral("5 ft 11") << QString();
+        QTest::newRow("only a unit") << QStringLiteral("kg") << QString();
+    }
+
+    void aUnitIsNoPartOfTheValue()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, meant);
+        value()->setText(typed);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        if (meant.isEmpty()) {
+            VERIFY_CONTAINS(error()->text(), typed);
+            QCOMPARE(suggestions(), QStringList());
+            return;
+        }
+        VERIFY_CONTAINS(error()->text(), meant);
+        QCOMPARE(suggestions(), QStringList{meant});
+        press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.toUserText(QLocale::c()), meant);
+    }
+
+    void escapeTakesTheMessageAway()
+    {
+        press(Qt::Key_Return);
+        QVERIFY(error()->isVisible());
+        press(Qt::Key_Escape);
+        QVERIFY(!error()->isVisible());
+    }
+
+    void linesOfAPastedNoteAreKept()
+    {
+        value()->setText(QStringLiteral("1"));
+        QGuiApplication::clipboard()->setText(QStringLiteral("one\ntwo"));
+        note()->setFocus();
+        note()->paste();
+        press(Qt::Key_Return);
+        QCOMPARE(saved().note, QStringLiteral("one\ntwo"));
+    }
+
+    void typedDecimalsFollowTheLocale()
+    {
+        m_row->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        value()->setText(QStringLiteral("93,5"));
+        press(Qt::Key_Return);
+        QCOMPARE(saved().value.thousandths(), 93'500);
+    }
+
+private:
+    QLineEdit *line(const char *name) const
+    {
+        return m_row->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
+    }
+    QLineEdit *value() const { return line("Value"); }
+    QLineEdit *category() const { return line("Category"); }
+    QLineEdit *note() const { return line("Note"); }
+    MessageLine *error() const { return m_row->findChild<MessageLine *>(); }
+    QStringList suggestions() const
+    {
+        QStringList values;
+        for (const QPushButton *button : visibleChildren<QPushButton>(*error()))
+            values << button->text();
+        return values;
+    }
+    QWidget *focused() const { return m_row->window()->focusWidget(); }
+    void press(Qt::Key key) { QTest::keyClick(focused(), key); }
+    EntryFields saved() const { return m_saved->last().first().value<EntryFields>(); }
+
+    FakeClock m_clock;
+    std::unique_ptr<QuickEntry> m_row;
+    std::unique_ptr<QSignalSpy> m_saved;
+};
+
+DAYBOOK_TEST(TestQuickEntry)
+
+} // namespace daybook::tst_quickentrybar
+
+#include "tst_quickentrybar.moc"

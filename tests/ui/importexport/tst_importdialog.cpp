@@ -1,0 +1,290 @@
+#include "ui/importexport/importdialog.h"
+
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/importexport/importexportcontroller.h"
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/savefiledialog.h"
+
+#include <QAbstractButton>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDragEnterEvent>
+#include <QFile>
+#include <QFileDialog>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QMimeData>
+#include <QProgressBar>
+#include <QProgressDialog>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTabWidget>
+#include <QTemporaryDir>
+#include <QTreeWidget>
+
+namespace daybook::tst_importdialog {
+
+/// The dialog as somebody uses it who types and clicks, and those around it.
+class TestImportDialog : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void init()
+    {
+        m_dialog = std::make_unique<ImportDialog>(QStringLiteral("/tmp/bank.csv"),
+                                                  QStringList{QStringLiteral("Food")});
+        m_asked.clear();
+        connect(m_dialog.get(), &ImportDialog::importRequested, this,
+                [this](const ImportRequest &request) { m_asked.append(request); });
+        m_stops = std::make_unique<QSignalSpy>(m_dialog.get(), &ImportDialog::stopRequested);
+        m_dialog->show();
+        m_dialog->look();
+    }
+    void cleanup() { m_dialog.reset(); }
+
+    void looksFirstAndWritesWhenTold()
+    {
+        QCOMPARE(m_asked.size(), 1);
+        QVERIFY(!m_asked.first().writes && m_asked.first().skipsKnown);
+        QVERIFY(!button("import")->isEnabled());
+        m_dialog->setReport(report(812, 3));
+        const QString preview = summary();
+        QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
+        QCOMPARE(choice("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
+        VERIFY_CONTAINS(choice("valueColumnCombo")->currentText(), "2", "Amount");
+        QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
+        QTest::mouseClick(button("import"), Qt::LeftButton);
+        QVERIFY(m_asked.last().writes);
+        QCOMPARE(m_asked.last().rules, report(0, 0).rules); // just as it was shown
+        QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
+        m_dialog->setReport(report(7, 0)); // of the last look, which was on its way
+        QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
+        m_dialog->setProgress(400, 0.5);
+        QCOMPARE(numbersIn(summary()), QStringLiteral("400"));
+        QCOMPARE(m_dialog->findChild<QProgressBar *>()->value() * 2,
+                 m_dialog->findChild<QProgressBar *>()->maximum());
+        m_dialog->setReport(written(report(812, 3)));
+        QVERIFY(m_dialog->isDone());
+        QCOMPARE(numbersIn(summary()), QStringLiteral("812 3"));
+        QVERIFY(summary() != preview);
+        QVERIFY(!button("import")->isVisible());
+        QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Return);
+        QVERIFY(!m_dialog->isVisible());
+        QCOMPARE(m_stops->size(), 0); // an export may be under way by now
+    }
+
+    void aRuleThatIsChangedHolds()
+    {
+        m_dialog->setReport(report(2, 0));
+        pick("dateOrderCombo", int(DateOrder::MonthFirst));
+        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
+        QVERIFY(!m_asked.last().rules.decimalPoint); // is for the file to tell
+        pick("noteColumnCombo", 0);
+        QCOMPARE(m_asked.last().rules.columnOf(CsvPurpose::Note), 0);
+        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
+        QTest::keyClicks(m_dialog->findChild<QLineEdit *>(), QStringLiteral("Rent"));
+        QCOMPARE(m_asked.last().rules.category, QStringLiteral("Rent"));
+        button("skipKnownCheckBox")->click();
+        QVERIFY(!m_asked.last().skipsKnown);
+        pick("separatorCombo", QChar(u'\t')); // then all columns are others
+        QCOMPARE(m_asked.last().rules.separator, QLatin1Char('\t'));
+        QVERIFY(!m_asked.last().rules.column(CsvPurpose::Note));
+        m_dialog->setReport(report(2, 0));
+        pick("dateOrderCombo", int(DateOrder::MonthFirst));
+        QTest::mouseClick(button("import"), Qt::LeftButton); // before the answer is there
+        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
+        QVERIFY(m_asked.last().writes);
+    }
+
+    void asksWhatTheFileDoesNotTell()
+    {
+        ImportReport open = report(0, 0);
+        open.rules.dateOrder.reset();
+        open.doubtfulDate = QStringLiteral("03/04/2026");
+        m_dialog->setReport(open);
+        VERIFY_CONTAINS(m_dialog->findChild<MessageLine *>()->text(), open.doubtfulDate);
+        QCOMPARE(choice("dateOrderCombo")->currentIndex(), -1);
+        QVERIFY(!button("import")->isEnabled());
+        m_dialog->setReport(report(2, 0));
+        QVERIFY(button("import")->isEnabled());
+        QVERIFY(!m_dialog->findChild<MessageLine *>()->isVisible());
+    }
+
+    void badRowsCanBeCopied()
+    {
+        m_dialog->setReport(report(0, 1));
+        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(1)), QStringLiteral("1"));
+        QCOMPARE(list(1)->topLevelItem(0)->text(0), QStringLiteral("5"));
+        button("copyButton")->click();
+        const QString reason = list(1)->topLevelItem(0)->text(1);
+        QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("5\t%1\t31/02/2026\n").arg(reason));
+        ImportReport invalidValue = report(0, 1);
+        invalidValue.badRows.first().why = ErrorKind::InvalidValue;
+        m_dialog->setReport(invalidValue);
+        QVERIFY(areDistinct({reason, list(1)->topLevelItem(0)->text(1)}));
+    }
+
+    void stoppingKeepsWhatIsThere()
+    {
+        m_dialog->setReport(report(812, 0));
+        button("import")->click();
+        QTest::keyClick(m_dialog.get(), Qt::Key_Escape);
+        QCOMPARE(m_stops->size(), 1);
+        QVERIFY(m_dialog->isVisible());
+        ImportReport partly = written(report(300, 0));
+        partly.error = Error{ErrorKind::DiskFull, {}};
+        m_dialog->setReport(partly);
+        QVERIFY(m_dialog->isDone());
+        QCOMPARE(numbersIn(summary()), QStringLiteral("300"));
+        // The generic message would claim that nothing was saved.
+        QVERIFY(areDistinct({m_dialog->findChild<MessageLine *>()->text(), errorText(*partly.error)}));
+    }
+
+    void fitsASmallScreen()
+    {
+        m_dialog->setReport(report(812, 3));
+        m_dialog->resize(1, 1);
+        QVERIFY2(m_dialog->height() <= 440, qPrintable(QString::number(m_dialog->height())));
+        QVERIFY2(m_dialog->width() <= 620, qPrintable(QString::number(m_dialog->width())));
+    }
+
+    /// Desktops that ask by themselves do so about the name as it was typed.
+    void anotherFileIsReplacedOnlyIfAgreed()
+    {
+        QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("daybook-ana.csv"));
+        QStringList chosen;
+        askForNewFile(m_dialog.get(), QStringLiteral("Export"), {QStringLiteral("Table (*.csv)")},
+                      QStringLiteral("daybook-ana"), [&chosen](const QString &name) { chosen += name; });
+        auto *choice = m_dialog->findChild<QFileDialog *>();
+        QCOMPARE(QFileInfo(choice->selectedFiles().value(0)).fileName(), QStringLiteral("daybook-ana.csv"));
+        Q_EMIT choice->fileSelected(path);
+        QCOMPARE(chosen, QStringList{path});
+        QVERIFY(QFile(path).open(QIODevice::WriteOnly));
+        Q_EMIT choice->fileSelected(path);
+        QCOMPARE(chosen.size(), 1);
+        auto *question = m_dialog->findChild<QMessageBox *>();
+        QVERIFY(question->text().contains(QStringLiteral("daybook-ana.csv")));
+        button("replaceButton")->click();
+        QCOMPARE(chosen.size(), 2);
+    }
+
+    void anExportTellsHowItEnded()
+    {
+        QWidget window;
+        FileDialogs dialogs(&window);
+        QSignalSpy done(&dialogs, &FileDialogs::done);
+        QSignalSpy failed(&dialogs, &FileDialogs::failed);
+        QSignalSpy requested(&dialogs, &FileDialogs::exportRequested);
+        QSignalSpy stopped(&dialogs, &FileDialogs::stopRequested);
+        dialogs.askForExport(QStringLiteral("ana"));
+        Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
+        QCOMPARE(requested.size(), 1);
+        dialogs.exported(1200, QStringLiteral("/no/such/a.csv"));
+        VERIFY_CONTAINS(done.first().first().toString(), "1,200", "/no/such/a.csv");
+        dialogs.exportFailed({ErrorKind::Stale, {}});
+        QCOMPARE(failed.size(), 0);
+        dialogs.exportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
+        QCOMPARE(failed.size(), 1);
+        QCOMPARE(stopped.size(), 0);
+    }
+
+    void aFileThatIsDroppedIsImported()
+    {
+        QWidget window;
+        FileDialogs dialogs(&window);
+        QMimeData dragged;
+        for (const auto &[url, isFile] :
+             {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
+            dragged.setUrls({QUrl(QString::fromLatin1(url))});
+            // Newer Qt versions deprecate the QPoint overload, and Qt 6.4 has no other.
+            const std::conditional_t<(QT_VERSION >= QT_VERSION_CHECK(6, 12, 0)), QPointF, QPoint> position;
+            QDragEnterEvent enter(position, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            QCoreApplication::sendEvent(&window, &enter);
+            QCOMPARE(enter.isAccepted(), isFile);
+            QDropEvent drop({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            QCoreApplication::sendEvent(&window, &drop);
+            QCOMPARE(window.findChild<ImportDialog *>() != nullptr, isFile);
+        }
+    }
+
+    void theNextFileTakesThePlaceOfOneThatIsDone()
+    {
+        QWidget window;
+        FileDialogs dialogs(&window);
+        QSignalSpy asked(&dialogs, &FileDialogs::importRequested);
+        const auto look = [&] {
+            dialogs.importFrom(QStringLiteral("/tmp/a.csv"));
+            dialogs.setImportReport(report(1, 0));
+        };
+        look();
+        QCOMPARE(asked.size(), 1);
+        dialogs.importFrom(QStringLiteral("/tmp/b.csv"));
+        QCOMPARE(asked.size(), 1); // the first one waits for an answer
+        dialogs.askForImport();
+        QVERIFY(!window.findChild<QFileDialog *>());
+        window.findChild<QPushButton *>(QStringLiteral("import"))->click();
+        dialogs.setImportReport(written(report(1, 0)));
+        QCOMPARE(asked.size(), 2);
+        look();
+        QCOMPARE(asked.size(), 3);
+        QCOMPARE(asked.last().first().value<ImportRequest>().path, QStringLiteral("/tmp/a.csv"));
+    }
+
+private:
+    static ImportReport report(qint64 added, qint64 bad)
+    {
+        ImportReport made;
+        made.rules = {TextEncoding::Utf8, QChar(u';'),         {1, 0, noColumn, noColumn, noColumn, noColumn},
+                      QChar(u','),        DateOrder::DayFirst, {}};
+        made.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
+        made.added = added;
+        made.bad = bad;
+        if (bad > 0)
+            made.badRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
+        if (added > 0)
+            made.first = {
+                {*DecimalValue::fromThousandths(45'850), recordedHere(fromEpochMilliseconds(0)), {}, {}}};
+        return made;
+    }
+    static ImportReport written(ImportReport report)
+    {
+        report.isWritten = true;
+        return report;
+    }
+    QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }
+    QComboBox *choice(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
+    /// By keys, as somebody does without a mouse.
+    void pick(const char *name, const QVariant &data) const
+    {
+        QComboBox *box = choice(name);
+        box->setFocus();
+        const int wanted = box->findData(data);
+        QVERIFY2(wanted >= 0, name);
+        while (box->currentIndex() != wanted)
+            QTest::keyClick(box, box->currentIndex() < wanted ? Qt::Key_Down : Qt::Key_Up);
+    }
+    QTreeWidget *list(int tab) const
+    {
+        return qobject_cast<QTreeWidget *>(m_dialog->findChild<QTabWidget *>()->widget(tab));
+    }
+    QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_dialog, name); }
+
+    std::unique_ptr<ImportDialog> m_dialog;
+    QList<ImportRequest> m_asked;
+    std::unique_ptr<QSignalSpy> m_stops;
+};
+
+DAYBOOK_TEST(TestImportDialog)
+
+} // namespace daybook::tst_importdialog
+
+#include "tst_importdialog.moc"

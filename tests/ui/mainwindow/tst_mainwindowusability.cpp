@@ -1,0 +1,110 @@
+#include "tests/support/testing.h"
+#include "tests/ui/windowfixture.h"
+
+#include <QMenu>
+#include <QMenuBar>
+#include <QSet>
+#include <QToolBar>
+
+namespace daybook::tst_mainwindowusability {
+
+/// What the main window owes people besides what tst_accessibility finds out: its keys, and its room.
+class TestWindowAccess : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { WindowFixture::prepare(); }
+
+    void init()
+    {
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntries>(30));
+        window().setFacts(m_fixture->everythingAtOnce());
+        QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
+        m_fixture->select(0);
+        window().requestFailed({ErrorKind::StoreBusy, {}});
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void tabGoesTheWayOneReads()
+    {
+        m_fixture->value().setFocus();
+        QPoint last;
+        for (int i = 0; i < 5; ++i) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            const QPoint place = QApplication::focusWidget()->mapTo(&window(), QPoint());
+            QVERIFY2(place.x() > last.x(),
+                     qPrintable(QString::fromLatin1(QApplication::focusWidget()->metaObject()->className())));
+            last = place;
+        }
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QVERIFY(QApplication::focusWidget()->mapTo(&window(), QPoint()).y() > last.y());
+    }
+
+    void everyToolAndEveryKeyStandsInAMenu()
+    {
+        QSet<QAction *> inMenus;
+        for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>()) {
+            const QList<QAction *> actions = menu->actions();
+            inMenus += QSet<QAction *>(actions.begin(), actions.end());
+        }
+        const QList<QAction *> tools = window().findChild<QToolBar *>()->actions();
+        for (QAction *action : window().findChildren<QAction *>()) {
+            const bool isTool = tools.contains(action) && !action->text().isEmpty();
+            if (isTool || !action->shortcut().isEmpty())
+                QVERIFY2(inMenus.contains(action), qPrintable(action->text()));
+        }
+    }
+
+    void noTwoActionsHaveTheSameKeys()
+    {
+        QSet<QString> keys;
+        for (const QAction *action : window().findChildren<QAction *>()) {
+            const QString shortcut = action->shortcut().toString();
+            if (shortcut.isEmpty())
+                continue;
+            QVERIFY2(!keys.contains(shortcut), qPrintable(shortcut));
+            keys.insert(shortcut);
+        }
+        QVERIFY(keys.size() > 15);
+    }
+
+    void theMenuKeyOpensWhatCanBeDoneWithAnEntry()
+    {
+        const QList<QAction *> offered = m_fixture->table().actions();
+        for (const char *each :
+             {"editAction", "removeAction", "retryAction", "discardAction", "copyDetailsAction"})
+            QVERIFY(offered.contains(&m_fixture->action(each)));
+        QCOMPARE(m_fixture->table().contextMenuPolicy(), Qt::ActionsContextMenu);
+    }
+
+    void fitsASmallScreen()
+    {
+        const QSize smallest = window().minimumSizeHint();
+        QVERIFY2(smallest.width() <= 640 && smallest.height() <= 480,
+                 qPrintable(QStringLiteral("%1x%2").arg(smallest.width()).arg(smallest.height())));
+        window().resize(640, 480);
+        QCoreApplication::processEvents();
+        QCOMPARE(window().size(), QSize(640, 480));
+        QVERIFY(m_fixture->table().viewport()->height() > 0);
+    }
+
+    void theToolBarGivesUpItsWordsWhereThereIsNoRoom()
+    {
+        const auto *bar = window().findChild<QToolBar *>();
+        QCOMPARE(bar->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
+        window().resize(640, 480);
+        WAIT_COMPARE(bar->toolButtonStyle(), Qt::ToolButtonIconOnly);
+    }
+
+private:
+    MainWindow &window() const { return m_fixture->window; }
+
+    std::unique_ptr<WindowFixture> m_fixture;
+};
+
+DAYBOOK_TEST(TestWindowAccess)
+
+} // namespace daybook::tst_mainwindowusability
+
+#include "tst_mainwindowusability.moc"

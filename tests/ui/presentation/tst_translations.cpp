@@ -1,0 +1,146 @@
+#include "tests/support/testing.h"
+#include "ui/presentation/translations.h"
+
+#include <QDialogButtonBox>
+#include <QFile>
+#include <QMenu>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QXmlStreamReader>
+
+namespace daybook::tst_translations {
+
+namespace {
+
+struct Message
+{
+    QString context;
+    QString source;
+    QString translation;
+    bool isFinished = false;
+};
+
+QList<Message> koreanMessages()
+{
+    QFile file(QFINDTESTDATA("../../../resources/translations/daybook_ko.ts"));
+    QList<Message> messages;
+    if (!file.open(QIODevice::ReadOnly))
+        return messages;
+    QXmlStreamReader xml(&file);
+    QString context;
+    while (!xml.atEnd()) {
+        if (!xml.readNextStartElement())
+            continue;
+        if (xml.name() == QLatin1StringView("name"))
+            context = xml.readElementText();
+        else if (xml.name() == QLatin1StringView("source"))
+            messages.append({context, xml.readElementText(), {}, false});
+        else if (xml.name() == QLatin1StringView("translation")) {
+            messages.last().isFinished = !xml.attributes().hasAttribute(QStringLiteral("type"));
+            messages.last().translation = xml.readElementText();
+        }
+    }
+    return messages;
+}
+
+Message firstMessageIn(const char *context)
+{
+    for (const Message &message : koreanMessages()) {
+        if (message.context == QLatin1StringView(context))
+            return message;
+    }
+    qFatal("The translation context %s has no messages", context);
+}
+
+/// Sorted: another language has another order.
+QStringList found(const QString &pattern, const QString &text)
+{
+    QStringList all;
+    for (auto each = QRegularExpression(pattern).globalMatch(text); each.hasNext();)
+        all.append(each.next().captured());
+    all.sort();
+    return all;
+}
+
+} // namespace
+
+class TestLanguage : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QVERIFY(koreanMessages().size() > 500); }
+    void cleanup() { applyLanguage(Language::English); }
+
+    void everyTextIsTranslated()
+    {
+        QStringList missing;
+        for (const Message &message : koreanMessages()) {
+            if (!message.isFinished || message.translation.isEmpty())
+                missing << message.context + QStringLiteral(": ") + message.source;
+        }
+        QCOMPARE(missing, QStringList());
+    }
+
+    void noPlaceholderIsLost()
+    {
+        const QString placeholder = QStringLiteral("%(?:L?[1-9]|L?n)");
+        for (const Message &message : koreanMessages())
+            QVERIFY2(found(placeholder, message.source) == found(placeholder, message.translation),
+                     qPrintable(message.source));
+    }
+
+    /// Those of the code are told apart where they meet, so these are, too.
+    void theKeysOfMenusAndFieldsAreTheSame()
+    {
+        for (const Message &message : koreanMessages())
+            QVERIFY2(QKeySequence::mnemonic(message.source) == QKeySequence::mnemonic(message.translation),
+                     qPrintable(message.source));
+    }
+
+    void theWindowIsInTheChosenLanguage()
+    {
+        const Message message = firstMessageIn("Menus");
+        const auto text = [&message] {
+            return QCoreApplication::translate("Menus", qUtf8Printable(message.source));
+        };
+        const QString english = text();
+        QVERIFY(english != message.translation);
+        applyLanguage(Language::Korean);
+        QCOMPARE(text(), message.translation);
+        QCOMPARE(QLocale().dayName(1), QStringLiteral("월요일"));
+        const QDialogButtonBox buttons(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
+        QCOMPARE(buttons.button(QDialogButtonBox::Save)->text(), QStringLiteral("저장"));
+        QCOMPARE(buttons.button(QDialogButtonBox::Cancel)->text(), QStringLiteral("취소"));
+
+        applyLanguage(Language::English);
+        QCOMPARE(text(), english);
+        QCOMPARE(QLocale().dayName(1), QStringLiteral("Monday"));
+    }
+
+    /// Somebody chooses another language because this one says little to them.
+    void theNextLanguageSpeaksForItself()
+    {
+        const Message message = firstMessageIn("Language");
+        QCOMPARE(nextStartText(Language::Korean), message.translation);
+        applyLanguage(Language::Korean);
+        QCOMPARE(nextStartText(Language::English), message.source);
+    }
+
+    void theFirstKnownLanguageOfTheSystemIsTaken()
+    {
+        const auto among = [](const char *names) {
+            return languageAmong(QString::fromLatin1(names).split(QLatin1Char(' ')));
+        };
+        QCOMPARE(among("ko-KR ko en-US"), Language::Korean);
+        QCOMPARE(among("is-IS ko-KR en-US"), Language::Korean);
+        QCOMPARE(among("en-GB ko-KR"), Language::English);
+        QCOMPARE(among("is-IS C"), Language::English);
+    }
+};
+
+DAYBOOK_TEST(TestLanguage)
+
+} // namespace daybook::tst_translations
+
+#include "tst_translations.moc"

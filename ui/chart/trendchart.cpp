@@ -1,0 +1,285 @@
+#include "ui/chart/trendchart.h"
+
+#include "models/items/datetimeformat.h"
+#include "ui/chart/axisticks.h"
+
+#include <QAccessibleWidget>
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace daybook {
+
+namespace {
+
+/// From how far away a click means a point.
+constexpr qreal reach = 16;
+constexpr qreal pointRadius = 3;
+
+QAccessibleInterface *accessibleChart(const QString &, QObject *object)
+{
+    auto *chart = qobject_cast<TrendChart *>(object);
+    return chart ? new QAccessibleWidget(chart, QAccessible::Chart) : nullptr;
+}
+
+Instant startOf(QDate day) { return fromEpochMilliseconds(day.startOfDay().toMSecsSinceEpoch()); }
+QDate dayOf(const TrendPoint &point) { return toUtcDateTime(point.recordedAt.instant).toLocalTime().date(); }
+
+/// The lowest and the highest; there must be one.
+std::pair<DecimalValue, DecimalValue> extremes(const QList<TrendPoint> &points)
+{
+    const auto [lowest, highest] =
+        std::minmax_element(points.begin(), points.end(), [](const TrendPoint &a, const TrendPoint &b) {
+            return a.value.thousandths() < b.value.thousandths();
+        });
+    return {lowest->value, highest->value};
+}
+
+} // namespace
+
+/// Where values and times stand on the widget.
+struct TrendChart::Scale
+{
+    QRectF plot;
+    ValueRange values;
+    QList<DecimalValue> ticks; ///< of the axis of values
+    Instant from;
+    Instant until;
+
+    qreal x(Instant at) const
+    {
+        return plot.left() + plot.width() * static_cast<qreal>((at - from).count()) /
+                                 static_cast<qreal>((until - from).count());
+    }
+    qreal y(DecimalValue value) const
+    {
+        return plot.top() + plot.height() * static_cast<qreal>(values.until - value.thousandths()) /
+                                static_cast<qreal>(values.until - values.from);
+    }
+    QPointF of(const TrendPoint &point) const { return {x(point.recordedAt.instant), y(point.value)}; }
+};
+
+TrendChart::TrendChart(QWidget *parent) : QWidget(parent)
+{
+    QAccessible::installFactory(accessibleChart); // a second time does nothing
+    setFocusPolicy(Qt::StrongFocus);
+    setMouseTracking(true);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+}
+
+QSize TrendChart::sizeHint() const { return {fontMetrics().height() * 20, fontMetrics().height() * 9}; }
+QSize TrendChart::minimumSizeHint() const
+{
+    return {fontMetrics().height() * 10, fontMetrics().height() * 5};
+}
+
+void TrendChart::setTrend(const TrendRange &range, const Trend &trend)
+{
+    const auto marked = m_marked < 0 ? std::nullopt : std::optional(m_trend.points[m_marked].key);
+    m_trend = trend;
+    m_longestLine = longestLine(trend.points);
+    if (!trend.points.isEmpty()) {
+        m_from = range.from.value_or(startOf(dayOf(trend.points.first())));
+        m_until = range.until.value_or(startOf(dayOf(trend.points.last()).addDays(1)));
+    }
+    m_marked = -1;
+    mark(marked);
+    tellSummary();
+    update();
+}
+
+void TrendChart::mark(const std::optional<EntryKey> &key)
+{
+    const auto found = std::find_if(m_trend.points.begin(), m_trend.points.end(),
+                                    [&key](const TrendPoint &point) { return point.key == key; });
+    markPoint(found == m_trend.points.end() ? -1 : found - m_trend.points.begin());
+}
+
+void TrendChart::markPoint(qsizetype index)
+{
+    if (std::exchange(m_marked, index) == index)
+        return;
+    tellSummary();
+    update();
+}
+
+void TrendChart::tellSummary()
+{
+    setAccessibleDescription(summary());
+    Q_EMIT summaryChanged();
+}
+
+QString TrendChart::textOf(const TrendPoint &point) const
+{
+    return tr("%1 on %2").arg(point.value.toUserText(locale()), recordedText(point.recordedAt, locale()));
+}
+
+QString TrendChart::summary() const
+{
+    if (m_marked >= 0)
+        return textOf(m_trend.points[m_marked]);
+    if (m_trend.points.isEmpty())
+        return tr("No values");
+    if (m_trend.count == 1)
+        return tr("1 value: %1").arg(textOf(m_trend.points.first()));
+    const auto [lowest, highest] = extremes(m_trend.points);
+    return tr("%1 values, from %2 to %3")
+        .arg(locale().toString(m_trend.count), lowest.toUserText(locale()), highest.toUserText(locale()));
+}
+
+TrendChart::Scale TrendChart::scale() const
+{
+    const QFontMetrics metrics = fontMetrics();
+    const int line = metrics.height();
+    const auto [lowest, highest] = extremes(m_trend.points);
+    const ValueRange values = valueRange(lowest, highest);
+    Scale made{QRectF(rect()).adjusted(line / 2.0, line * 0.75, -line, -line * 1.5), values,
+               valueTicks(values, std::max(3, height() / (line * 2))), m_from, m_until};
+    int widest = 0;
+    for (const DecimalValue tick : made.ticks)
+        widest = std::max(widest, metrics.horizontalAdvance(tick.toUserText(locale())));
+    made.plot.setLeft(made.plot.left() + widest + line / 2.0);
+    return made;
+}
+
+void TrendChart::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.fillRect(rect(), palette().color(QPalette::Base));
+    if (m_trend.points.isEmpty()) {
+        painter.setPen(palette().color(QPalette::PlaceholderText));
+        painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
+                         tr("No values here.\nChoose a longer time or another category."));
+    } else {
+        const Scale shown = scale();
+        paintAxes(painter, shown);
+        paintValues(painter, shown);
+    }
+    painter.setPen(
+        QPen(palette().color(hasFocus() ? QPalette::Highlight : QPalette::Mid), hasFocus() ? 2 : 1));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawRect(QRectF(rect()).adjusted(1, 1, -1, -1));
+}
+
+void TrendChart::paintAxes(QPainter &painter, const Scale &scale) const
+{
+    const QColor line = palette().color(QPalette::Midlight);
+    const QColor words = palette().color(QPalette::PlaceholderText);
+    const QFontMetrics metrics = fontMetrics();
+    const qreal height = metrics.height();
+    for (const DecimalValue tick : scale.ticks) {
+        const qreal y = scale.y(tick);
+        painter.setPen(line);
+        painter.drawLine(QPointF(scale.plot.left(), y), QPointF(scale.plot.right(), y));
+        painter.setPen(words);
+        painter.drawText(QRectF(0, y - height / 2, scale.plot.left() - height / 2, height),
+                         Qt::AlignRight | Qt::AlignVCenter, tick.toUserText(locale()));
+    }
+    const int most =
+        static_cast<int>(scale.plot.width()) / metrics.horizontalAdvance(QStringLiteral("00.00.00"));
+    for (const TimeTick &tick : timeTicks(m_from, m_until, std::max(most, 2), locale())) {
+        const qreal x = scale.x(tick.at);
+        painter.setPen(line);
+        painter.drawLine(QPointF(x, scale.plot.top()), QPointF(x, scale.plot.bottom()));
+        painter.setPen(words);
+        painter.drawText(
+            QRectF(x - scale.plot.width(), scale.plot.bottom() + height / 4, scale.plot.width() * 2, height),
+            Qt::AlignHCenter | Qt::AlignTop, tick.text);
+    }
+}
+
+/// Each value has a dot where there is room for dots, and where no line leads to it.
+void TrendChart::paintValues(QPainter &painter, const Scale &scale) const
+{
+    const QList<TrendPoint> &points = m_trend.points;
+    const auto isJoined = [&](qsizetype i) { // with the one before
+        return i > 0 && i < points.size() &&
+               points[i].recordedAt.instant - points[i - 1].recordedAt.instant <= m_longestLine;
+    };
+    const bool hasRoom = static_cast<qreal>(points.size()) * pointRadius * 3 < scale.plot.width();
+    QList<QLineF> lines;
+    QList<QPointF> dots;
+    for (qsizetype i = 0; i < points.size(); ++i) {
+        if (isJoined(i))
+            lines.append({scale.of(points[i - 1]), scale.of(points[i])});
+        if (hasRoom || (!isJoined(i) && !isJoined(i + 1)))
+            dots.append(scale.of(points[i]));
+    }
+    const QColor color = palette().color(QPalette::Link);
+    painter.setPen(QPen(color, 1.5));
+    painter.drawLines(lines); // one by one: as a single stroke, thousands take half a second
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    for (const QPointF &dot : dots)
+        painter.drawEllipse(dot, pointRadius, pointRadius);
+    if (m_marked < 0)
+        return;
+    painter.setPen(QPen(palette().color(QPalette::Text), 2));
+    painter.setBrush(palette().color(QPalette::Base));
+    painter.drawEllipse(scale.of(points[m_marked]), pointRadius * 1.7, pointRadius * 1.7);
+}
+
+void TrendChart::keyPressEvent(QKeyEvent *event)
+{
+    const qsizetype last = m_trend.points.size() - 1;
+    switch (event->key()) {
+    case Qt::Key_Left: markPoint(m_marked < 0 ? last : std::max<qsizetype>(m_marked - 1, 0)); return;
+    case Qt::Key_Right: markPoint(std::min(m_marked + 1, last)); return;
+    case Qt::Key_Home: markPoint(std::min<qsizetype>(0, last)); return;
+    case Qt::Key_End: markPoint(last); return;
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        if (m_marked >= 0)
+            Q_EMIT chosen(m_trend.points[m_marked].key);
+        return;
+    default: QWidget::keyPressEvent(event);
+    }
+}
+
+/// The nearest one within reach; -1 for none.
+qsizetype TrendChart::pointAt(const QPointF &place) const
+{
+    if (m_trend.points.isEmpty())
+        return -1;
+    const Scale shown = scale();
+    qsizetype nearest = -1;
+    qreal least = reach * reach;
+    for (qsizetype i = 0; i < m_trend.points.size(); ++i) {
+        const QPointF way = shown.of(m_trend.points[i]) - place;
+        if (const qreal distance = QPointF::dotProduct(way, way); distance < least) {
+            nearest = i;
+            least = distance;
+        }
+    }
+    return nearest;
+}
+
+void TrendChart::mouseMoveEvent(QMouseEvent *event)
+{
+    setCursor(pointAt(event->position()) < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
+}
+
+void TrendChart::mousePressEvent(QMouseEvent *event)
+{
+    const qsizetype point = event->button() == Qt::LeftButton ? pointAt(event->position()) : -1;
+    if (point < 0)
+        return;
+    markPoint(point);
+    Q_EMIT chosen(m_trend.points[point].key);
+}
+
+bool TrendChart::event(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const qsizetype point = pointAt(help->pos());
+    QToolTip::showText(help->globalPos(), point < 0 ? QString() : textOf(m_trend.points[point]), this);
+    return true;
+}
+
+} // namespace daybook

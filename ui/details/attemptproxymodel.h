@@ -1,0 +1,23 @@
+#pragma once
+
+#include "sync/core/clock.h"
+
+#include <QIdentityProxyModel>
+
+namespace daybook {
+
+/// The attempt model as people meet it: shapes and words, see attempttext.h. An attempt is two lines.
+class AttemptWords final : public QIdentityProxyModel
+{
+    Q_OBJECT
+
+public:
+    /// \p clock must outlive the model.
+    AttemptWords(const Clock &clock, QObject *parent);
+    QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
+
+private:
+    const Clock &m_clock;
+};
+
+} // namespace daybook

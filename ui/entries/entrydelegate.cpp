@@ -1,0 +1,94 @@
+#include "ui/entries/entrydelegate.h"
+
+#include "models/items/entrytablemodel.h"
+
+#include <QAbstractItemView>
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolTip>
+
+namespace daybook {
+
+namespace {
+
+/// At both sides of a cell, so that a number at the right edge does not touch the text that follows.
+int room(const QFontMetrics &metrics) { return metrics.averageCharWidth() / 2; }
+
+QFont fontOf(int column, const QFont &font)
+{
+    QFont shown = font;
+    shown.setBold(column == EntryTableModel::Value || column == EntryTableModel::Day);
+    return shown;
+}
+
+/// Where the keys are, which is not seen already by the row being selected.
+bool isCurrent(const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
+    return view && view->hasFocus() && view->currentIndex().row() == index.row() &&
+           !option.state.testFlag(QStyle::State_Selected);
+}
+
+bool startsDay(const QModelIndex &index) { return index.data(EntryTableModel::DayStartRole).toBool(); }
+
+} // namespace
+
+int EntryDelegate::widthFor(const QString &text, int column, const QFont &font)
+{
+    const QFontMetrics metrics(fontOf(column, font));
+    return metrics.horizontalAdvance(text) + 3 * room(QFontMetrics(font)) + metrics.averageCharWidth();
+}
+
+void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+{
+    QStyledItemDelegate::initStyleOption(option, index);
+    option->font = fontOf(index.column(), option->font);
+    option->fontMetrics = QFontMetrics(option->font);
+    option->state.setFlag(QStyle::State_HasFocus, false); // the whole row shows it
+    if (option->text.isRightToLeft()) { // read from its own side, and still at the left of its column
+        option->direction = Qt::RightToLeft;
+        option->displayAlignment |= Qt::AlignAbsolute;
+    }
+    if (index.column() == EntryTableModel::Day && index.row() != m_topRow &&
+        (index.row() < m_topRow || !startsDay(index)))
+        option->text.clear();
+    if (index.column() == EntryTableModel::Badge) {
+        const int words = option->rect.width() - option->decorationSize.width();
+        if (words < option->fontMetrics.averageCharWidth() * 6)
+            option->text.clear(); // three letters and dots say less than the shape alone
+    }
+}
+
+/// As plain text, whatever it looks like, and in lines that fit on the screen.
+bool EntryDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
+                              const QModelIndex &index)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QStyledItemDelegate::helpEvent(event, view, option, index);
+    const QString text = index.data(Qt::ToolTipRole).toString().toHtmlEscaped();
+    const QString tip =
+        text.isEmpty() ? text : QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text);
+    QToolTip::showText(event->globalPos(), tip, view, view->visualRect(index));
+    return true;
+}
+
+void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
+{
+    option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+    QStyleOptionViewItem inner = option;
+    const int margin = room(option.fontMetrics);
+    inner.rect.adjust(margin, 0, -margin, 0);
+    QStyledItemDelegate::paint(painter, inner, index);
+    if (index.row() > 0 && startsDay(index)) {
+        painter->setPen(option.palette.color(QPalette::Mid));
+        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
+    }
+    if (isCurrent(option, index)) {
+        painter->setPen(option.palette.color(QPalette::Highlight));
+        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
+        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
+    }
+}
+
+} // namespace daybook

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "models/items/entrytablemodel.h"
+#include "sync/core/clock.h"
+#include "ui/presentation/syncbadge.h"
+
+#include <QIdentityProxyModel>
+
+namespace daybook {
+
+/// The entry table as people meet it: its sync status as shape, words and sentence.
+/// The sentence is made when it is asked for, so that "next try in 40 s" is true then.
+class BadgeModel final : public QIdentityProxyModel
+{
+    Q_OBJECT
+
+public:
+    enum Role {
+        CountsDownRole = EntryTableModel::DayStartRole + 1, ///< bool: the badge speaks of a time to come
+    };
+
+    BadgeModel(const Clock &clock, QObject *parent);
+    void setHold(const SendingHold &hold);
+    QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
+
+private:
+    const Clock &m_clock;
+    SendingHold m_hold;
+};
+
+} // namespace daybook

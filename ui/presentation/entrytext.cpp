@@ -1,0 +1,87 @@
+#include "ui/presentation/entrytext.h"
+
+#include "models/io/csvreader.h"
+#include "models/items/datetimeformat.h"
+
+#include <QCoreApplication>
+
+namespace daybook {
+
+namespace {
+
+/// The translation context of this file.
+struct EntryText
+{
+    Q_DECLARE_TR_FUNCTIONS(EntryText)
+};
+
+QString orDash(const QString &text) { return text.isEmpty() ? QStringLiteral("–") : text; }
+
+/// In a form that every spreadsheet takes for a time, with as much of it as there is. Only where the clocks
+/// here showed another time, the offset has to be told.
+QString timeCell(const RecordedAt &at)
+{
+    const QDateTime wallClock = at.wallClock();
+    const QTime time = wallClock.time();
+    const QList<RecordedAt> here = momentsHere(wallClock);
+    if (here.isEmpty() || here.first() != at)
+        return at.toRfc3339();
+    return wallClock.toString(time.msec() != 0     ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")
+                              : time.second() != 0 ? QStringLiteral("yyyy-MM-dd HH:mm:ss")
+                                                   : QStringLiteral("yyyy-MM-dd HH:mm"));
+}
+
+} // namespace
+
+QString fieldName(EntryField field)
+{
+    switch (field) {
+    case EntryField::Value: return EntryText::tr("Value");
+    case EntryField::RecordedAt: return EntryText::tr("Time");
+    case EntryField::Category: return EntryText::tr("Category");
+    case EntryField::Note: break;
+    }
+    return EntryText::tr("Note");
+}
+
+QString fieldText(const EntryFields &fields, EntryField field, const QLocale &locale)
+{
+    switch (field) {
+    case EntryField::Value: return fields.value.toUserText(locale);
+    case EntryField::RecordedAt: return recordedText(fields.recordedAt, locale);
+    case EntryField::Category: return orDash(fields.category);
+    case EntryField::Note: break;
+    }
+    return orDash(fields.note);
+}
+
+QString headlineText(const EntryFields &fields, const QLocale &locale)
+{
+    const QString value = fields.value.toUserText(locale);
+    return fields.category.isEmpty() ? value : QStringLiteral("%1 %2").arg(value, fields.category);
+}
+
+QString entryText(const EntryFields &fields, const QLocale &locale)
+{
+    QStringList lines{headlineText(fields, locale), recordedText(fields.recordedAt, locale)};
+    if (!fields.note.isEmpty())
+        lines << fields.note;
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString rowsText(const QList<Entry> &entries, const QLocale &locale)
+{
+    constexpr QLatin1Char tab('\t');
+    QString text = toCsvRow({fieldName(EntryField::RecordedAt), fieldName(EntryField::Value),
+                             fieldName(EntryField::Category), fieldName(EntryField::Note)},
+                            tab);
+    for (const Entry &entry : entries) {
+        const EntryFields &fields = entry.fields;
+        text += toCsvRow({timeCell(fields.recordedAt), fields.value.toUserText(locale),
+                          asPlainText(fields.category), asPlainText(fields.note)},
+                         tab);
+    }
+    return text;
+}
+
+} // namespace daybook

@@ -1,0 +1,164 @@
+#include "ui/presentation/theme.h"
+
+#include "ui/presentation/themedicon.h"
+
+#include <QApplication>
+#include <QProxyStyle>
+#include <QStyleOptionButton>
+
+namespace daybook {
+
+namespace {
+
+/// What the two palettes differ in.
+struct Shades
+{
+    QColor window;
+    QColor base;
+    QColor alternateBase;
+    QColor button;
+    QColor text;
+    QColor placeholder;
+    QColor disabledText;
+    QColor highlight;
+    QColor link;
+    QColor visitedLink;
+    QColor line; ///< of frames and separators
+    bool isDark;
+};
+
+QPalette paletteOf(const Shades &shades)
+{
+    QPalette palette(shades.button, shades.window);
+    for (const auto role :
+         {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText})
+        palette.setColor(role, shades.text);
+    for (const auto role :
+         {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::HighlightedText})
+        palette.setColor(QPalette::Disabled, role, shades.disabledText);
+    palette.setColor(QPalette::Base, shades.base);
+    palette.setColor(QPalette::AlternateBase, shades.alternateBase);
+    palette.setColor(QPalette::ToolTipBase, shades.button);
+    palette.setColor(QPalette::PlaceholderText, shades.placeholder);
+    palette.setColor(QPalette::Disabled, QPalette::PlaceholderText, shades.disabledText);
+    palette.setColor(QPalette::BrightText, Qt::white);
+    palette.setColor(QPalette::Highlight, shades.highlight);
+    palette.setColor(QPalette::Disabled, QPalette::Highlight, shades.line);
+    palette.setColor(QPalette::Active, QPalette::HighlightedText, Qt::white);
+    palette.setColor(QPalette::Inactive, QPalette::HighlightedText, Qt::white);
+    palette.setColor(QPalette::Link, shades.link);
+    palette.setColor(QPalette::LinkVisited, shades.visitedLink);
+    palette.setColor(QPalette::Light, shades.isDark ? shades.button.lighter(125) : QColor(Qt::white));
+    palette.setColor(QPalette::Midlight, shades.isDark ? shades.button.lighter(112) : shades.button);
+    palette.setColor(QPalette::Mid, shades.line);
+    palette.setColor(QPalette::Dark, shades.line.darker(shades.isDark ? 150 : 130));
+    palette.setColor(QPalette::Shadow, shades.isDark ? QColor(Qt::black) : shades.line.darker(200));
+    return palette;
+}
+
+bool isDark(const QPalette &palette)
+{
+    return palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
+}
+
+/// Fusion with the program's own icons, none on the buttons of questions, fields, boxes and circles that can
+/// be seen while they are empty, and headers that stand above the texts of their columns.
+class WindowStyle final : public QProxyStyle
+{
+public:
+    WindowStyle() : QProxyStyle(QStringLiteral("fusion")) {}
+
+    int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
+                  QStyleHintReturn *data) const override
+    {
+        return hint == SH_DialogButtonBox_ButtonsHaveIcons
+                   ? 0
+                   : QProxyStyle::styleHint(hint, option, widget, data);
+    }
+
+    QIcon standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const override
+    {
+        switch (which) {
+        case SP_MessageBoxQuestion: return glyph(QLatin1StringView("why"), Tone::Information);
+        case SP_MessageBoxWarning: return glyph(QLatin1StringView("needs-attention"), Tone::Caution);
+        // Fusion's pictures have every start load all image plugins, and are dark in the dark.
+        case SP_LineEditClearButton: return glyph(QLatin1StringView("close"), Tone::Quiet);
+        case SP_ToolBarHorizontalExtensionButton: return glyph(QLatin1StringView("more"));
+        default: return QProxyStyle::standardIcon(which, option, widget);
+        }
+    }
+
+    void drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter,
+                       const QWidget *widget) const override
+    {
+        const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
+        const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
+        if (button && (element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton))
+            drawOutlined(element, *button, button->palette.placeholderText().color().lighter(150), painter,
+                         widget);
+        else if (frame && element == PE_FrameLineEdit && isDark(frame->palette))
+            drawOutlined(element, *frame, frame->palette.placeholderText().color(), painter, widget);
+        else
+            QProxyStyle::drawPrimitive(element, option, painter, widget);
+    }
+
+    int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override
+    {
+        return metric == PM_HeaderMargin ? 5 : QProxyStyle::pixelMetric(metric, option, widget);
+    }
+
+private:
+    /// Fusion outlines a little darker than the window, which is nothing where that is dark itself.
+    template<typename Option>
+    void drawOutlined(PrimitiveElement element, Option option, const QColor &colour, QPainter *painter,
+                      const QWidget *widget) const
+    {
+        option.palette.setColor(QPalette::Window, colour);
+        QProxyStyle::drawPrimitive(element, &option, painter, widget);
+    }
+};
+
+} // namespace
+
+QPalette lightPalette()
+{
+    return paletteOf({.window = 0xf2f4f4,
+                      .base = 0xffffff,
+                      .alternateBase = 0xf5f8f8,
+                      .button = 0xeef1f1,
+                      .text = 0x1b2425,
+                      .placeholder = 0x616d6e,
+                      .disabledText = 0x7f898a,
+                      .highlight = 0x1f6f6b,
+                      .link = 0x1c62b0,
+                      .visitedLink = 0x7b3fa0,
+                      .line = 0xc3cbcb,
+                      .isDark = false});
+}
+
+QPalette darkPalette()
+{
+    return paletteOf({.window = 0x23292a,
+                      .base = 0x191e1f,
+                      .alternateBase = 0x1e2425,
+                      .button = 0x2e3637,
+                      .text = 0xe4e9e9,
+                      .placeholder = 0x98a4a4,
+                      .disabledText = 0x7a8485,
+                      .highlight = 0x267771,
+                      .link = 0x7ab8ff,
+                      .visitedLink = 0xd6a5ff,
+                      .line = 0x475253,
+                      .isDark = true});
+}
+
+void applyTheme(Theme theme)
+{
+    if (!dynamic_cast<const WindowStyle *>(QApplication::style()))
+        QApplication::setStyle(new WindowStyle);
+    QApplication::setPalette(QPalette()); // the system's own shows again
+    const bool dark = theme == Theme::Dark || (theme == Theme::System && isDark(QApplication::palette()));
+    QApplication::setPalette(dark ? darkPalette() : lightPalette());
+}
+
+} // namespace daybook

@@ -1,0 +1,80 @@
+#include "ui/presentation/timetext.h"
+
+#include "models/items/datetimeformat.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+namespace daybook {
+
+using namespace std::chrono;
+
+namespace {
+
+/// The translation context of this file.
+struct TimeText
+{
+    Q_DECLARE_TR_FUNCTIONS(TimeText)
+};
+
+/// In the format for the time of day, or the one with the date where that is not the one of \p now.
+QString inFormat(Instant at, Instant now, const QString &timeOfDay, const QString &dateAndTime)
+{
+    const QDateTime moment = toUtcDateTime(at).toLocalTime();
+    const bool today = moment.date() == toUtcDateTime(now).toLocalTime().date();
+    return QLocale().toString(moment, today ? timeOfDay : dateAndTime);
+}
+
+QString withSeconds(QString format)
+{
+    if (const auto at = format.lastIndexOf(QLatin1StringView("mm")); at > 0)
+        format.insert(at + 2, format.mid(at - 1, 1) + QLatin1StringView("ss"));
+    return format;
+}
+
+} // namespace
+
+QString durationText(Milliseconds duration)
+{
+    duration = std::max(duration, Milliseconds(0));
+    if (duration < minutes(1))
+        return TimeText::tr("%1 s").arg(floor<seconds>(duration).count());
+    if (duration < hours(1))
+        return TimeText::tr("%1 min").arg(floor<minutes>(duration).count());
+    if (duration < days(2))
+        return TimeText::tr("%1 h").arg(floor<hours>(duration).count());
+    return TimeText::tr("%1 d").arg(floor<days>(duration).count());
+}
+
+QString momentText(Instant at, Instant now)
+{
+    const QLocale locale;
+    return inFormat(at, now, timeFormat(locale), dateTimeFormat(locale));
+}
+
+QString preciseMomentText(Instant at, Instant now)
+{
+    const QLocale locale;
+    return inFormat(at, now, withSeconds(timeFormat(locale)), withSeconds(dateTimeFormat(locale)));
+}
+
+QString shortDurationText(Milliseconds duration)
+{
+    if (duration < Milliseconds(0) || duration >= seconds(10))
+        return durationText(duration);
+    if (duration < Milliseconds(100))
+        return TimeText::tr("%1 ms").arg(duration.count());
+    return TimeText::tr("%1 s").arg(QLocale().toString(static_cast<double>(duration.count()) / 1000, 'f', 1));
+}
+
+QString countdownText(Instant at, Instant now)
+{
+    if (at <= now)
+        return TimeText::tr("next try at any moment");
+    if (at - now > minutes(1))
+        return TimeText::tr("next try in %1, at %2").arg(durationText(at - now), momentText(at, now));
+    // A second that has begun counts: it never says 0 s.
+    return TimeText::tr("next try in %1 s").arg(ceil<seconds>(at - now).count());
+}
+
+} // namespace daybook

@@ -1,0 +1,33 @@
+#include "ui/widgets/banner.h"
+
+#include "ui/presentation/themedicon.h"
+#include "ui/widgets/iconlabel.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+
+namespace daybook {
+
+Banner::Banner(QWidget *parent) : QWidget(parent) { hide(); }
+
+void Banner::setupUi(QLatin1StringView icon, QWidget *label, QWidget *button)
+{
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(4, 2, 4, 2);
+    row->addWidget(new IconLabel(glyph(icon, Tone::Caution)));
+    row->addWidget(label, 1);
+    row->addWidget(button);
+}
+
+void Banner::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    QColor tint = toneColor(Tone::Caution, palette());
+    painter.setPen(tint);
+    tint.setAlphaF(0.1F);
+    painter.setBrush(tint);
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+}
+
+} // namespace daybook

@@ -1,0 +1,69 @@
+#include "ui/widgets/flowlayout.h"
+
+#include <QStyle>
+#include <QWidget>
+
+namespace daybook {
+
+FlowLayout::FlowLayout(QWidget *parent) : QLayout(parent)
+{
+    setContentsMargins(0, 0, 0, 0);
+    setSpacing(4);
+}
+
+FlowLayout::~FlowLayout() { qDeleteAll(m_items); }
+
+void FlowLayout::addItem(QLayoutItem *item) { m_items.append(item); }
+
+QLayoutItem *FlowLayout::itemAt(int index) const { return m_items.value(index); }
+
+QLayoutItem *FlowLayout::takeAt(int index)
+{
+    return index >= 0 && index < m_items.size() ? m_items.takeAt(index) : nullptr;
+}
+
+int FlowLayout::count() const { return static_cast<int>(m_items.size()); }
+
+QSize FlowLayout::sizeHint() const { return minimumSize(); }
+
+QSize FlowLayout::minimumSize() const
+{
+    QSize size;
+    for (const QLayoutItem *item : m_items) {
+        if (!item->isEmpty())
+            size = size.expandedTo(item->minimumSize());
+    }
+    return size.grownBy(contentsMargins());
+}
+
+int FlowLayout::heightForWidth(int width) const { return flow({0, 0, width, 0}, Moving::Nothing); }
+
+void FlowLayout::setGeometry(const QRect &rect)
+{
+    QLayout::setGeometry(rect);
+    flow(rect, Moving::Items);
+}
+
+/// The height it takes.
+int FlowLayout::flow(const QRect &rect, Moving moving) const
+{
+    const QRect inner = rect.marginsRemoved(contentsMargins());
+    QPoint at = inner.topLeft();
+    int lineHeight = 0;
+    for (QLayoutItem *item : m_items) {
+        if (item->isEmpty())
+            continue;
+        const QSize size = item->sizeHint().boundedTo({inner.width(), item->sizeHint().height()});
+        if (at.x() > inner.left() && at.x() + size.width() > inner.left() + inner.width()) {
+            at = {inner.left(), at.y() + lineHeight + spacing()};
+            lineHeight = 0;
+        }
+        if (moving == Moving::Items)
+            item->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), inner, {at, size}));
+        at.rx() += size.width() + spacing();
+        lineHeight = std::max(lineHeight, size.height());
+    }
+    return at.y() + lineHeight - rect.top() + contentsMargins().bottom();
+}
+
+} // namespace daybook

@@ -1,0 +1,32 @@
+#include "ui/widgets/placeholderlabel.h"
+
+#include <QAbstractItemView>
+#include <QEvent>
+
+namespace daybook {
+
+EmptyText::EmptyText(const QString &text, QAbstractItemView *view) : QLabel(text, view->viewport())
+{
+    setAlignment(Qt::AlignCenter);
+    setWordWrap(true);
+    setTextFormat(Qt::PlainText);
+    setForegroundRole(QPalette::PlaceholderText);
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    view->viewport()->installEventFilter(this);
+    const QAbstractItemModel *model = view->model();
+    const auto adapt = [this, model] { setVisible(model->rowCount() == 0); };
+    connect(model, &QAbstractItemModel::rowsInserted, this, adapt);
+    connect(model, &QAbstractItemModel::rowsRemoved, this, adapt);
+    connect(model, &QAbstractItemModel::modelReset, this, adapt);
+    adapt();
+}
+
+/// A layout would miss that the header takes its part as the view comes up.
+bool EmptyText::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
+        setGeometry(parentWidget()->rect());
+    return QLabel::eventFilter(watched, event);
+}
+
+} // namespace daybook

@@ -1,0 +1,26 @@
+#include "ui/widgets/secondarytextdelegate.h"
+
+#include <QStyle>
+#include <QWidget>
+
+namespace daybook {
+
+void QuietDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
+{
+    option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+    QStyleOptionViewItem inner = option;
+    inner.rect.adjust(option.fontMetrics.averageCharWidth(), 0, 0, 0);
+    QStyledItemDelegate::paint(painter, inner, index);
+}
+
+void QuietDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+{
+    QStyledItemDelegate::initStyleOption(option, index);
+    option->font.setPointSizeF(option->font.pointSizeF() * 0.9);
+    option->fontMetrics = QFontMetrics(option->font);
+    option->textElideMode = Qt::ElideMiddle; // ids and names differ at their ends
+    option->palette.setBrush(QPalette::Text, option->palette.placeholderText());
+}
+
+} // namespace daybook

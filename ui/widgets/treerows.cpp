@@ -1,0 +1,34 @@
+#include "ui/widgets/treerows.h"
+
+#include <QTreeWidget>
+
+namespace daybook {
+
+namespace {
+
+constexpr int keyRole = Qt::UserRole;
+
+QString keyOf(const QTreeWidgetItem *item) { return item->data(0, keyRole).toString(); }
+
+} // namespace
+
+void alignRows(QTreeWidgetItem *parent, const QStringList &keys)
+{
+    for (int row = parent->childCount() - 1; row >= 0; --row) {
+        if (!keys.contains(keyOf(parent->child(row))))
+            delete parent->takeChild(row);
+    }
+    for (int row = 0; row < keys.size(); ++row) {
+        if (row < parent->childCount() && keyOf(parent->child(row)) == keys[row])
+            continue;
+        auto *item = new QTreeWidgetItem;
+        item->setData(0, keyRole, keys[row]);
+        parent->insertChild(row, item);
+        const int column = item->treeWidget()->columnCount() - 1; // whose width does not follow its contents
+        item->setSizeHint(column, {0, item->treeWidget()->fontMetrics().lineSpacing() * 3 / 2});
+    }
+    while (parent->childCount() > keys.size())
+        delete parent->takeChild(parent->childCount() - 1);
+}
+
+} // namespace daybook
