@@ -16,22 +16,22 @@ void Application::connectAccounts()
     connect(&m_sessions, &SessionController::tokenRemovalFailed, &m_window,
             &MainWindow::showTokenRemovalWarning);
     connect(&m_sessions, &SessionController::revocationFailed, &m_window, &MainWindow::showRevocationWarning);
-    connect(&m_window, &MainWindow::factsRequested, this, &Application::showFacts);
-    connect(&m_window, &MainWindow::keptWorkRequested, this, [this] {
-        if (const auto left = leftHere(m_folder)) {
-            m_window.setKeptWork(left->kept);
-            m_window.setLatestAccount(left->latest);
+    connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
+    connect(&m_window, &MainWindow::unsyncedAccountsRequested, this, [this] {
+        if (const auto summary = profileSummary(m_paths)) {
+            m_window.setUnsyncedAccounts(summary->unsyncedAccounts);
+            m_window.setLastAccount(summary->lastAccount);
         }
     });
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         m_window.signedIn();
-        tellWhatWaits();
+        offerLocalData();
     });
 
-    connect(&m_window, &MainWindow::removeUnsyncedRequested, this, [this](const QString &exportPath) {
-        m_leaving = m_handover.exportUnsynced(m_sessions.session()->account().id, exportPath);
+    connect(&m_window, &MainWindow::discardUnsyncedRequested, this, [this](const QString &exportPath) {
+        m_leaving = m_accountTransfer.exportUnsynced(m_sessions.session()->account().id, exportPath);
     });
-    connect(&m_handover, &HandoverWork::exported, this,
+    connect(&m_accountTransfer, &AccountTransferJob::exported, this,
             [this](int request, AccountId account, const QList<Entry> &unsynced, bool isWritten) {
                 if (m_leaving != request) // something failed, and the person chooses anew
                     return;
@@ -40,42 +40,43 @@ void Application::connectAccounts()
                 if (account == m_sessions.session()->account().id)
                     m_sessions.signOut();
                 if (account != m_sessions.session()->account().id) // else signing out has failed
-                    m_handover.giveUp(account, unsynced, isWritten);
+                    m_accountTransfer.discardUnsynced(account, unsynced, isWritten);
             });
-    connect(&m_handover, &HandoverWork::notGivenUp, this, [this](const Error &error) { tell(error); });
-    connect(&m_handover, &HandoverWork::failed, this, &Application::leavingFailed);
+    connect(&m_accountTransfer, &AccountTransferJob::discardFailed, this,
+            [this](const Error &error) { showErrorIfFailed(error); });
+    connect(&m_accountTransfer, &AccountTransferJob::failed, this, &Application::handleSignOutError);
 
-    connect(&m_window, &MainWindow::adoptLocalEntriesRequested, this, [this] {
-        m_sessions.session()->store().takeHistory(); // nobody means what was done before that
-        m_handover.adoptLocalEntries(m_sessions.session()->account().id);
+    connect(&m_window, &MainWindow::moveLocalEntriesRequested, this, [this] {
+        m_sessions.session()->store().takeUndoHistory(); // nobody means what was done before that
+        m_accountTransfer.adoptLocalEntries(m_sessions.session()->account().id);
     });
-    connect(&m_window, &MainWindow::keepLocalEntriesApartRequested, this,
-            [this] { m_preferences.setEntriesKeptApart(m_localEntries); });
-    connect(&m_handover, &HandoverWork::adopted, this, [this] {
-        readAnew();
-        showLeftHere();
+    connect(&m_window, &MainWindow::keepLocalEntriesRequested, this,
+            [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
+    connect(&m_accountTransfer, &AccountTransferJob::adopted, this, [this] {
+        reload();
+        updateLocalEntryCount();
     });
 }
 
-void Application::leavingFailed(const Error &error)
+void Application::handleSignOutError(const Error &error)
 {
     m_leaving.reset();
     m_window.signOutFailed(error);
 }
 
 /// Once after each sign-in, also with another program; not of entries that were to be left alone.
-void Application::tellWhatWaits()
+void Application::offerLocalData()
 {
     const Account &account = m_sessions.session()->account();
     if (account.isLocalOnly())
         return;
-    if (m_localEntries > m_preferences.entriesKeptApart())
-        m_window.askAboutLocalEntries(m_localEntries);
-    const AccountChoice namesake{account.username, account.serverOrigin, {}};
-    if (const auto left = leftHere(m_folder))
-        for (const KeptWork &work : left->kept)
-            if (work.isReplaced && namesake.fits(work.account))
-                m_window.tellOfEarlierAccount(work);
+    if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
+        m_window.askAboutLocalEntries(m_localEntryCount);
+    const AccountSelector sameUser{account.username, account.serverOrigin, {}};
+    if (const auto summary = profileSummary(m_paths))
+        for (const UnsyncedAccountSummary &unsynced : summary->unsyncedAccounts)
+            if (unsynced.isReplaced && sameUser.matches(unsynced.account))
+                m_window.showOrphanedAccountWarning(unsynced);
 }
 
 } // namespace daybook

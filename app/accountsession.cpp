@@ -8,23 +8,23 @@ namespace daybook {
 
 namespace {
 
-constexpr Milliseconds factsInterval(100);
+constexpr Milliseconds viewStateInterval(100);
 /// Other computers' entries arrive as soon as they are there; short enough for whatever cuts quiet
 /// connections.
-constexpr std::chrono::seconds holdOfChanges(30);
+constexpr std::chrono::seconds changesLongPollTimeout(30);
 
-WindowFacts::Connection toWindow(SyncFacts::Connection connection)
+ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
 {
     switch (connection) {
-    case SyncFacts::Connection::Unknown: return WindowFacts::Connection::Unknown;
-    case SyncFacts::Connection::Online: return WindowFacts::Connection::Online;
-    case SyncFacts::Connection::NotReachable: return WindowFacts::Connection::Offline;
-    case SyncFacts::Connection::NotResponding: return WindowFacts::Connection::ServerNotResponding;
-    case SyncFacts::Connection::SignInNeeded: return WindowFacts::Connection::SignInAgain;
-    case SyncFacts::Connection::Paused: return WindowFacts::Connection::Paused;
-    case SyncFacts::Connection::WorkingOffline: return WindowFacts::Connection::WorkingOffline;
+    case ServiceStatus::Connection::Unknown: return ViewState::Connection::Unknown;
+    case ServiceStatus::Connection::Online: return ViewState::Connection::Online;
+    case ServiceStatus::Connection::NotReachable: return ViewState::Connection::Offline;
+    case ServiceStatus::Connection::NotResponding: return ViewState::Connection::ServerNotResponding;
+    case ServiceStatus::Connection::SignInNeeded: return ViewState::Connection::SignInAgain;
+    case ServiceStatus::Connection::Paused: return ViewState::Connection::Paused;
+    case ServiceStatus::Connection::WorkingOffline: return ViewState::Connection::WorkingOffline;
     }
-    return WindowFacts::Connection::Unknown;
+    return ViewState::Connection::Unknown;
 }
 
 /// Another network is worth a try at once. That there is none is not believed: the system may be wrong.
@@ -42,54 +42,55 @@ void wakeOnNetworkChange(SyncService &service)
 
 } // namespace
 
-Result<std::unique_ptr<AccountSession>> AccountSession::open(const DataFolder &folder, const Account &account,
-                                                             const CredentialPlace &credentials, Clock &clock,
+Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths &paths,
+                                                             const Account &account,
+                                                             const CredentialScope &credentials, Clock &clock,
                                                              Random &random)
 {
-    auto store = AccountStore::open(folder.databasePath(), account.id, clock, random);
+    auto store = EntryStore::open(paths.databasePath(), account.id, clock, random);
     if (!store)
         return store.error();
     return std::unique_ptr<AccountSession>(new AccountSession(std::move(*store), credentials, clock));
 }
 
-AccountSession::AccountSession(std::unique_ptr<AccountStore> store, CredentialPlace credentials,
+AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials,
                                const Clock &clock)
     : m_credentials(std::move(credentials)),
       m_store(std::move(store)),
       m_model(std::make_unique<EntryTableModel>(*m_store, clock))
 {
-    m_factsTimer.setSingleShot(true);
-    m_factsTimer.setInterval(factsInterval);
-    connect(&m_factsTimer, &QTimer::timeout, this, &AccountSession::factsChanged);
-    connect(m_store.get(), &AccountStore::entriesChanged, this, &AccountSession::entriesChanged);
+    m_viewStateTimer.setSingleShot(true);
+    m_viewStateTimer.setInterval(viewStateInterval);
+    connect(&m_viewStateTimer, &QTimer::timeout, this, &AccountSession::viewStateChanged);
+    connect(m_store.get(), &EntryStore::entriesChanged, this, &AccountSession::entriesChanged);
     connect(this, &AccountSession::entriesChanged, m_model.get(), &EntryTableModel::entriesChanged);
-    connect(this, &AccountSession::entriesChanged, this, &AccountSession::tellFactsSoon);
-    connect(m_store.get(), &AccountStore::undoStateChanged, this, &AccountSession::factsChanged);
+    connect(this, &AccountSession::entriesChanged, this, &AccountSession::scheduleViewStateChanged);
+    connect(m_store.get(), &EntryStore::undoStateChanged, this, &AccountSession::viewStateChanged);
 }
 
 AccountSession::~AccountSession() = default;
 
-void AccountSession::startService(const DataFolder &folder, bool workingOffline)
+void AccountSession::startService(const ProfilePaths &paths, bool workingOffline)
 {
     if (account().isLocalOnly())
         return;
     SyncService::Configuration configuration{
-        folder.databasePath(),
+        paths.databasePath(),
         account().id,
-        [place = m_credentials] { return std::make_unique<CredentialStore>(place); },
+        [scope = m_credentials] { return std::make_unique<CredentialStore>(scope); },
         {},
     };
-    configuration.hold = holdOfChanges;
-    configuration.trusted = TrustedCertificates(folder.certificatesPath());
+    configuration.longPollTimeout = changesLongPollTimeout;
+    configuration.trustedCertificates = TrustedCertificates(paths.certificatesPath());
     m_service = std::make_unique<SyncService>(configuration);
     connect(m_service.get(), &SyncService::entriesChanged, this, &AccountSession::entriesChanged);
-    connect(m_service.get(), &SyncService::factsChanged, this, &AccountSession::tellFactsSoon);
+    connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateChanged);
     connect(m_service.get(), &SyncService::storeFailed, this, &AccountSession::storeFailed);
     connect(m_service.get(), &SyncService::faultHit, this, [this](const FaultHit &hit) {
         Q_EMIT faultHit(hit);
-        tellFactsSoon();
+        scheduleViewStateChanged();
     });
-    connect(m_store.get(), &AccountStore::operationQueued, m_service.get(),
+    connect(m_store.get(), &EntryStore::operationQueued, m_service.get(),
             [service = m_service.get()] { service->wake(AttemptTrigger::NewOperation); });
     wakeOnNetworkChange(*m_service);
     if (workingOffline)
@@ -97,40 +98,40 @@ void AccountSession::startService(const DataFolder &folder, bool workingOffline)
     m_service->start();
 }
 
-WindowFacts AccountSession::facts() const
+ViewState AccountSession::viewState() const
 {
-    WindowFacts facts;
-    facts.account = m_store->account();
-    facts.connection = WindowFacts::Connection::NoAccount;
+    ViewState state;
+    state.account = m_store->account();
+    state.connection = ViewState::Connection::NoAccount;
     if (const auto summary = m_store->queueSummary())
-        facts.queue = *summary;
+        state.queue = *summary;
     else
-        facts.problem = QStringLiteral("STORE_FAILED");
-    facts.isQueueKnown = facts.problem.isEmpty();
+        state.lastErrorCode = QStringLiteral("STORE_FAILED");
+    state.isQueueKnown = state.lastErrorCode.isEmpty();
     if (const auto counts = m_store->entryCounts())
-        facts.entries = *counts;
-    if (facts.entries.needAttention > 0) {
+        state.entryCounts = *counts;
+    if (state.entryCounts.needAttention > 0) {
         if (const auto causes = m_store->attentionCauses())
-            facts.causes = *causes;
+            state.causes = *causes;
     }
-    if (const auto hasRead = m_store->hasReadServer())
-        facts.hasReadServer = *hasRead;
-    facts.undo = m_store->undoState();
-    facts.nextAttemptAt = facts.queue.nextAttemptAt;
+    if (const auto hasPulled = m_store->hasPulled())
+        state.hasPulled = *hasPulled;
+    state.undo = m_store->undoState();
+    state.nextAttemptAt = state.queue.nextAttemptAt;
     if (!m_service)
-        return facts;
+        return state;
     for (const Fault &fault : m_service->faults())
-        facts.faults.append(fault.toText());
-    const SyncFacts &sync = m_service->facts();
-    facts.connection = toWindow(sync.connection);
-    facts.untrusted = sync.untrusted;
-    facts.busy = sync.busy;
-    facts.received = sync.received;
-    facts.lastSyncedAt = sync.lastSyncedAt ? sync.lastSyncedAt : facts.queue.lastConfirmedAt;
-    facts.nextAttemptAt = sync.nextAttemptAt;
-    if (!sync.lastErrorCode.isEmpty())
-        facts.problem = sync.lastErrorCode;
-    return facts;
+        state.faults.append(fault.toText());
+    const ServiceStatus &status = m_service->status();
+    state.connection = toViewConnection(status.connection);
+    state.untrustedCertificate = status.untrustedCertificate;
+    state.isBusy = status.isBusy;
+    state.receivedCount = status.receivedCount;
+    state.lastSyncedAt = status.lastSyncedAt ? status.lastSyncedAt : state.queue.lastAcknowledgedAt;
+    state.nextAttemptAt = status.nextAttemptAt;
+    if (!status.lastErrorCode.isEmpty())
+        state.lastErrorCode = status.lastErrorCode;
+    return state;
 }
 
 void AccountSession::setFaults(const QList<Fault> &faults)
@@ -138,23 +139,23 @@ void AccountSession::setFaults(const QList<Fault> &faults)
     if (!m_service)
         return;
     m_service->setFaults(faults);
-    Q_EMIT factsChanged();
+    Q_EMIT viewStateChanged();
 }
 
-void AccountSession::tellFactsSoon()
+void AccountSession::scheduleViewStateChanged()
 {
-    if (!m_factsTimer.isActive())
-        m_factsTimer.start();
+    if (!m_viewStateTimer.isActive())
+        m_viewStateTimer.start();
 }
 
-void AccountSession::nudge(AttemptTrigger trigger)
+void AccountSession::reload(AttemptTrigger trigger)
 {
     m_model->refresh();
-    if (m_service && m_service->facts().connection == SyncFacts::Connection::SignInNeeded)
-        m_service->sessionRenewed(); // the other program may have signed in
+    if (m_service && m_service->status().connection == ServiceStatus::Connection::SignInNeeded)
+        m_service->resumeAfterSignIn(); // the other program may have signed in
     else if (m_service)
         m_service->wake(trigger);
-    tellFactsSoon();
+    scheduleViewStateChanged();
 }
 
 } // namespace daybook

@@ -24,44 +24,44 @@ class AccountSession final : public QObject
 
 public:
     /// Nothing is sent before startService(). \p clock and \p random must outlive the session.
-    static Result<std::unique_ptr<AccountSession>> open(const DataFolder &folder, const Account &account,
-                                                        const CredentialPlace &credentials, Clock &clock,
+    static Result<std::unique_ptr<AccountSession>> open(const ProfilePaths &paths, const Account &account,
+                                                        const CredentialScope &credentials, Clock &clock,
                                                         Random &random);
     ~AccountSession() override;
 
     /// Once, when the session before this one is closed; nothing for the local-only account.
-    void startService(const DataFolder &folder, bool workingOffline);
+    void startService(const ProfilePaths &paths, bool workingOffline);
 
     const Account &account() const { return m_store->account(); }
-    AccountStore &store() { return *m_store; }
+    EntryStore &store() { return *m_store; }
     EntryTableModel &model() { return *m_model; }
     SyncService *service() { return m_service.get(); } ///< null for the local-only account
     /// The credentials that the service uses.
-    const CredentialPlace &credentials() const { return m_credentials; }
+    const CredentialScope &credentials() const { return m_credentials; }
     /// What the window states beside the entries, read anew.
-    WindowFacts facts() const;
+    ViewState viewState() const;
     /// Of the network lab; replaces all. They end with the session.
     void setFaults(const QList<Fault> &faults);
 
     /// Something else than store() changed the file, by default another program: reads what is shown again,
     /// and looks for work.
-    void nudge(AttemptTrigger trigger = AttemptTrigger::Nudge);
+    void reload(AttemptTrigger trigger = AttemptTrigger::ExternalChange);
 
 Q_SIGNALS:
     void entriesChanged(const QList<daybook::ClientEntryId> &ids); ///< by the person or by the service
-    void factsChanged();
+    void viewStateChanged();
     void faultHit(const daybook::FaultHit &hit);
     void storeFailed(const daybook::Error &error); ///< to the service; what the person asks for is answered
 
 private:
-    AccountSession(std::unique_ptr<AccountStore> store, CredentialPlace credentials, const Clock &clock);
-    void tellFactsSoon();
+    AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials, const Clock &clock);
+    void scheduleViewStateChanged();
 
-    CredentialPlace m_credentials;
-    std::unique_ptr<AccountStore> m_store;
+    CredentialScope m_credentials;
+    std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;
     std::unique_ptr<SyncService> m_service;
-    QTimer m_factsTimer; ///< a drain changes facts far more often than people can read
+    QTimer m_viewStateTimer; ///< a drain changes facts far more often than people can read
 };
 
 } // namespace daybook

@@ -28,7 +28,7 @@ class Application final : public QObject
     Q_OBJECT
 
 public:
-    explicit Application(DataFolder folder, QObject *parent = nullptr);
+    explicit Application(ProfilePaths paths, QObject *parent = nullptr);
     ~Application() override;
 
     /// Opens the store and shows the window. The error says why there is nothing to show.
@@ -38,10 +38,10 @@ public:
     SessionController &sessions() { return m_sessions; }
     const Clock &clock() const { return m_clock; }
 
-    InstanceLink &instanceLink() { return m_link; }
+    SingleInstance &singleInstance() { return m_singleInstance; }
 
     /// How the event loop ends when the person wants the damaged store rescued: nobody may have it open then.
-    static constexpr int rescueWanted = 100;
+    static constexpr int recoveryExitCode = 100;
 
 private:
     void connectWindow();
@@ -50,49 +50,49 @@ private:
     void connectDiagnostics();
     void connectFiles();
     void connectBulk();
-    void connectLink();
+    void connectSingleInstance();
     void connectDesktop();
     void connectSession();
-    void showFacts();
-    void showLeftHere();
-    void tellWhatWaits();
-    void showCategories();
-    void readAnew();
-    void showDetails();
-    void chooseTheme(Theme theme);
+    void updateViewState();
+    void updateLocalEntryCount();
+    void offerLocalData();
+    void updateCategories();
+    void reload();
+    void updateDetails();
+    void setTheme(Theme theme);
     void setFaults(const QStringList &texts);
-    Diagnostics::Subject diagnosticsSubject();
+    Diagnostics::Context diagnosticsContext();
     void add(const EntryFields &fields);
     void edit(const EntryEdit &edit);
-    void decide(const ConflictDecision &decision);
+    void decide(const ConflictResolution &decision);
     void remove(const QList<ClientEntryId> &ids);
-    void change(qsizetype entries, const BulkWork::Work &work);
+    void change(qsizetype entries, const BulkEditJob::Work &work);
     void retry(const ClientEntryId &id);
     void retryCause(const QString &errorCode);
-    void tell(const Result<void> &done); ///< the person, if it failed
-    void leavingFailed(const Error &error);
-    void askAboutDamage(const Error &error);
+    void showErrorIfFailed(const Result<void> &done); ///< the person, if it failed
+    void handleSignOutError(const Error &error);
+    void offerRecovery(const Error &error);
 
-    DataFolder m_folder;
+    ProfilePaths m_paths;
     Preferences m_preferences;
     SystemClock m_clock;
     SystemRandom m_random;
-    InstanceLink m_link;
+    SingleInstance m_singleInstance;
     SessionController m_sessions;
     Diagnostics m_diagnostics;
-    HandoverWork m_handover;
-    FileWork m_files;
-    BulkWork m_bulk;
-    UndoHistory m_beforeImport; ///< what is done while it runs is taken back first
-    TrendReader m_trends;
+    AccountTransferJob m_accountTransfer;
+    ImportExportJob m_importExport;
+    BulkEditJob m_bulkEdit;
+    UndoHistory m_historyBeforeImport; ///< what is done while it runs is taken back first
+    TrendLoader m_trendLoader;
 #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
-    bool m_isDamageTold = false;
-    qint64 m_localEntries = 0; ///< that belong to no account
-    /// Of HandoverWork, while somebody signs out who has confirmed that what is unsynced is given up.
+    bool m_isRecoveryOffered = false;
+    qint64 m_localEntryCount = 0; ///< that belong to no account
+    /// Of AccountTransferJob, while somebody signs out who has confirmed that what is unsynced is given up.
     std::optional<int> m_leaving;
-    std::optional<ClientEntryId> m_explained; ///< the entry of the Why? panel
+    std::optional<ClientEntryId> m_detailsId; ///< the entry of the Why? panel
     MainWindow m_window;                      ///< goes first, while the model it shows is alive
 };
 

@@ -8,50 +8,50 @@ void Application::add(const EntryFields &fields)
 {
     const auto id = m_sessions.session()->store().addEntry(fields);
     if (!id) {
-        tell(id.error());
+        showErrorIfFailed(id.error());
         return;
     }
     m_window.entryAdded(*id);
-    showCategories();
+    updateCategories();
 }
 
 void Application::edit(const EntryEdit &edit)
 {
     const auto done = m_sessions.session()->store().editEntry(edit);
     if (!done) {
-        tell(done);
+        showErrorIfFailed(done);
         return;
     }
     m_window.entryEdited(edit.id);
-    showCategories();
+    updateCategories();
 }
 
-void Application::decide(const ConflictDecision &decision)
+void Application::decide(const ConflictResolution &decision)
 {
-    const auto done = m_sessions.session()->store().decideConflict(decision);
+    const auto done = m_sessions.session()->store().resolveConflict(decision);
     if (done) {
-        m_window.conflictDecided(decision.id);
-        showCategories();
+        m_window.conflictResolved(decision.id);
+        updateCategories();
         return;
     }
-    tell(done);
-    showDetails(); // another process may have changed them
+    showErrorIfFailed(done);
+    updateDetails(); // another process may have changed them
 }
 
 void Application::remove(const QList<ClientEntryId> &ids)
 {
-    change(ids.size(), [ids](AccountStore &store) { return store.deleteEntries(ids); });
+    change(ids.size(), [ids](EntryStore &store) { return store.deleteEntries(ids); });
 }
 
-void Application::change(qsizetype entries, const BulkWork::Work &work)
+void Application::change(qsizetype entries, const BulkEditJob::Work &work)
 {
-    AccountStore &store = m_sessions.session()->store();
-    if (entries <= BulkWork::manyEntries) {
-        tell(work(store));
+    EntryStore &store = m_sessions.session()->store();
+    if (entries <= BulkEditJob::maxSynchronousEntries) {
+        showErrorIfFailed(work(store));
         return;
     }
-    m_bulk.run(store, work);
-    showFacts();
+    m_bulkEdit.run(store, work);
+    updateViewState();
 }
 
 /// Once more means now: whatever the queue waits for, this is tried.
@@ -62,16 +62,16 @@ void Application::retry(const ClientEntryId &id)
     const bool waits =
         entry && isUnsynced(entry->sync.state) && entry->sync.state != SyncState::NeedsAttention;
     if (!waits)
-        tell(session->store().retryChange(id));
+        showErrorIfFailed(session->store().retryChange(id));
     if (session->service())
         session->service()->syncNow();
 }
 
 void Application::retryCause(const QString &errorCode)
 {
-    change(m_sessions.session()->facts().entries.needAttention,
-           [errorCode](AccountStore &store) -> Result<void> {
-               const auto retried = store.retryRefused(errorCode);
+    change(m_sessions.session()->viewState().entryCounts.needAttention,
+           [errorCode](EntryStore &store) -> Result<void> {
+               const auto retried = store.retryRejected(errorCode);
                return retried ? Result<void>() : Result<void>(retried.error());
            });
 }

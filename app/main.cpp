@@ -21,9 +21,9 @@ namespace {
 constexpr int exitFailed = 1;
 constexpr int exitUsage = 2;
 
-void complain(const QString &sentence)
+void printError(const QString &message)
 {
-    QTextStream(stderr) << "daybook: " << escapeControlCharacters(sentence) << "\n";
+    QTextStream(stderr) << "daybook: " << escapeControlCharacters(message) << "\n";
 }
 
 /// Drops two Qt warnings that the user cannot act on: an unset XDG_RUNTIME_DIR, which Daybook does not need,
@@ -43,12 +43,12 @@ void suppressPlatformWarnings()
 struct Options
 {
     QString dataFolder;
-    QString tourPicture; ///< empty: no guided tour
+    QString screenshotPath; ///< empty: no guided tour
 };
 
 /// Nothing where the command line makes no sense, which was told then. `--help` and `--version` end the
 /// program.
-std::optional<Options> readOptions()
+std::optional<Options> parseOptions()
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(
@@ -61,11 +61,11 @@ std::optional<Options> readOptions()
         {QStringLiteral("guided-tour"),
          QStringLiteral("Show the main job by itself, write a picture of the window to FILE and end."),
          QStringLiteral("FILE")});
-    const bool read = parser.parse(QApplication::arguments());
-    if (!read || !parser.positionalArguments().isEmpty()) {
-        complain(!read ? parser.errorText()
-                       : QStringLiteral("there is nothing to do with '%1'; try --help")
-                             .arg(parser.positionalArguments().first()));
+    const bool isValid = parser.parse(QApplication::arguments());
+    if (!isValid || !parser.positionalArguments().isEmpty()) {
+        printError(!isValid ? parser.errorText()
+                            : QStringLiteral("there is nothing to do with '%1'; try --help")
+                                  .arg(parser.positionalArguments().first()));
         return std::nullopt;
     }
     if (parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")))
@@ -76,49 +76,50 @@ std::optional<Options> readOptions()
 }
 
 /// Another program has this data folder: shows that one.
-int handOver(const DataFolder &folder)
+int activateRunningInstance(const ProfilePaths &paths)
 {
-    if (tellInstance(folder, InstanceMessage::Raise))
+    if (notifyInstance(paths, InstanceMessage::Raise))
         return 0;
-    complain(QStringLiteral("another Daybook is just starting on %1; try again").arg(folder.path()));
+    printError(QStringLiteral("another Daybook is just starting on %1; try again").arg(paths.path()));
     return exitFailed;
 }
 
 /// Shows the window until it is closed; how the program ends then, or why there is no window.
-Result<int> showWindow(const DataFolder &folder, const Options &options,
-                       const TerminationSignals &termination)
+Result<int> runApplication(const ProfilePaths &paths, const Options &options,
+                           const TerminationSignals &termination)
 {
-    Application application(folder);
+    Application application(paths);
     QObject::connect(&application.window(), &MainWindow::closed, qApp, [] { QApplication::exit(); });
     QObject::connect(&termination, &TerminationSignals::received, &application.window(), &MainWindow::quit);
-    if (!application.instanceLink().listen(folder))
-        return handOver(folder);
+    if (!application.singleInstance().listen(paths))
+        return activateRunningInstance(paths);
     if (const auto started = application.start(); !started)
         return started.error();
 
     std::unique_ptr<GuidedTour> tour;
-    if (!options.tourPicture.isEmpty()) {
-        tour = std::make_unique<GuidedTour>(application, options.tourPicture);
+    if (!options.screenshotPath.isEmpty()) {
+        tour = std::make_unique<GuidedTour>(application, options.screenshotPath);
         QObject::connect(tour.get(), &GuidedTour::finished, qApp,
-                         [](bool asExpected) { QApplication::exit(asExpected ? 0 : exitFailed); });
+                         [](bool success) { QApplication::exit(success ? 0 : exitFailed); });
         QTimer::singleShot(0, tour.get(), &GuidedTour::start);
     }
-    const int ended = QApplication::exec();
-    application.instanceLink().close(); // whoever starts the program from now on wants another window
-    return ended;
+    const int exitCode = QApplication::exec();
+    application.singleInstance().close(); // whoever starts the program from now on wants another window
+    return exitCode;
 }
 
 /// What stands between the person and the window, if anything can be done about it; whether to try again.
-bool helpAfter(const Result<int> &ended, const DataFolder &folder, const TerminationSignals &termination)
+bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
+                   const TerminationSignals &termination)
 {
-    if (!ended)
-        complain(QStringLiteral("the data cannot be opened: %1").arg(ended.error().detail));
+    if (!result)
+        printError(QStringLiteral("the data cannot be opened: %1").arg(result.error().detail));
     if (QApplication::platformName() == QLatin1String("offscreen"))
         return false; // there is nobody to ask
-    const QObject asking;
-    QObject::connect(&termination, &TerminationSignals::received, &asking,
+    const QObject connectionContext;
+    QObject::connect(&termination, &TerminationSignals::received, &connectionContext,
                      [] { QApplication::exit(exitFailed); });
-    return ended ? rescueStore(folder) : helpWithStore(ended.error(), folder);
+    return result ? runRecovery(paths) : handleDatabaseError(result.error(), paths);
 }
 
 } // namespace
@@ -132,32 +133,32 @@ int main(int argc, char **argv)
     QApplication::setDesktopFileName(QStringLiteral("org.daybook.Daybook"));
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
     if (!hasDisplay()) {
-        const QCoreApplication qt(argc, argv);
-        if (!readOptions())
+        const QCoreApplication app(argc, argv);
+        if (!parseOptions())
             return exitUsage;
-        complain(QStringLiteral(
+        printError(QStringLiteral(
             "there is no display to open a window on; daybook-cli does the same on a terminal"));
         return exitFailed;
     }
     suppressPlatformWarnings();
-    QApplication qt(argc, argv);
+    QApplication app(argc, argv);
     const TerminationSignals termination;
 
-    const std::optional<Options> options = readOptions();
+    const std::optional<Options> options = parseOptions();
     if (!options)
         return exitUsage;
-    const DataFolder folder(options->dataFolder);
-    const Preferences preferences(folder);
+    const ProfilePaths paths(options->dataFolder);
+    const Preferences preferences(paths);
     applyLanguage(preferences.language()); // both before there is a window
     applyTheme(preferences.theme());
     // Closed is closed: no other window that is still busy holds the end up, and none ends what is in the
     // tray.
     QApplication::setQuitOnLastWindowClosed(false);
     for (;;) {
-        const Result<int> ended = showWindow(folder, *options, termination);
-        if (ended && *ended != Application::rescueWanted)
-            return *ended;
-        if (!helpAfter(ended, folder, termination))
+        const Result<int> result = runApplication(paths, *options, termination);
+        if (result && *result != Application::recoveryExitCode)
+            return *result;
+        if (!handleFailure(result, paths, termination))
             return exitFailed;
     }
 }

@@ -12,13 +12,13 @@ constexpr QLatin1StringView themeKey("window/theme");
 constexpr QLatin1StringView languageKey("window/language");
 constexpr QLatin1StringView chartKey("window/chart");
 constexpr QLatin1StringView chartSpanKey("window/chart-span");
-constexpr QLatin1StringView arrangementGroup("arrangement/");
-constexpr QLatin1StringView keptApartKey("accounts/kept-apart");
+constexpr QLatin1StringView windowStateGroup("arrangement/");
+constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
 /// One of three, of which the first follows the system.
 template<typename Choice>
-Choice choiceOf(const QVariant &value)
+Choice enumFromSetting(const QVariant &value)
 {
     const int choice = value.toInt();
     return choice == 1 || choice == 2 ? static_cast<Choice>(choice) : Choice::System;
@@ -26,36 +26,36 @@ Choice choiceOf(const QVariant &value)
 
 } // namespace
 
-Preferences::Preferences(const DataFolder &folder)
-    : m_settings(folder.path() + QStringLiteral("/settings.ini"), QSettings::IniFormat)
+Preferences::Preferences(const ProfilePaths &paths)
+    : m_settings(paths.path() + QStringLiteral("/settings.ini"), QSettings::IniFormat)
 {
 }
 
-Language Preferences::language() const { return choiceOf<Language>(m_settings.value(languageKey)); }
+Language Preferences::language() const { return enumFromSetting<Language>(m_settings.value(languageKey)); }
 
 void Preferences::setLanguage(Language language)
 {
     m_settings.setValue(languageKey, static_cast<int>(language));
 }
 
-Theme Preferences::theme() const { return choiceOf<Theme>(m_settings.value(themeKey)); }
+Theme Preferences::theme() const { return enumFromSetting<Theme>(m_settings.value(themeKey)); }
 
 void Preferences::setTheme(Theme theme) { m_settings.setValue(themeKey, static_cast<int>(theme)); }
 
-QVariantMap Preferences::arrangement() const
+QVariantMap Preferences::windowState() const
 {
-    QVariantMap arrangement;
+    QVariantMap state;
     const QStringList keys = m_settings.allKeys();
     for (const QString &key : keys)
-        if (key.startsWith(arrangementGroup))
-            arrangement[key.mid(arrangementGroup.size())] = m_settings.value(key);
-    return arrangement;
+        if (key.startsWith(windowStateGroup))
+            state[key.mid(windowStateGroup.size())] = m_settings.value(key);
+    return state;
 }
 
-void Preferences::setArrangement(const QVariantMap &arrangement)
+void Preferences::setWindowState(const QVariantMap &state)
 {
-    for (auto each = arrangement.begin(); each != arrangement.end(); ++each)
-        m_settings.setValue(arrangementGroup + each.key(), each.value());
+    for (auto it = state.begin(); it != state.end(); ++it)
+        m_settings.setValue(windowStateGroup + it.key(), it.value());
 }
 
 bool Preferences::isChartShown() const { return m_settings.value(chartKey).toBool(); }
@@ -72,9 +72,15 @@ void Preferences::setChart(bool isShown, TrendSpan span)
     m_settings.setValue(chartSpanKey, static_cast<int>(span));
 }
 
-qint64 Preferences::entriesKeptApart() const { return m_settings.value(keptApartKey).toLongLong(); }
+qint64 Preferences::declinedLocalEntryCount() const
+{
+    return m_settings.value(declinedLocalEntriesKey).toLongLong();
+}
 
-void Preferences::setEntriesKeptApart(qint64 count) { m_settings.setValue(keptApartKey, count); }
+void Preferences::setDeclinedLocalEntryCount(qint64 count)
+{
+    m_settings.setValue(declinedLocalEntriesKey, count);
+}
 
 bool Preferences::isWorkingOffline() const { return m_settings.value(workOfflineKey).toBool(); }
 

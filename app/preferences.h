@@ -9,14 +9,14 @@
 
 namespace daybook {
 
-class DataFolder;
+class ProfilePaths;
 
 /// What a person chose for one profile on this computer: beside the entries, not among them. Each is what a
 /// new profile has where the file cannot be read or understood.
 class Preferences
 {
 public:
-    explicit Preferences(const DataFolder &folder);
+    explicit Preferences(const ProfilePaths &paths);
 
     Language language() const;
     void setLanguage(Language language);
@@ -24,16 +24,16 @@ public:
     void setTheme(Theme theme);
 
     /// See MainWindow::arrangement().
-    QVariantMap arrangement() const;
-    void setArrangement(const QVariantMap &arrangement);
+    QVariantMap windowState() const;
+    void setWindowState(const QVariantMap &state);
 
     bool isChartShown() const;
     TrendSpan chartSpan() const;
     void setChart(bool isShown, TrendSpan span);
 
     /// How many entries without an account are to stay apart: only others are asked about.
-    qint64 entriesKeptApart() const;
-    void setEntriesKeptApart(qint64 count);
+    qint64 declinedLocalEntryCount() const;
+    void setDeclinedLocalEntryCount(qint64 count);
 
     bool isWorkingOffline() const;
     /// Writes the setting to disk immediately, so that it survives a crash. Fails with StoreReadOnly.

@@ -16,16 +16,16 @@ namespace daybook {
 namespace {
 
 /// The translation context of this file.
-struct StoreHelp
+struct RecoveryFlow
 {
-    Q_DECLARE_TR_FUNCTIONS(StoreHelp)
+    Q_DECLARE_TR_FUNCTIONS(RecoveryFlow)
 };
 
 /// Nothing where the program is told to end meanwhile.
-std::optional<Result<Rescued>> rescueWhileShown(const QString &path)
+std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
 {
-    std::optional<Result<Rescued>> rescued;
-    QProgressDialog progress(StoreHelp::tr("Rescuing your entries…"), {}, 0, 0);
+    std::optional<Result<RecoveryReport>> report;
+    QProgressDialog progress(RecoveryFlow::tr("Rescuing your entries…"), {}, 0, 0);
     progress.setMinimumDuration(0);
     progress.show();
     QEventLoop loop;
@@ -33,38 +33,38 @@ std::optional<Result<Rescued>> rescueWhileShown(const QString &path)
     thread.run([&] {
         SystemClock clock;
         SystemRandom random;
-        const auto outcome = rescue(path, clock, random);
+        const auto outcome = recoverDatabase(path, clock, random);
         QMetaObject::invokeMethod(
             &loop,
             [&, outcome] {
-                rescued = outcome;
+                report = outcome;
                 loop.quit();
             },
             Qt::QueuedConnection);
     });
     loop.exec();
-    return rescued;
+    return report;
 }
 
 } // namespace
 
-bool helpWithStore(const Error &error, const DataFolder &folder)
+bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
 {
-    StoreProblem problem(error, folder.path());
-    problem.exec();
-    return problem.remedy() == StoreProblem::Remedy::Rescue
-               ? rescueStore(folder)
-               : problem.remedy() == StoreProblem::Remedy::TryAgain;
+    DatabaseErrorDialog dialog(error, paths.path());
+    dialog.exec();
+    return dialog.selectedAction() == DatabaseErrorDialog::Action::Recover
+               ? runRecovery(paths)
+               : dialog.selectedAction() == DatabaseErrorDialog::Action::Retry;
 }
 
-bool rescueStore(const DataFolder &folder)
+bool runRecovery(const ProfilePaths &paths)
 {
-    const auto rescued = rescueWhileShown(folder.databasePath());
-    if (!rescued)
+    const auto report = recoverWithProgress(paths.databasePath());
+    if (!report)
         return false;
-    if (!*rescued)
-        return helpWithStore(rescued->error(), folder);
-    QMessageBox box(QMessageBox::Information, {}, rescuedText(**rescued), QMessageBox::Ok);
+    if (!*report)
+        return handleDatabaseError(report->error(), paths);
+    QMessageBox box(QMessageBox::Information, {}, recoveryReportText(**report), QMessageBox::Ok);
     box.setTextFormat(Qt::PlainText);
     box.exec();
     return true;

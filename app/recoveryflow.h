@@ -4,14 +4,14 @@
 
 namespace daybook {
 
-class DataFolder;
+class ProfilePaths;
 
 // For a person whose data file cannot be used, while there is no window and nobody has the store open. Each
 // says whether to open it now.
 
 /// Tells why, and does what the person chooses.
-bool helpWithStore(const Error &error, const DataFolder &folder);
+bool handleDatabaseError(const Error &error, const ProfilePaths &paths);
 /// Rescues what is readable and tells what that is.
-bool rescueStore(const DataFolder &folder);
+bool runRecovery(const ProfilePaths &paths);
 
 } // namespace daybook

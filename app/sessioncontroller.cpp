@@ -7,24 +7,24 @@
 
 namespace daybook {
 
-SessionController::SessionController(DataFolder folder, Preferences &preferences, Clock &clock,
+SessionController::SessionController(ProfilePaths paths, Preferences &preferences, Clock &clock,
                                      Random &random, QObject *parent)
     : QObject(parent),
-      m_folder(std::move(folder)),
+      m_paths(std::move(paths)),
       m_preferences(preferences),
       m_clock(clock),
       m_random(random),
-      m_signIn(TrustedCertificates(m_folder.certificatesPath())),
+      m_authClient(TrustedCertificates(m_paths.certificatesPath())),
       m_workingOffline(preferences.isWorkingOffline())
 {
-    connect(&m_signIn, &SignIn::failed, this, [this](const Error &error) {
+    connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) {
         m_password.clear();
         Q_EMIT signInFailed(error);
     });
-    connect(&m_signIn, &SignIn::untrusted, this, &SessionController::untrusted);
-    connect(&m_signIn, &SignIn::signedIn, this, &SessionController::keepSession);
-    connect(&m_signIn, &SignIn::signedUp, this, [this](const Account &account) {
-        m_signIn.signIn(account.serverOrigin, account.username, std::exchange(m_password, {}));
+    connect(&m_authClient, &AuthClient::certificateUntrusted, this, &SessionController::certificateUntrusted);
+    connect(&m_authClient, &AuthClient::signedIn, this, &SessionController::storeTokens);
+    connect(&m_authClient, &AuthClient::signedUp, this, [this](const Account &account) {
+        m_authClient.signIn(account.serverOrigin, account.username, std::exchange(m_password, {}));
     });
 }
 
@@ -32,10 +32,10 @@ SessionController::~SessionController() = default;
 
 Result<void> SessionController::openCurrent()
 {
-    const auto account = currentAccount(m_folder);
+    const auto account = currentAccount(m_paths);
     if (!account)
         return account.error();
-    if (auto opened = openSession(*account, placeOf(*account)); !opened)
+    if (auto opened = openSession(*account, credentialScope(*account)); !opened)
         return opened;
     finishInterruptedSignOuts();
     return {};
@@ -47,18 +47,18 @@ void SessionController::finishInterruptedSignOuts()
 {
     if (m_workingOffline)
         return;
-    if (const auto accounts = sessionsToEnd(m_folder))
+    if (const auto accounts = accountsWithPendingSignOut(m_paths))
         for (const Account &account : *accounts)
             endSession(account);
 }
 
-Result<void> SessionController::followCurrent()
+Result<void> SessionController::reloadCurrent()
 {
-    const auto account = currentAccount(m_folder);
+    const auto account = currentAccount(m_paths);
     if (!account)
         return account.error();
     if (*account != m_session->account())
-        return openSession(*account, placeOf(*account));
+        return openSession(*account, credentialScope(*account));
     return {};
 }
 
@@ -66,7 +66,7 @@ void SessionController::signIn(const QString &serverOrigin, const QString &usern
                                bool fileAllowed)
 {
     m_fileAllowed = fileAllowed;
-    m_signIn.signIn(serverOrigin, username, password);
+    m_authClient.signIn(serverOrigin, username, password);
 }
 
 void SessionController::signUp(const QString &serverOrigin, const QString &username, const QString &password,
@@ -74,43 +74,43 @@ void SessionController::signUp(const QString &serverOrigin, const QString &usern
 {
     m_fileAllowed = fileAllowed;
     m_password = password;
-    m_signIn.signUp(serverOrigin, username, password, displayName);
+    m_authClient.signUp(serverOrigin, username, password, displayName);
 }
 
 void SessionController::cancelSignIn()
 {
-    m_signIn.cancel();
+    m_authClient.cancel();
     m_password.clear();
     if (m_credentials)
         m_credentials.release()->deleteLater(); // a keychain that answers later has nobody to tell
 }
 
-void SessionController::keepSession(const SignIn::Outcome &outcome)
+void SessionController::storeTokens(const AuthClient::SignInResult &outcome)
 {
     // A keychain that is slow to answer must not have the new session forgotten with the old one.
-    for (const SessionEnd *end : findChildren<SessionEnd *>())
-        if (end->account().serverAccountId == outcome.account.serverAccountId)
-            delete end;
-    const CredentialPlace place = placeOf(outcome.account, m_fileAllowed);
-    m_credentials = std::make_unique<CredentialStore>(place);
-    m_credentials->store(
-        outcome.tokens, [this, place, account = outcome.account](const Result<void> &stored) {
-            const auto known = stored ? makeCurrent(m_folder, account) : Result<Account>(stored.error());
-            if (!known) {
-                Q_EMIT signInFailed(known.error());
-                return;
-            }
-            const Account former = m_session->account();
-            if (former.id == known->id && m_session->service()) {
-                m_session->service()->sessionRenewed();
-            } else if (const auto opened = openSession(*known, place); !opened) {
-                Q_EMIT signInFailed(opened.error());
-                return;
-            } else if (!former.isLocalOnly()) {
-                endSession(former);
-            }
-            Q_EMIT signedIn();
-        });
+    for (const SignOutJob *job : findChildren<SignOutJob *>())
+        if (job->account().serverAccountId == outcome.account.serverAccountId)
+            delete job;
+    const CredentialScope scope = credentialScope(outcome.account, m_fileAllowed);
+    m_credentials = std::make_unique<CredentialStore>(scope);
+    m_credentials->store(outcome.tokens, [this, scope,
+                                          account = outcome.account](const Result<void> &stored) {
+        const auto current = stored ? setCurrentAccount(m_paths, account) : Result<Account>(stored.error());
+        if (!current) {
+            Q_EMIT signInFailed(current.error());
+            return;
+        }
+        const Account previous = m_session->account();
+        if (previous.id == current->id && m_session->service()) {
+            m_session->service()->resumeAfterSignIn();
+        } else if (const auto opened = openSession(*current, scope); !opened) {
+            Q_EMIT signInFailed(opened.error());
+            return;
+        } else if (!previous.isLocalOnly()) {
+            endSession(previous);
+        }
+        Q_EMIT signedIn();
+    });
 }
 
 void SessionController::signOut()
@@ -118,33 +118,33 @@ void SessionController::signOut()
     if (!m_session || m_session->account().isLocalOnly())
         return;
     const Account account = m_session->account();
-    const auto next = leaveAccount(m_folder, account.id);
+    const auto next = markSignedOut(m_paths, account.id);
     if (!next) {
         Q_EMIT failed(next.error());
         return;
     }
-    if (const auto opened = openSession(*next, placeOf(*next)); !opened)
+    if (const auto opened = openSession(*next, credentialScope(*next)); !opened)
         Q_EMIT failed(opened.error());
     endSession(account);
 }
 
 void SessionController::endSession(const Account &account)
 {
-    auto *end = new SessionEnd(m_folder, account, placeOf(account), this);
-    connect(end, &SessionEnd::finished, end, [this, end](const SessionEnd::Outcome &outcome) {
+    auto *job = new SignOutJob(m_paths, account, credentialScope(account), this);
+    connect(job, &SignOutJob::finished, job, [this, job](const SignOutJob::Outcome &outcome) {
         if (!outcome.removal)
             Q_EMIT tokenRemovalFailed();
         if (outcome.hadTokens && !outcome.isRevoked)
             Q_EMIT revocationFailed();
-        end->deleteLater();
+        job->deleteLater();
     });
-    end->start();
+    job->start();
 }
 
 void SessionController::trust(const ServerCertificate &certificate)
 {
-    if (!TrustedCertificates(m_folder.certificatesPath()).trust(certificate))
-        Q_EMIT failed({ErrorKind::StoreReadOnly, m_folder.certificatesPath()});
+    if (!TrustedCertificates(m_paths.certificatesPath()).trust(certificate))
+        Q_EMIT failed({ErrorKind::StoreReadOnly, m_paths.certificatesPath()});
     else if (SyncService *service = m_session->service())
         service->syncNow();
 }
@@ -165,9 +165,9 @@ void SessionController::saveWorkingOffline(bool offline)
         Q_EMIT failed(saved.error());
 }
 
-Result<void> SessionController::openSession(const Account &account, const CredentialPlace &credentials)
+Result<void> SessionController::openSession(const Account &account, const CredentialScope &credentials)
 {
-    auto session = AccountSession::open(m_folder, account, credentials, m_clock, m_random);
+    auto session = AccountSession::open(m_paths, account, credentials, m_clock, m_random);
     if (!session)
         return session.error();
     Q_EMIT sessionAboutToClose();
@@ -175,17 +175,17 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
     if (account.isLocalOnly())
         saveWorkingOffline(false);
-    m_session->startService(m_folder, m_workingOffline);
+    m_session->startService(m_paths, m_workingOffline);
     Q_EMIT sessionOpened();
     return {};
 }
 
-CredentialPlace SessionController::placeOf(const Account &account, bool fileAllowed)
+CredentialScope SessionController::credentialScope(const Account &account, bool fileAllowed)
 {
-    auto &memory = m_memories[{account.serverOrigin, account.serverAccountId}];
-    if (!memory)
-        memory = std::make_shared<TokenMemory>();
-    return {m_folder.path(), account.serverOrigin, account.serverAccountId, fileAllowed, memory};
+    auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
+    if (!cache)
+        cache = std::make_shared<TokenMemory>();
+    return {m_paths.path(), account.serverOrigin, account.serverAccountId, fileAllowed, cache};
 }
 
 } // namespace daybook

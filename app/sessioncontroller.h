@@ -21,14 +21,14 @@ class SessionController final : public QObject
     Q_OBJECT
 
 public:
-    SessionController(DataFolder folder, Preferences &preferences, Clock &clock, Random &random,
+    SessionController(ProfilePaths paths, Preferences &preferences, Clock &clock, Random &random,
                       QObject *parent = nullptr);
     ~SessionController() override;
 
     /// Opens the store for the account that was current last.
     Result<void> openCurrent();
     /// Another program may have signed in or out on the same file.
-    Result<void> followCurrent();
+    Result<void> reloadCurrent();
     AccountSession *session() { return m_session.get(); } ///< null until openCurrent() succeeded
 
     /// Also while somebody is signed in: who that was is left when the other one is there, as by signOut().
@@ -50,29 +50,29 @@ Q_SIGNALS:
     void sessionAboutToClose(); ///< let go of its model now
     void sessionOpened();
     void signedIn();
-    void untrusted(const daybook::ServerCertificate &certificate); ///< signInFailed() follows
+    void certificateUntrusted(const daybook::ServerCertificate &certificate); ///< signInFailed() follows
     void signInFailed(const daybook::Error &error);
     void failed(const daybook::Error &error);
     void tokenRemovalFailed(); ///< The tokens of a signed-out account may remain on this computer.
     void revocationFailed();   ///< The session of a signed-out account may remain valid on the server.
 
 private:
-    void keepSession(const SignIn::Outcome &outcome);
+    void storeTokens(const AuthClient::SignInResult &outcome);
     void endSession(const Account &account);
     void finishInterruptedSignOuts();
     void saveWorkingOffline(bool offline);
-    Result<void> openSession(const Account &account, const CredentialPlace &credentials);
-    CredentialPlace placeOf(const Account &account, bool fileAllowed = false);
+    Result<void> openSession(const Account &account, const CredentialScope &credentials);
+    CredentialScope credentialScope(const Account &account, bool fileAllowed = false);
 
-    DataFolder m_folder;
+    ProfilePaths m_paths;
     Preferences &m_preferences;
     Clock &m_clock;
     Random &m_random;
-    SignIn m_signIn;
+    AuthClient m_authClient;
     std::unique_ptr<CredentialStore> m_credentials;
     /// By server and account id: a session that is signed in again goes on with the memory that its service
     /// reads from.
-    std::map<std::pair<QString, QString>, std::shared_ptr<TokenMemory>> m_memories;
+    std::map<std::pair<QString, QString>, std::shared_ptr<TokenMemory>> m_tokenCaches;
     std::unique_ptr<AccountSession> m_session;
     QString m_password; ///< between signing up and the sign-in that follows it
     bool m_fileAllowed = false;

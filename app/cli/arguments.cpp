@@ -153,11 +153,11 @@ Result<EntryFilter::Sync> syncFilter(const QString &text)
     return usage(QStringLiteral("--show takes all, unsynced, attention or conflicts, not '%1'").arg(text));
 }
 
-Result<DecimalValue> readValue(const QString &text)
+Result<Decimal> readValue(const QString &text)
 {
     if (text.contains(QLatin1Char(','))) // to some it is the decimal point
         return Error{ErrorKind::InvalidValue, QStringLiteral("write it without commas, such as 1250.5")};
-    return DecimalValue::fromUserText(text, QLocale::c()); // scripts must not depend on the system's language
+    return Decimal::fromUserText(text, QLocale::c()); // scripts must not depend on the system's language
 }
 
 /// Fills what the fields of an entry are taken from.
@@ -172,7 +172,7 @@ Result<void> readFields(const QCommandLineParser &parser, Arguments &arguments)
         arguments.value = *value;
     }
     if (parser.isSet(QStringLiteral("at"))) {
-        const auto at = RecordedAt::fromRfc3339(parser.value(QStringLiteral("at")).toStdString());
+        const auto at = OffsetDateTime::fromRfc3339(parser.value(QStringLiteral("at")).toStdString());
         if (!at)
             return usage(
                 QStringLiteral("'%1': %2").arg(parser.value(QStringLiteral("at")), at.error().detail));
@@ -293,11 +293,11 @@ QStringList withNegativeOperands(const QStringList &commandLine)
 
 } // namespace
 
-Result<Arguments> readArguments(const QStringList &commandLine)
+Result<Arguments> readArguments(const QStringList &cliCommandLine)
 {
     QCommandLineParser parser;
     describe(parser);
-    if (!parser.parse(withNegativeOperands(commandLine)))
+    if (!parser.parse(withNegativeOperands(cliCommandLine)))
         return usage(parser.errorText());
     if (parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")))
         parser.showHelp(0);

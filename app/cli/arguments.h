@@ -29,7 +29,7 @@ struct Arguments
     QString dataFolder;   ///< empty for the user's own
     bool json = false;
 
-    AccountChoice account;
+    AccountSelector account;
     QString displayName;
     bool keepSessionInFile = false;
     QByteArray trustedFingerprint; ///< of the server's certificate, where the system does not trust it
@@ -41,8 +41,8 @@ struct Arguments
 
     QString keep; ///< of `resolve`: mine, theirs or both
 
-    std::optional<DecimalValue> value;
-    std::optional<RecordedAt> recordedAt;
+    std::optional<Decimal> value;
+    std::optional<OffsetDateTime> recordedAt;
     std::optional<QString> category;
     std::optional<QString> note;
 
@@ -55,6 +55,6 @@ struct Arguments
 };
 
 /// Reads the command line. `--help` and `--version` are answered here and end the process with 0.
-Result<Arguments> readArguments(const QStringList &commandLine);
+Result<Arguments> readArguments(const QStringList &cliCommandLine);
 
 } // namespace daybook

@@ -20,7 +20,7 @@ namespace daybook {
 
 namespace {
 
-void warnIfNotRevoked(const Account &account, const SessionEnd::Outcome &outcome)
+void warnIfNotRevoked(const Account &account, const SignOutJob::Outcome &outcome)
 {
     // The caller reports tokens that could be neither read nor removed.
     if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
@@ -36,22 +36,22 @@ void warnIfNotRevoked(const Account &account, const SessionEnd::Outcome &outcome
 class SignInCommand final : public NetworkCommand
 {
 public:
-    SignInCommand(const Arguments &arguments, const DataFolder &folder)
+    SignInCommand(const Arguments &arguments, const ProfilePaths &folder)
         : m_arguments(arguments),
           m_folder(folder),
           m_signIn(TrustedCertificates(folder.certificatesPath()))
     {
-        connect(&m_signIn, &SignIn::untrusted, this, &SignInCommand::judge);
-        connect(&m_signIn, &SignIn::failed, this, [this](const Error &error) {
+        connect(&m_signIn, &AuthClient::certificateUntrusted, this, &SignInCommand::judge);
+        connect(&m_signIn, &AuthClient::failed, this, [this](const Error &error) {
             if (std::exchange(m_isNewlyTrusted, false))
                 send();
             else
                 Q_EMIT finished(fail(error));
         });
-        connect(&m_signIn, &SignIn::signedUp, this, [this] {
+        connect(&m_signIn, &AuthClient::signedUp, this, [this] {
             m_signIn.signIn(m_arguments.account.serverOrigin, m_arguments.account.username, m_password);
         });
-        connect(&m_signIn, &SignIn::signedIn, this, &SignInCommand::keepSession);
+        connect(&m_signIn, &AuthClient::signedIn, this, &SignInCommand::keepSession);
     }
 
     void start() override
@@ -81,7 +81,7 @@ private:
                 << certificate.fingerprint.toHex(':').toUpper() << "\n";
     }
 
-    void keepSession(const SignIn::Outcome &outcome)
+    void keepSession(const AuthClient::SignInResult &outcome)
     {
         m_password.clear();
         m_account = outcome.account;
@@ -102,15 +102,15 @@ private:
 
     void makeAccountCurrent()
     {
-        const auto account = makeCurrent(m_folder, m_account);
+        const auto account = setCurrentAccount(m_folder, m_account);
         if (!account) {
             Q_EMIT finished(fail(account.error()));
             return;
         }
-        tellInstance(m_folder, InstanceMessage::Nudge);
-        if (const auto left = leftHere(m_folder))
-            m_localEntries = left->localEntries;
-        if (const auto left = sessionsToEnd(m_folder)) // with whoever was signed in until now
+        notifyInstance(m_folder, InstanceMessage::DataChanged);
+        if (const auto left = profileSummary(m_folder))
+            m_localEntries = left->localEntryCount;
+        if (const auto left = accountsWithPendingSignOut(m_folder)) // with whoever was signed in until now
             m_toBeEnded = *left;
         m_account = *account;
         endNextSession();
@@ -123,13 +123,13 @@ private:
             return;
         }
         const Account left = m_toBeEnded.takeFirst();
-        m_end = std::make_unique<SessionEnd>(m_folder, left, placeOf(left, m_folder));
-        connect(m_end.get(), &SessionEnd::finished, this, [left](const SessionEnd::Outcome &outcome) {
+        m_end = std::make_unique<SignOutJob>(m_folder, left, placeOf(left, m_folder));
+        connect(m_end.get(), &SignOutJob::finished, this, [left](const SignOutJob::Outcome &outcome) {
             if (!outcome.removal)
                 printError(QStringLiteral("daybook-cli: warning: %1.\n").arg(outcome.removal.error().detail));
             warnIfNotRevoked(left, outcome);
         });
-        connect(m_end.get(), &SessionEnd::finished, this, &SignInCommand::endNextSession,
+        connect(m_end.get(), &SignOutJob::finished, this, &SignInCommand::endNextSession,
                 Qt::QueuedConnection); // it is replaced by the next one
         m_end->start();
     }
@@ -149,15 +149,15 @@ private:
     }
 
     const Arguments &m_arguments;
-    const DataFolder &m_folder;
-    SignIn m_signIn;
+    const ProfilePaths &m_folder;
+    AuthClient m_signIn;
     QString m_password;
     bool m_isNewlyTrusted = false;
     Account m_account;
     std::unique_ptr<CredentialStore> m_credentials;
     qint64 m_localEntries = 0;
     QList<Account> m_toBeEnded;
-    std::unique_ptr<SessionEnd> m_end;
+    std::unique_ptr<SignOutJob> m_end;
 };
 
 /// Signing in again does not send these.
@@ -181,7 +181,7 @@ Error isSignedOut(const Account &account)
 class SignOutCommand final : public NetworkCommand
 {
 public:
-    SignOutCommand(const Arguments &arguments, const DataFolder &folder, Clock &clock, Random &random)
+    SignOutCommand(const Arguments &arguments, const ProfilePaths &folder, Clock &clock, Random &random)
         : m_arguments(arguments),
           m_folder(folder),
           m_clock(clock),
@@ -198,7 +198,7 @@ public:
 
     void start() override
     {
-        const auto account = chosenAccount(m_folder, m_arguments.account);
+        const auto account = selectAccount(m_folder, m_arguments.account);
         if (!account || account->isLocalOnly()) {
             Q_EMIT finished(fail(account ? notSignedIn() : account.error()));
             return;
@@ -221,7 +221,7 @@ public:
 private:
     Result<QueueSummary> summary() const
     {
-        const auto store = AccountStore::open(m_folder.databasePath(), m_account.id, m_clock, m_random);
+        const auto store = EntryStore::open(m_folder.databasePath(), m_account.id, m_clock, m_random);
         return store ? (*store)->queueSummary() : Result<QueueSummary>(store.error());
     }
 
@@ -236,7 +236,7 @@ private:
         printError(QStringLiteral("Of %1 this is unsynced and goes for good: %2 waiting, %3 refused, "
                                   "%4 in conflict.\nType the user name to confirm: ")
                        .arg(toSingleLine(m_account.username))
-                       .arg(there->waiting())
+                       .arg(there->queued())
                        .arg(there->needAttention())
                        .arg(there->conflict));
         if (QTextStream(stdin).readLine().trimmed() == m_account.username)
@@ -250,20 +250,23 @@ private:
     {
         const QString &path = m_arguments.exportPath;
         const auto unsynced = m_arguments.discard
-                                  ? exportUnsynced(m_folder, m_account.id, path, ExistingFile::Refuse)
+                                  ? exportUnsynced(m_folder, m_account.id, path, ExistingFile::Fail)
                                   : Result<QList<Entry>>(QList<Entry>());
         // Before anything is given up: whatever becomes of that, nothing of it is sent any more.
-        const auto left = unsynced ? leaveAccount(m_folder, m_account.id) : Result<Account>(unsynced.error());
+        const auto left =
+            unsynced ? markSignedOut(m_folder, m_account.id) : Result<Account>(unsynced.error());
         if (!left) {
             Q_EMIT finished(fail(left.error()));
             return;
         }
-        const auto givenUp =
-            m_arguments.discard ? giveUp(m_folder, m_account.id, *unsynced, !path.isEmpty()) : Result<void>();
-        tellInstance(m_folder, InstanceMessage::Nudge); // a window sends no more before the session ends
-        m_end = std::make_unique<SessionEnd>(m_folder, m_account, placeOf(m_account, m_folder));
-        connect(m_end.get(), &SessionEnd::finished, this,
-                [this, givenUp](const SessionEnd::Outcome &outcome) {
+        const auto givenUp = m_arguments.discard
+                                 ? discardUnsynced(m_folder, m_account.id, *unsynced, !path.isEmpty())
+                                 : Result<void>();
+        notifyInstance(m_folder,
+                       InstanceMessage::DataChanged); // a window sends no more before the session ends
+        m_end = std::make_unique<SignOutJob>(m_folder, m_account, placeOf(m_account, m_folder));
+        connect(m_end.get(), &SignOutJob::finished, this,
+                [this, givenUp](const SignOutJob::Outcome &outcome) {
                     if (m_account.signedIn || outcome.hadTokens)
                         warnIfNotRevoked(m_account, outcome);
                     const Result<void> &failed = givenUp ? outcome.removal : givenUp;
@@ -281,7 +284,7 @@ private:
 
     ExitCode tellWhatStays(bool isRevoked)
     {
-        if (const auto done = forgetWords(m_folder, [] { return true; }); !done)
+        if (const auto done = purgeSearchIndex(m_folder, [] { return true; }); !done)
             return fail(done.error());
         const auto left = summary();
         if (!left)
@@ -301,12 +304,12 @@ private:
     }
 
     const Arguments &m_arguments;
-    const DataFolder &m_folder;
+    const ProfilePaths &m_folder;
     Clock &m_clock;
     Random &m_random;
     SyncCommand m_sync; ///< for --sync-first
     Account m_account;
-    std::unique_ptr<SessionEnd> m_end;
+    std::unique_ptr<SignOutJob> m_end;
 };
 
 } // namespace
@@ -321,7 +324,7 @@ QString adviceAbout(qint64 localEntries)
                      .arg(localEntries);
 }
 
-CredentialPlace placeOf(const Account &account, const DataFolder &folder, bool fileAllowed)
+CredentialScope placeOf(const Account &account, const ProfilePaths &folder, bool fileAllowed)
 {
     return {folder.path(), account.serverOrigin, account.serverAccountId, fileAllowed,
             std::make_shared<TokenMemory>()};
@@ -337,7 +340,7 @@ bool NetworkCommand::handles(const QString &command)
     return command.startsWith(QLatin1String("sign-")) || command == QLatin1String("sync");
 }
 
-std::unique_ptr<NetworkCommand> NetworkCommand::create(const Arguments &arguments, const DataFolder &folder,
+std::unique_ptr<NetworkCommand> NetworkCommand::create(const Arguments &arguments, const ProfilePaths &folder,
                                                        Clock &clock, Random &random)
 {
     if (arguments.command == QLatin1String("sync"))

@@ -11,7 +11,7 @@ namespace daybook {
 
 struct Account;
 class Clock;
-class DataFolder;
+class ProfilePaths;
 class Random;
 
 /// One command that talks to a server: sign-up, sign-in, sign-out or sync. Runs in the event loop of the
@@ -23,7 +23,7 @@ class NetworkCommand : public QObject
 public:
     static bool handles(const QString &command);
     /// What is referred to must outlive the command.
-    static std::unique_ptr<NetworkCommand> create(const Arguments &arguments, const DataFolder &folder,
+    static std::unique_ptr<NetworkCommand> create(const Arguments &arguments, const ProfilePaths &folder,
                                                   Clock &clock, Random &random);
 
     virtual void start() = 0;
@@ -33,7 +33,7 @@ Q_SIGNALS:
 };
 
 /// Where the session of \p account is kept.
-CredentialPlace placeOf(const Account &account, const DataFolder &folder, bool fileAllowed = false);
+CredentialScope placeOf(const Account &account, const ProfilePaths &folder, bool fileAllowed = false);
 Error notSignedIn();
 /// What whoever is signed in can do about entries that belong to no account.
 QString adviceAbout(qint64 localEntries);

@@ -18,18 +18,19 @@ namespace {
 
 ExitCode verify(const Arguments &arguments, Connection &connection)
 {
-    const auto found = audit(connection);
+    const auto found = checkIntegrity(connection);
     if (!found)
         return fail(found.error());
-    const qint64 findings = std::accumulate(found->found.begin(), found->found.end(), qint64(0));
+    const qint64 findings =
+        std::accumulate(found->violationCounts.begin(), found->violationCounts.end(), qint64(0));
     QJsonArray array; // of each kind the first ones
     QString text = QStringLiteral("entries: %1, operations: %2, attempts: %3, %4\n")
                        .arg(found->entries)
                        .arg(found->operations)
                        .arg(found->attempts)
-                       .arg(found->clean() ? QStringLiteral("every invariant holds")
-                                           : QStringLiteral("findings: %1").arg(findings));
-    for (const Finding &finding : found->findings) {
+                       .arg(found->isClean() ? QStringLiteral("every invariant holds")
+                                             : QStringLiteral("findings: %1").arg(findings));
+    for (const Violation &finding : found->violations) {
         text += QStringLiteral("  invariant %1: %2\n").arg(finding.invariant).arg(finding.detail);
         array.append(QJsonObject{{QStringLiteral("invariant"), finding.invariant},
                                  {QStringLiteral("detail"), finding.detail}});
@@ -42,7 +43,7 @@ ExitCode verify(const Arguments &arguments, Connection &connection)
                           {QStringLiteral("findings"), array}});
     else
         print(text);
-    return found->clean() ? ExitCode::Success : ExitCode::Damaged;
+    return found->isClean() ? ExitCode::Success : ExitCode::Damaged;
 }
 
 ExitCode metrics(const Arguments &arguments, Connection &connection, AccountId account, Instant now)
@@ -59,7 +60,7 @@ ExitCode metrics(const Arguments &arguments, Connection &connection, AccountId a
 
 ExitCode report(const Arguments &arguments, Connection &connection, AccountId account, Instant now)
 {
-    const auto text = reportText(connection, account, {}, now);
+    const auto text = supportReport(connection, account, {}, now);
     if (!text)
         return fail(text.error());
     if (arguments.json)
@@ -73,30 +74,31 @@ ExitCode report(const Arguments &arguments, Connection &connection, AccountId ac
 
 ExitCode runRescue(const Arguments &arguments, const QString &path, Clock &clock, Random &random)
 {
-    const auto rescued = rescue(path, clock, random);
+    const auto rescued = recoverDatabase(path, clock, random);
     if (!rescued)
         return fail(rescued.error());
     const auto connection = Connection::open(path);
     if (!connection)
         return fail(connection.error());
     if (arguments.json) {
-        const auto found = audit(**connection);
+        const auto found = checkIntegrity(**connection);
         if (!found)
             return fail(found.error());
-        print(QJsonObject{{QStringLiteral("entries"), rescued->entries},
-                          {QStringLiteral("unsynced"), rescued->unsynced},
-                          {QStringLiteral("lost"), rescued->lost ? QJsonValue(*rescued->lost) : QJsonValue()},
-                          {QStringLiteral("kept"), rescued->keptPath},
-                          {QStringLiteral("isSound"), found->clean()}});
-        return found->clean() ? ExitCode::Success : ExitCode::Damaged;
+        print(QJsonObject{
+            {QStringLiteral("entries"), rescued->entryCount},
+            {QStringLiteral("unsynced"), rescued->unsyncedCount},
+            {QStringLiteral("lost"), rescued->lostCount ? QJsonValue(*rescued->lostCount) : QJsonValue()},
+            {QStringLiteral("kept"), rescued->damagedFilePath},
+            {QStringLiteral("isSound"), found->isClean()}});
+        return found->isClean() ? ExitCode::Success : ExitCode::Damaged;
     }
     print(QStringLiteral("rescued: %1, of these not yet synced: %2, not readable: %3\n"
                          "the damaged file is kept: %4\n")
-              .arg(rescued->entries)
-              .arg(rescued->unsynced)
-              .arg(rescued->lost ? QString::number(*rescued->lost)
-                                 : QStringLiteral("nobody can tell how many there were"))
-              .arg(rescued->keptPath));
+              .arg(rescued->entryCount)
+              .arg(rescued->unsyncedCount)
+              .arg(rescued->lostCount ? QString::number(*rescued->lostCount)
+                                      : QStringLiteral("nobody can tell how many there were"))
+              .arg(rescued->damagedFilePath));
     return verify(arguments, **connection);
 }
 

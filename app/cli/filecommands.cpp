@@ -31,9 +31,9 @@ constexpr std::array dateOrders = {Word<DateOrder>("day-first", DateOrder::DayFi
                                    Word<DateOrder>("month-first", DateOrder::MonthFirst),
                                    Word<DateOrder>("year-first", DateOrder::YearFirst)};
 constexpr std::array purposes = {
-    Word<CsvPurpose>("value", CsvPurpose::Value), Word<CsvPurpose>("time", CsvPurpose::Time),
-    Word<CsvPurpose>("time-of-day", CsvPurpose::TimeOfDay),
-    Word<CsvPurpose>("category", CsvPurpose::Category), Word<CsvPurpose>("note", CsvPurpose::Note)};
+    Word<ColumnRole>("value", ColumnRole::Value), Word<ColumnRole>("time", ColumnRole::Time),
+    Word<ColumnRole>("time-of-day", ColumnRole::TimeOfDay),
+    Word<ColumnRole>("category", ColumnRole::Category), Word<ColumnRole>("note", ColumnRole::Note)};
 
 Error wrongUsage(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
@@ -71,9 +71,9 @@ QString wordFor(const Words &words, const std::optional<Value> &value)
 }
 
 /// `value=2`: columns are counted from 1, as people do; 0 is none.
-Result<void> readColumn(const QString &text, CsvRules &rules)
+Result<void> readColumn(const QString &text, CsvFormat &rules)
 {
-    std::optional<CsvPurpose> purpose;
+    std::optional<ColumnRole> purpose;
     const qsizetype equals = text.indexOf(QLatin1Char('='));
     for (const auto &[word, value] : purposes)
         if (text.left(equals) == QLatin1StringView(word))
@@ -99,31 +99,32 @@ QLatin1StringView name(ErrorKind why)
 }
 
 /// In the words of the options, so that they can be given back changed.
-QString toText(const CsvRules &rules)
+QString toText(const CsvFormat &rules)
 {
     QString text = QStringLiteral("--encoding %1 --separator %2 --decimal %3 --dates %4")
                        .arg(wordFor(encodings, rules.encoding), wordFor(separators, rules.separator),
                             wordFor(decimalPoints, rules.decimalPoint), wordFor(dateOrders, rules.dateOrder));
     for (const auto &[word, purpose] : purposes)
-        text +=
-            QStringLiteral(" --column %1=%2").arg(QLatin1StringView(word)).arg(rules.columnOf(purpose) + 1);
+        text += QStringLiteral(" --column %1=%2")
+                    .arg(QLatin1StringView(word))
+                    .arg(rules.columnIndex(purpose) + 1);
     return text;
 }
 
 /// What the file does not tell.
 std::optional<Error> openQuestion(const ImportReport &report)
 {
-    if (!report.isTable || report.rules.isComplete())
+    if (!report.isCsv || report.format.isComplete())
         return std::nullopt;
     if (report.columns.isEmpty())
         return Error{ErrorKind::InvalidArgument, QStringLiteral("there are no rows in the file")};
-    if (!report.doubtfulNumber.isEmpty())
+    if (!report.ambiguousNumber.isEmpty())
         return wrongUsage(QStringLiteral("'%1' can be two numbers; say --decimal point or comma")
-                              .arg(report.doubtfulNumber));
-    if (!report.doubtfulDate.isEmpty())
+                              .arg(report.ambiguousNumber));
+    if (!report.ambiguousDate.isEmpty())
         return wrongUsage(
             QStringLiteral("'%1' can be two days; say --dates day-first, month-first or year-first")
-                .arg(report.doubtfulDate));
+                .arg(report.ambiguousDate));
     return wrongUsage(
         QStringLiteral("the file does not tell which column has the values, or which the times; say "
                        "--column value=N and --column time=N"));
@@ -132,49 +133,50 @@ std::optional<Error> openQuestion(const ImportReport &report)
 void tell(const ImportReport &report, const Arguments &arguments)
 {
     QJsonArray rows;
-    for (const BadRow &row : report.badRows) {
+    for (const InvalidRow &row : report.invalidRows) {
         rows.append(QJsonObject{{QStringLiteral("line"), row.line},
-                                {QStringLiteral("why"), QString(name(row.why))},
+                                {QStringLiteral("why"), QString(name(row.reason))},
                                 {QStringLiteral("text"), row.text}});
         if (!arguments.json)
-            printError(
-                QStringLiteral("line %1: %2: %3\n").arg(row.line).arg(name(row.why), row.text.simplified()));
+            printError(QStringLiteral("line %1: %2: %3\n")
+                           .arg(row.line)
+                           .arg(name(row.reason), row.text.simplified()));
     }
-    const QString rules = report.isTable ? toText(report.rules) : QString();
+    const QString rules = report.isCsv ? toText(report.format) : QString();
     if (arguments.json)
         return print(QJsonObject{{QStringLiteral("added"), report.added},
                                  {QStringLiteral("changed"), report.changed},
-                                 {QStringLiteral("known"), report.known},
-                                 {QStringLiteral("bad"), report.bad},
+                                 {QStringLiteral("known"), report.duplicates},
+                                 {QStringLiteral("bad"), report.invalid},
                                  {QStringLiteral("badRows"), rows},
                                  {QStringLiteral("rules"), rules}});
     print(QStringLiteral("%1: %2, changed: %3, here already: %4, not readable: %5\n")
-              .arg(arguments.import.writes ? QStringLiteral("added") : QStringLiteral("to add"))
+              .arg(arguments.import.writeEntries ? QStringLiteral("added") : QStringLiteral("to add"))
               .arg(report.added)
               .arg(report.changed)
-              .arg(report.known)
-              .arg(report.bad));
+              .arg(report.duplicates)
+              .arg(report.invalid));
     if (!rules.isEmpty())
         print(QStringLiteral("read by: %1\n").arg(rules));
 }
 
-ExitCode importEntries(const Arguments &arguments, const DataFolder &folder, AccountId account)
+ExitCode importEntries(const Arguments &arguments, const ProfilePaths &folder, AccountId account)
 {
     const ImportReport report =
         importFile(folder, account, arguments.import, [](const ImportReport &, double) { return true; });
-    if (report.taken() > 0 && arguments.import.writes)
-        tellInstance(folder, InstanceMessage::Nudge);
+    if (report.importedCount() > 0 && arguments.import.writeEntries)
+        notifyInstance(folder, InstanceMessage::DataChanged);
     const auto error = report.error ? report.error : openQuestion(report);
-    if (!error || report.taken() > 0)
+    if (!error || report.importedCount() > 0)
         tell(report, arguments);
     if (error)
         return fail(*error);
-    return report.bad > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
+    return report.invalid > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
-ExitCode exportAll(const Arguments &arguments, const DataFolder &folder, const Account &account)
+ExitCode exportAll(const Arguments &arguments, const ProfilePaths &folder, const Account &account)
 {
-    const auto count = exportEntries(folder, account.id, arguments.operands.first(), ExistingFile::Refuse,
+    const auto count = exportEntries(folder, account.id, arguments.operands.first(), ExistingFile::Fail,
                                      [](qint64) { return true; });
     if (!count)
         return fail(count.error());
@@ -185,7 +187,7 @@ ExitCode exportAll(const Arguments &arguments, const DataFolder &folder, const A
     if (!arguments.json && !account.isLocalOnly() && !account.signedIn)
         print(QStringLiteral("what still waits here for %1 is removed by: %2\n")
                   .arg(toSingleLine(account.username),
-                       commandLine(folder, QStringLiteral("sign-out --discard"), arguments.account)));
+                       cliCommandLine(folder, QStringLiteral("sign-out --discard"), arguments.account)));
     return ExitCode::Success;
 }
 
@@ -220,7 +222,7 @@ QStringList importOptions()
 Result<ImportRequest> readImport(const QCommandLineParser &parser)
 {
     ImportRequest request;
-    CsvRules &rules = request.rules;
+    CsvFormat &rules = request.format;
     for (const auto &read : {readWord(parser, "encoding", encodings, rules.encoding),
                              readWord(parser, "separator", separators, rules.separator),
                              readWord(parser, "decimal", decimalPoints, rules.decimalPoint),
@@ -231,10 +233,10 @@ Result<ImportRequest> readImport(const QCommandLineParser &parser)
         if (const auto read = readColumn(column, rules); !read)
             return read.error();
     rules.category = parser.value(QStringLiteral("category"));
-    if (parser.isSet(QStringLiteral("category")) && !rules.column(CsvPurpose::Category))
-        rules.column(CsvPurpose::Category) = noColumn;
-    request.skipsKnown = !parser.isSet(QStringLiteral("add-known"));
-    request.writes = !parser.isSet(QStringLiteral("dry-run"));
+    if (parser.isSet(QStringLiteral("category")) && !rules.column(ColumnRole::Category))
+        rules.column(ColumnRole::Category) = noColumn;
+    request.skipDuplicates = !parser.isSet(QStringLiteral("add-known"));
+    request.writeEntries = !parser.isSet(QStringLiteral("dry-run"));
     return request;
 }
 
@@ -243,9 +245,9 @@ bool isFileCommand(const QString &command)
     return command == QLatin1String("import") || command == QLatin1String("export");
 }
 
-ExitCode runFileCommand(const Arguments &arguments, const DataFolder &folder)
+ExitCode runFileCommand(const Arguments &arguments, const ProfilePaths &folder)
 {
-    const auto account = chosenAccount(folder, arguments.account);
+    const auto account = selectAccount(folder, arguments.account);
     if (!account)
         return fail(account.error());
     return arguments.command == QLatin1String("import") ? importEntries(arguments, folder, account->id)

@@ -6,7 +6,7 @@ class QCommandLineParser;
 
 namespace daybook {
 
-class DataFolder;
+class ProfilePaths;
 
 // import and export: entries out of files and into them.
 
@@ -16,6 +16,6 @@ QStringList importOptions();
 Result<ImportRequest> readImport(const QCommandLineParser &parser);
 
 bool isFileCommand(const QString &command);
-ExitCode runFileCommand(const Arguments &arguments, const DataFolder &folder);
+ExitCode runFileCommand(const Arguments &arguments, const ProfilePaths &folder);
 
 } // namespace daybook

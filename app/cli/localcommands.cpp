@@ -24,8 +24,8 @@ namespace {
 struct Context
 {
     const Arguments &arguments;
-    const DataFolder &folder;
-    AccountStore &store;
+    const ProfilePaths &folder;
+    EntryStore &store;
     Clock &clock;
 };
 
@@ -42,7 +42,7 @@ ExitCode tell(const Context &context, const ClientEntryId &id, const Result<void
 {
     if (!done)
         return fail(done.error());
-    tellInstance(context.folder, InstanceMessage::Nudge);
+    notifyInstance(context.folder, InstanceMessage::DataChanged);
     const auto entry = context.store.entry(id);
     if (!context.arguments.json)
         print(id.toString() + QLatin1Char('\n'));
@@ -58,7 +58,7 @@ ExitCode add(const Context &context)
 {
     EntryFields fields;
     fields.value = *context.arguments.value;
-    fields.recordedAt = context.arguments.recordedAt.value_or(recordedHere(context.clock.now()));
+    fields.recordedAt = context.arguments.recordedAt.value_or(withLocalOffset(context.clock.now()));
     fields.category = context.arguments.category.value_or(QString());
     fields.note = context.arguments.note.value_or(QString());
     const auto id = context.store.addEntry(fields);
@@ -93,7 +93,7 @@ ExitCode remove(const Context &context)
 
 /// `discard` and `resend`, and `retry` of what is not due anyway: what a person decides about a change that
 /// did not get through.
-ExitCode decide(const Context &context, Result<void> (AccountStore::*decision)(const ClientEntryId &))
+ExitCode decide(const Context &context, Result<void> (EntryStore::*decision)(const ClientEntryId &))
 {
     const auto id = entryOperand(context.arguments);
     return id ? tell(context, *id, (context.store.*decision)(*id)) : fail(id.error());
@@ -103,8 +103,8 @@ ExitCode retry(const Context &context)
 {
     const auto id = entryOperand(context.arguments);
     const auto entry = id ? context.store.entry(*id) : Result<Entry>(id.error());
-    const bool isDue = entry && entry->sync.state == SyncState::Waiting;
-    return isDue ? tell(context, *id, {}) : decide(context, &AccountStore::retryChange);
+    const bool isDue = entry && entry->sync.state == SyncState::Pending;
+    return isDue ? tell(context, *id, {}) : decide(context, &EntryStore::retryChange);
 }
 
 ExitCode resolve(const Context &context)
@@ -115,15 +115,15 @@ ExitCode resolve(const Context &context)
     const auto details = context.store.details(*id);
     if (!details)
         return fail(details.error());
-    const auto conflict = conflictOf(*details);
+    const auto conflict = findConflict(*details);
     if (!conflict)
         return fail({ErrorKind::Stale, QStringLiteral("the entry is not in conflict")});
-    ConflictDecision decision{*id, conflict->version, conflict->theirs, {}};
+    ConflictResolution decision{*id, conflict->serverVersion, conflict->remote, {}};
     if (context.arguments.keep == QLatin1String("mine"))
-        decision.fields = conflict->mine;
+        decision.fields = conflict->local;
     else if (context.arguments.keep == QLatin1String("both"))
-        decision.apart = conflict->mine;
-    return tell(context, *id, context.store.decideConflict(decision));
+        decision.duplicate = conflict->local;
+    return tell(context, *id, context.store.resolveConflict(decision));
 }
 
 ExitCode list(const Context &context)
@@ -180,7 +180,7 @@ ExitCode adopt(const Context &context)
     const auto adopted = adoptLocalEntries(context.folder, context.store.account().id, [] { return true; });
     if (!adopted)
         return fail(adopted.error());
-    tellInstance(context.folder, InstanceMessage::Nudge);
+    notifyInstance(context.folder, InstanceMessage::DataChanged);
     if (context.arguments.json)
         print(QJsonObject{{QStringLiteral("adopted"), *adopted}});
     else
@@ -200,11 +200,11 @@ QString inWords(const Account &account)
                  : QStringLiteral(" (no stored session; use sign-in to sync from the command line)"));
 }
 
-QString inWords(const KeptWork &work)
+QString inWords(const UnsyncedAccountSummary &work)
 {
-    return (work.entries == 1 ? QStringLiteral("%1 entry of %2 at %3 waits here%4\n")
-                              : QStringLiteral("%1 entries of %2 at %3 wait here%4\n"))
-               .arg(work.entries)
+    return (work.unsyncedCount == 1 ? QStringLiteral("%1 entry of %2 at %3 waits here%4\n")
+                                    : QStringLiteral("%1 entries of %2 at %3 wait here%4\n"))
+               .arg(work.unsyncedCount)
                .arg(toSingleLine(work.account.username), work.account.serverOrigin,
                     work.isReplaced ? QStringLiteral(", but that account is no more")
                                     : QStringLiteral(" until they sign in again")) +
@@ -219,21 +219,21 @@ QJsonObject toJson(const Account &account)
             {QStringLiteral("signedIn"), account.signedIn}};
 }
 
-QJsonArray toJson(const QList<KeptWork> &kept)
+QJsonArray toJson(const QList<UnsyncedAccountSummary> &kept)
 {
     QJsonArray list;
-    for (const KeptWork &work : kept)
+    for (const UnsyncedAccountSummary &work : kept)
         list.append(QJsonObject{{QStringLiteral("username"), work.account.username},
                                 {QStringLiteral("server"), work.account.serverOrigin},
                                 {QStringLiteral("accountId"), work.account.serverAccountId},
                                 {QStringLiteral("replaced"), work.isReplaced},
-                                {QStringLiteral("entries"), work.entries}});
+                                {QStringLiteral("entries"), work.unsyncedCount}});
     return list;
 }
 
 /// Returns true if the tokens of \p account can be loaded. Sends no request: the sync worker removes the
 /// tokens when the server rejects the refresh token.
-bool hasStoredSession(const Account &account, const DataFolder &folder)
+bool hasStoredSession(const Account &account, const ProfilePaths &folder)
 {
     CredentialStore credentials(placeOf(account, folder));
     QEventLoop loop;
@@ -253,45 +253,45 @@ ExitCode status(const Context &context)
         return fail(summary.error());
     Account account = context.store.account();
     account.signedIn = account.signedIn && hasStoredSession(account, context.folder);
-    const auto left = leftHere(context.folder);
+    const auto left = profileSummary(context.folder);
     if (!left)
         return fail(left.error());
     if (context.arguments.json) {
-        print(QJsonObject{{QStringLiteral("kept"), toJson(left->kept)},
-                          {QStringLiteral("localEntries"), left->localEntries},
+        print(QJsonObject{{QStringLiteral("kept"), toJson(left->unsyncedAccounts)},
+                          {QStringLiteral("localEntries"), left->localEntryCount},
                           {QStringLiteral("account"), toJson(account)},
                           {QStringLiteral("queue"), toJson(*summary)}});
         return ExitCode::Success;
     }
-    const auto time = [](const std::optional<Instant> &at) { return RecordedAt{*at, {}}.toRfc3339(); };
+    const auto time = [](const std::optional<Instant> &at) { return OffsetDateTime{*at, {}}.toRfc3339(); };
     QString text = QStringLiteral("account: %1\n").arg(inWords(account));
     text += QStringLiteral("waiting: %1 (%2 to send, %3 under way, %4 to retry)\n")
-                .arg(summary->waiting())
+                .arg(summary->queued())
                 .arg(summary->pending)
                 .arg(summary->sending)
                 .arg(summary->retryWaiting);
     text += QStringLiteral("needs attention: %1, conflicts: %2\n")
                 .arg(summary->needAttention())
                 .arg(summary->conflict);
-    if (summary->oldestWaitingAt)
-        text += QStringLiteral("oldest waiting since: %1\n").arg(time(summary->oldestWaitingAt));
+    if (summary->oldestQueuedAt)
+        text += QStringLiteral("oldest waiting since: %1\n").arg(time(summary->oldestQueuedAt));
     if (summary->nextAttemptAt)
         text += QStringLiteral("next try: %1\n").arg(time(summary->nextAttemptAt));
     if (summary->blockedUntil)
         text += QStringLiteral("the server asks to wait until: %1\n").arg(time(summary->blockedUntil));
-    if (summary->lastConfirmedAt)
-        text += QStringLiteral("last confirmation: %1\n").arg(time(summary->lastConfirmedAt));
-    for (const KeptWork &work : left->kept)
+    if (summary->lastAcknowledgedAt)
+        text += QStringLiteral("last confirmation: %1\n").arg(time(summary->lastAcknowledgedAt));
+    for (const UnsyncedAccountSummary &work : left->unsyncedAccounts)
         text += inWords(work);
     if (!account.isLocalOnly())
-        text += adviceAbout(left->localEntries);
+        text += adviceAbout(left->localEntryCount);
     print(text);
     return ExitCode::Success;
 }
 
 } // namespace
 
-ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, Clock &clock, Random &random)
+ExitCode runLocalCommand(const Arguments &arguments, const ProfilePaths &folder, Clock &clock, Random &random)
 {
     if (arguments.command == QLatin1String("rescue"))
         return runRescue(arguments, folder.databasePath(), clock, random);
@@ -305,7 +305,7 @@ ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, C
     const auto account = AccountRepository(**connection).current();
     if (!account)
         return fail(account.error());
-    const auto store = AccountStore::open(folder.databasePath(), account->id, clock, random);
+    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
     if (!store)
         return fail(store.error());
     const Context context{arguments, folder, **store, clock};
@@ -316,7 +316,7 @@ ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, C
     if (arguments.command == QLatin1String("delete"))
         return remove(context);
     if (arguments.command == QLatin1String("undelete"))
-        return decide(context, &AccountStore::undoDeletion);
+        return decide(context, &EntryStore::undoDeletion);
     if (arguments.command == QLatin1String("list"))
         return list(context);
     if (arguments.command == QLatin1String("show"))
@@ -324,9 +324,9 @@ ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, C
     if (arguments.command == QLatin1String("retry"))
         return retry(context);
     if (arguments.command == QLatin1String("discard"))
-        return decide(context, &AccountStore::discardChange);
+        return decide(context, &EntryStore::discardChange);
     if (arguments.command == QLatin1String("resend"))
-        return decide(context, &AccountStore::sendAsNew);
+        return decide(context, &EntryStore::sendAsNew);
     if (arguments.command == QLatin1String("resolve"))
         return resolve(context);
     if (arguments.command == QLatin1String("adopt"))

@@ -5,10 +5,11 @@
 namespace daybook {
 
 class Clock;
-class DataFolder;
+class ProfilePaths;
 class Random;
 
 /// The commands that need no network.
-ExitCode runLocalCommand(const Arguments &arguments, const DataFolder &folder, Clock &clock, Random &random);
+ExitCode runLocalCommand(const Arguments &arguments, const ProfilePaths &folder, Clock &clock,
+                         Random &random);
 
 } // namespace daybook

@@ -18,7 +18,7 @@ namespace {
 
 /// Enforces retention after a command that changes entries, because the CLI exits before it is ever idle.
 /// Returns \p code even if the purge fails, since the command itself has completed.
-ExitCode purgeAfter(const QString &command, const DataFolder &folder, ExitCode code)
+ExitCode purgeAfter(const QString &command, const ProfilePaths &folder, ExitCode code)
 {
     const QStringList commands = {QStringLiteral("add"), QStringLiteral("edit"), QStringLiteral("delete"),
                                   QStringLiteral("sync")};
@@ -49,7 +49,7 @@ int main(int argc, char **argv)
     const auto arguments = readArguments(QCoreApplication::arguments());
     if (!arguments)
         return static_cast<int>(fail(arguments.error()));
-    const DataFolder folder(arguments->dataFolder);
+    const ProfilePaths folder(arguments->dataFolder);
     SystemClock clock;
     SystemRandom random;
     if (!NetworkCommand::handles(arguments->command))

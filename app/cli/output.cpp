@@ -14,7 +14,10 @@ namespace daybook {
 
 namespace {
 
-QString toText(const std::optional<Instant> &at) { return at ? RecordedAt{*at, {}}.toRfc3339() : QString(); }
+QString toText(const std::optional<Instant> &at)
+{
+    return at ? OffsetDateTime{*at, {}}.toRfc3339() : QString();
+}
 
 QJsonValue toJsonValue(const std::optional<Instant> &at)
 {
@@ -33,7 +36,7 @@ QJsonObject toJson(const Attempt &attempt)
         {QStringLiteral("httpStatus"), attempt.httpStatus},
         {QStringLiteral("errorCode"), attempt.errorCode},
         {QStringLiteral("replayed"), attempt.replayed},
-        {QStringLiteral("charged"), attempt.charged},
+        {QStringLiteral("charged"), attempt.countsTowardBackoff},
     };
 }
 
@@ -58,7 +61,7 @@ QLatin1StringView name(SyncState state)
 {
     switch (state) {
     case SyncState::Synced: return QLatin1StringView("synced");
-    case SyncState::Waiting: return QLatin1StringView("waiting");
+    case SyncState::Pending: return QLatin1StringView("waiting");
     case SyncState::Sending: return QLatin1StringView("sending");
     case SyncState::AwaitingReply: return QLatin1StringView("awaiting_confirmation");
     case SyncState::RetryWaiting: return QLatin1StringView("retry_waiting");
@@ -97,7 +100,7 @@ QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts)
         {QStringLiteral("fingerprint"), QString::fromLatin1(operation.fingerprint.toHex())},
         {QStringLiteral("lastErrorCode"), operation.lastErrorCode},
         {QStringLiteral("lastErrorDetail"), operation.lastErrorDetail},
-        {QStringLiteral("givenUp"), operation.discardWanted},
+        {QStringLiteral("givenUp"), operation.cancelRequested},
         {QStringLiteral("supersededBy"),
          operation.supersededBy ? QJsonValue(operation.supersededBy->toString()) : QJsonValue()},
         {QStringLiteral("createdAt"), toText(operation.createdAt)},
@@ -115,10 +118,10 @@ QJsonObject toJson(const QueueSummary &summary)
         {QStringLiteral("permanentFailed"), summary.permanentFailed},
         {QStringLiteral("conflict"), summary.conflict},
         {QStringLiteral("quarantined"), summary.quarantined},
-        {QStringLiteral("oldestWaitingAt"), toJsonValue(summary.oldestWaitingAt)},
+        {QStringLiteral("oldestWaitingAt"), toJsonValue(summary.oldestQueuedAt)},
         {QStringLiteral("nextAttemptAt"), toJsonValue(summary.nextAttemptAt)},
         {QStringLiteral("blockedUntil"), toJsonValue(summary.blockedUntil)},
-        {QStringLiteral("lastConfirmedAt"), toJsonValue(summary.lastConfirmedAt)},
+        {QStringLiteral("lastConfirmedAt"), toJsonValue(summary.lastAcknowledgedAt)},
     };
 }
 
@@ -143,7 +146,7 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts)
     QString text =
         QStringLiteral("  operation %1  %2  %3")
             .arg(operation.id.toString(), QString(name(operation.type)), QString(name(operation.state)));
-    if (operation.discardWanted)
+    if (operation.cancelRequested)
         text += QStringLiteral("  given up");
     if (!operation.lastErrorCode.isEmpty())
         text +=

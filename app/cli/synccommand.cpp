@@ -14,7 +14,7 @@
 
 namespace daybook {
 
-SyncCommand::SyncCommand(const Arguments &arguments, const DataFolder &folder, Clock &clock, Random &random)
+SyncCommand::SyncCommand(const Arguments &arguments, const ProfilePaths &folder, Clock &clock, Random &random)
     : m_arguments(arguments),
       m_folder(folder),
       m_clock(clock),
@@ -31,7 +31,7 @@ void SyncCommand::start()
         Q_EMIT finished(fail(account ? notSignedIn() : account.error()));
         return;
     }
-    auto store = AccountStore::open(m_folder.databasePath(), account->id, m_clock, m_random);
+    auto store = EntryStore::open(m_folder.databasePath(), account->id, m_clock, m_random);
     if (!store) {
         Q_EMIT finished(fail(store.error()));
         return;
@@ -42,14 +42,14 @@ void SyncCommand::start()
         account->id,
         [place = placeOf(*account, m_folder)] { return std::make_unique<CredentialStore>(place); },
         m_arguments.faults,
-        storeWait,
+        storeRetryInterval,
         {},
         TrustedCertificates(m_folder.certificatesPath())});
-    connect(m_service.get(), &SyncService::idle, this, &SyncCommand::end);
+    connect(m_service.get(), &SyncService::idle, this, &SyncCommand::result);
     connect(m_service.get(), &SyncService::faultHit, this, &SyncCommand::takeHit);
     connect(m_service.get(), &SyncService::storeFailed, this,
             [this](const Error &error) { m_storeError = error; });
-    QTimer::singleShot(m_arguments.timeout, this, &SyncCommand::end);
+    QTimer::singleShot(m_arguments.timeout, this, &SyncCommand::result);
     m_service->syncNow(); // first: else start() may be idle before it hears of this
     m_service->start();
 }
@@ -60,19 +60,19 @@ void SyncCommand::takeHit(const FaultHit &hit)
     printError(toLine(hit));
 }
 
-void SyncCommand::end()
+void SyncCommand::result()
 {
     if (m_ended)
         return;
     m_ended = true;
-    const SyncFacts facts = m_service->facts();
+    const ServiceStatus facts = m_service->status();
     connect(m_service.get(), &SyncService::stopped, this, [this, facts] { Q_EMIT finished(tell(facts)); });
     m_service->stop();
 }
 
-ExitCode SyncCommand::tell(const SyncFacts &facts)
+ExitCode SyncCommand::tell(const ServiceStatus &facts)
 {
-    tellInstance(m_folder, InstanceMessage::Nudge);
+    notifyInstance(m_folder, InstanceMessage::DataChanged);
     if (m_storeError)
         return fail(*m_storeError);
     const auto summary = m_store->queueSummary();
@@ -80,7 +80,7 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
         return fail(summary.error());
     if (m_arguments.command == QLatin1String("sync")) // else whoever wanted it tells the outcome
         print(*summary, facts);
-    if (facts.connection == SyncFacts::Connection::SignInNeeded)
+    if (facts.connection == ServiceStatus::Connection::SignInNeeded)
         return fail({ErrorKind::Credentials, QStringLiteral("the session has ended; sign in again")});
     if (summary->sending > 0)
         QTextStream(stderr)
@@ -92,13 +92,13 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
     // Each failed operation blocks one entry, including the operations that are queued behind it.
     // Another process may have written between the two reads, so the entry count only refines the summary.
     const qint64 failed = summary->needAttention() + summary->conflict;
-    if (summary->waiting() > 0 && (failed == 0 || entries->notSynced > failed)) {
+    if (summary->queued() > 0 && (failed == 0 || entries->notSynced > failed)) {
         if (!facts.lastErrorDetail.isEmpty())
             printError(QStringLiteral("daybook-cli: %1\n").arg(toSingleLine(facts.lastErrorDetail)));
         return ExitCode::StillWaiting;
     }
     const bool isUpToDate =
-        facts.connection == SyncFacts::Connection::Online && !facts.busy && facts.isPullComplete;
+        facts.connection == ServiceStatus::Connection::Online && !facts.isBusy && facts.isPullComplete;
     if (!isUpToDate && m_arguments.command == QLatin1String("sync"))
         return fail({ErrorKind::Network, facts.lastErrorDetail.isEmpty()
                                              ? QStringLiteral("not all that is new has been fetched")
@@ -106,18 +106,18 @@ ExitCode SyncCommand::tell(const SyncFacts &facts)
     return summary->unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
-void SyncCommand::print(const QueueSummary &summary, const SyncFacts &facts) const
+void SyncCommand::print(const QueueSummary &summary, const ServiceStatus &facts) const
 {
     if (!m_arguments.json)
         return daybook::print(QStringLiteral("waiting: %1, needs attention: %2, conflicts: %3\n")
-                                  .arg(summary.waiting())
+                                  .arg(summary.queued())
                                   .arg(summary.needAttention())
                                   .arg(summary.conflict));
     QJsonObject object = toJson(summary);
     object[QStringLiteral("faultHits")] = m_hits;
     object[QStringLiteral("clockDifferenceSeconds")] =
-        facts.clockDifference ? QJsonValue(static_cast<double>(facts.clockDifference->count()) / 1000.0)
-                              : QJsonValue();
+        facts.clockOffset ? QJsonValue(static_cast<double>(facts.clockOffset->count()) / 1000.0)
+                          : QJsonValue();
     daybook::print(object);
 }
 

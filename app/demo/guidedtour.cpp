@@ -24,10 +24,10 @@ namespace daybook {
 
 namespace {
 
-constexpr auto patience = std::chrono::seconds(60);
-constexpr QSize pictureSize(1100, 680);
+constexpr auto tourTimeout = std::chrono::seconds(60);
+constexpr QSize screenshotSize(1100, 680);
 /// The lab's button for it is called so too.
-constexpr QLatin1StringView lostReply("lose-reply,times=1");
+constexpr QLatin1StringView loseResponseFault("lose-reply,times=1");
 
 struct Sample
 {
@@ -43,7 +43,7 @@ constexpr std::array samples = {
 };
 
 /// As a person at the keyboard would.
-void press(QWidget *widget, Qt::Key key, const QString &text = {})
+void sendKey(QWidget *widget, Qt::Key key, const QString &text = {})
 {
     QKeyEvent down(QEvent::KeyPress, key, Qt::NoModifier, text);
     QCoreApplication::sendEvent(widget, &down);
@@ -51,10 +51,10 @@ void press(QWidget *widget, Qt::Key key, const QString &text = {})
     QCoreApplication::sendEvent(widget, &up);
 }
 
-void type(QWidget *widget, const QString &text)
+void sendText(QWidget *widget, const QString &text)
 {
     for (const QChar c : text)
-        press(widget, Qt::Key_unknown, c);
+        sendKey(widget, Qt::Key_unknown, c);
 }
 
 } // namespace
@@ -65,10 +65,10 @@ GuidedTour::GuidedTour(Application &application, QString screenshotPath, QObject
       m_screenshotPath(std::move(screenshotPath)),
       m_out(stdout)
 {
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, [this] {
-        say(QStringLiteral("This took too long."));
-        end(false);
+    m_timeout.setSingleShot(true);
+    connect(&m_timeout, &QTimer::timeout, this, [this] {
+        printLine(QStringLiteral("This took too long."));
+        finish(false);
     });
 }
 
@@ -78,12 +78,12 @@ void GuidedTour::start()
 {
     AccountSession *session = m_application.sessions().session();
     if (!session->service()) {
-        say(QStringLiteral("Nobody is signed in, so there is no server to show anything with."));
-        end(false);
+        printLine(QStringLiteral("Nobody is signed in, so there is no server to show anything with."));
+        finish(false);
         return;
     }
-    m_patience.start(patience);
-    m_application.window().resize(pictureSize);
+    m_timeout.start(tourTimeout);
+    m_application.window().resize(screenshotSize);
     connect(session, &AccountSession::entriesChanged, this, &GuidedTour::printStates);
     connect(session, &AccountSession::entriesChanged, this, &GuidedTour::checkDrained, Qt::QueuedConnection);
     connect(&m_application.window(), &MainWindow::addEntryRequested, this, &GuidedTour::saveNext,
@@ -91,11 +91,11 @@ void GuidedTour::start()
     goOffline();
 }
 
-void GuidedTour::say(const QString &line) { m_out << line << Qt::endl; }
+void GuidedTour::printLine(const QString &line) { m_out << line << Qt::endl; }
 
 void GuidedTour::goOffline()
 {
-    say(QStringLiteral("Network off. Three entries are typed and saved:"));
+    printLine(QStringLiteral("Network off. Three entries are typed and saved:"));
     auto *workOffline = m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"));
     if (!workOffline->isChecked()) // The profile may have been left in offline mode.
         workOffline->trigger();
@@ -111,20 +111,21 @@ void GuidedTour::saveNext()
     const Sample &sample = samples[static_cast<size_t>(m_ids.size())];
     MainWindow &window = m_application.window();
     auto *value = window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
-    type(value, QLocale().toString(0.5).contains(QLatin1Char(','))
-                    ? QString::fromLatin1(sample.value).replace(QLatin1Char('.'), QLatin1Char(','))
-                    : QString::fromLatin1(sample.value));
-    type(window.findChild<QWidget *>(QStringLiteral("quickEntryCategory")),
-         QString::fromLatin1(sample.category));
-    type(window.findChild<QWidget *>(QStringLiteral("quickEntryNote")), QString::fromLatin1(sample.note));
-    press(value, Qt::Key_Return);
+    sendText(value, QLocale().toString(0.5).contains(QLatin1Char(','))
+                        ? QString::fromLatin1(sample.value).replace(QLatin1Char('.'), QLatin1Char(','))
+                        : QString::fromLatin1(sample.value));
+    sendText(window.findChild<QWidget *>(QStringLiteral("quickEntryCategory")),
+             QString::fromLatin1(sample.category));
+    sendText(window.findChild<QWidget *>(QStringLiteral("quickEntryNote")), QString::fromLatin1(sample.note));
+    sendKey(value, Qt::Key_Return);
 }
 
 void GuidedTour::goOnline()
 {
-    say(QStringLiteral("Network on. The network lab loses the reply to the first request on its way back:"));
-    m_online = true;
-    m_application.window().networkLab().findChild<QAbstractButton *>(lostReply)->click();
+    printLine(
+        QStringLiteral("Network on. The network lab loses the reply to the first request on its way back:"));
+    m_isOnline = true;
+    m_application.window().networkLab().findChild<QAbstractButton *>(loseResponseFault)->click();
     m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
 }
 
@@ -136,47 +137,48 @@ void GuidedTour::printStates(const QList<ClientEntryId> &ids)
             continue;
         if (!m_ids.contains(id))
             m_ids.append(id);
-        const QString sentence = badgeSentence(entry->sync, m_application.clock().now());
-        if (m_lastState.value(id) == sentence)
+        const QString description = badgeToolTip(entry->sync, m_application.clock().now());
+        if (m_lastState.value(id) == description)
             continue;
-        m_lastState[id] = sentence;
-        say(QStringLiteral("  entry %1 (%2 %3): %4")
-                .arg(m_ids.indexOf(id) + 1)
-                .arg(entry->fields.value.toString(), entry->fields.category, sentence));
+        m_lastState[id] = description;
+        printLine(QStringLiteral("  entry %1 (%2 %3): %4")
+                      .arg(m_ids.indexOf(id) + 1)
+                      .arg(entry->fields.value.toString(), entry->fields.category, description));
     }
 }
 
 void GuidedTour::checkDrained()
 {
-    if (!m_online)
+    if (!m_isOnline)
         return;
     const auto summary = m_application.sessions().session()->store().queueSummary();
     if (!summary || summary->unfinished() > 0)
         return;
-    m_online = false;
+    m_isOnline = false;
     printAttempts();
-    readBack();
+    verifyOnServer();
 }
 
 void GuidedTour::printAttempts()
 {
-    say(QStringLiteral("What it took:"));
-    const AccountStore &store = m_application.sessions().session()->store();
+    printLine(QStringLiteral("What it took:"));
+    const EntryStore &store = m_application.sessions().session()->store();
     for (const ClientEntryId &id : m_ids) {
         const auto operations = store.operations(id);
         for (const Operation &operation : operations ? *operations : QList<Operation>()) {
             const auto attempts = store.attempts(operation.id);
             for (const Attempt &attempt : attempts ? *attempts : QList<Attempt>()) {
-                say(QStringLiteral("  entry %1: operation %2, attempt %3: %4%5")
-                        .arg(m_ids.indexOf(id) + 1)
-                        .arg(operation.id.toString())
-                        .arg(attempt.number)
-                        .arg(attempt.result ? QString(name(*attempt.result)) : QString(),
-                             attempt.replayed ? QStringLiteral(" (the server replayed its stored answer)")
-                                              : QString()));
+                printLine(QStringLiteral("  entry %1: operation %2, attempt %3: %4%5")
+                              .arg(m_ids.indexOf(id) + 1)
+                              .arg(operation.id.toString())
+                              .arg(attempt.number)
+                              .arg(attempt.result ? QString(name(*attempt.result)) : QString(),
+                                   attempt.replayed
+                                       ? QStringLiteral(" (the server replayed its stored answer)")
+                                       : QString()));
                 if (attempt.replayed) {
-                    ++m_replayed;
-                    explain(id);
+                    ++m_replayedCount;
+                    selectEntry(id);
                 }
             }
         }
@@ -184,43 +186,45 @@ void GuidedTour::printAttempts()
 }
 
 /// Selects the entry, so that the picture shows why it is synced.
-void GuidedTour::explain(const ClientEntryId &id)
+void GuidedTour::selectEntry(const ClientEntryId &id)
 {
-    auto *table = m_application.window().findChild<EntryTable *>();
+    auto *table = m_application.window().findChild<EntryTableView *>();
     for (int row = 0; row < table->model()->rowCount(); ++row) {
         if (table->model()->index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>() == id)
             table->selectRow(row);
     }
 }
 
-void GuidedTour::readBack()
+void GuidedTour::verifyOnServer()
 {
-    say(QStringLiteral("Read back from the server over HTTP:"));
+    printLine(QStringLiteral("Read back from the server over HTTP:"));
     auto *credentials = new CredentialStore(m_application.sessions().session()->credentials(), this);
     credentials->load([this](const Result<std::optional<TokenPair>> &loaded) {
         if (loaded && *loaded) {
-            readNext((*loaded)->accessToken);
+            fetchNextEntry((*loaded)->accessToken);
             return;
         }
-        say(QStringLiteral("The session cannot be read."));
-        end(false);
+        printLine(QStringLiteral("The session cannot be read."));
+        finish(false);
     });
 }
 
-void GuidedTour::readNext(const QString &accessToken)
+void GuidedTour::fetchNextEntry(const QString &accessToken)
 {
-    if (m_readBack == m_ids.size()) {
-        say(QStringLiteral("%1 entries on the server, %2 of them replayed.").arg(m_onServer).arg(m_replayed));
-        end(m_onServer == static_cast<int>(samples.size()) && m_replayed == 1);
+    if (m_fetchedCount == m_ids.size()) {
+        printLine(QStringLiteral("%1 entries on the server, %2 of them replayed.")
+                      .arg(m_foundCount)
+                      .arg(m_replayedCount));
+        finish(m_foundCount == static_cast<int>(samples.size()) && m_replayedCount == 1);
         return;
     }
-    const ClientEntryId id = m_ids[m_readBack++];
+    const ClientEntryId id = m_ids[m_fetchedCount++];
     const Account &account = m_application.sessions().session()->account();
     m_call = m_network.sendForAccount(
         readEntryRequest(account, id, accessToken), [this, id, accessToken](const TransportReply &reply) {
             printServerEntry(id, reply);
             QMetaObject::invokeMethod(
-                this, [this, accessToken] { readNext(accessToken); }, Qt::QueuedConnection);
+                this, [this, accessToken] { fetchNextEntry(accessToken); }, Qt::QueuedConnection);
         });
 }
 
@@ -228,28 +232,28 @@ void GuidedTour::printServerEntry(const ClientEntryId &id, const TransportReply 
 {
     const auto entry = reply.status == 200 ? decodeEntry(reply.body) : std::nullopt;
     if (!entry) {
-        say(QStringLiteral("  %1: HTTP %2").arg(id.toString()).arg(reply.status));
+        printLine(QStringLiteral("  %1: HTTP %2").arg(id.toString()).arg(reply.status));
         return;
     }
-    ++m_onServer;
-    say(QStringLiteral("  %1: %2 %3, version %4")
-            .arg(id.toString(), entry->fields.value.toString(), entry->fields.category)
-            .arg(entry->version));
+    ++m_foundCount;
+    printLine(QStringLiteral("  %1: %2 %3, version %4")
+                  .arg(id.toString(), entry->fields.value.toString(), entry->fields.category)
+                  .arg(entry->version));
 }
 
-void GuidedTour::end(bool asExpected)
+void GuidedTour::finish(bool success)
 {
-    if (m_ended)
+    if (m_isFinished)
         return;
-    m_ended = true;
-    m_patience.stop();
+    m_isFinished = true;
+    m_timeout.stop();
     // One more turn of the event loop, so that the picture shows what was said.
-    QTimer::singleShot(std::chrono::milliseconds(300), this, [this, asExpected] {
+    QTimer::singleShot(std::chrono::milliseconds(300), this, [this, success] {
         QDir().mkpath(QFileInfo(m_screenshotPath).absolutePath());
         const bool written = m_application.window().grab().save(m_screenshotPath);
-        say(written ? QStringLiteral("Screenshot: %1").arg(m_screenshotPath)
-                    : QStringLiteral("The screenshot cannot be written to %1").arg(m_screenshotPath));
-        Q_EMIT finished(asExpected && written);
+        printLine(written ? QStringLiteral("Screenshot: %1").arg(m_screenshotPath)
+                          : QStringLiteral("The screenshot cannot be written to %1").arg(m_screenshotPath));
+        Q_EMIT finished(success && written);
     });
 }
 

@@ -30,35 +30,35 @@ public:
     void start();
 
 Q_SIGNALS:
-    void finished(bool asExpected);
+    void finished(bool success);
 
 private:
-    void say(const QString &line);
+    void printLine(const QString &line);
     void goOffline();
     void saveNext();
     void goOnline();
     void printStates(const QList<ClientEntryId> &ids);
     void checkDrained();
     void printAttempts();
-    void explain(const ClientEntryId &id);
-    void readBack();
-    void readNext(const QString &accessToken);
+    void selectEntry(const ClientEntryId &id);
+    void verifyOnServer();
+    void fetchNextEntry(const QString &accessToken);
     void printServerEntry(const ClientEntryId &id, const TransportReply &reply);
-    void end(bool asExpected);
+    void finish(bool success);
 
     Application &m_application;
     QString m_screenshotPath;
     QTextStream m_out;
-    QTimer m_patience;
+    QTimer m_timeout;
     QList<ClientEntryId> m_ids;
     QHash<ClientEntryId, QString> m_lastState;
     NetworkTransport m_network;
     std::unique_ptr<TransportCall> m_call;
-    qsizetype m_readBack = 0;
-    int m_onServer = 0;
-    int m_replayed = 0;
-    bool m_online = false;
-    bool m_ended = false;
+    qsizetype m_fetchedCount = 0;
+    int m_foundCount = 0;
+    int m_replayedCount = 0;
+    bool m_isOnline = false;
+    bool m_isFinished = false;
 };
 
 } // namespace daybook

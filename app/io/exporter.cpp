@@ -18,12 +18,12 @@ namespace daybook {
 namespace {
 
 /// The translation context of what a person is told.
-struct EntryFile
+struct Exporter
 {
-    Q_DECLARE_TR_FUNCTIONS(EntryFile)
+    Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-QString changeOf(const Entry &entry)
+QString changeType(const Entry &entry)
 {
     if (entry.deleted)
         return QStringLiteral("deleted");
@@ -31,28 +31,28 @@ QString changeOf(const Entry &entry)
 }
 
 /// The server's, by which an import knows whether somebody has changed the entry since; 0 where it has none.
-qint64 versionOf(const Entry &entry) { return entry.server ? entry.server->version : 0; }
+qint64 serverVersion(const Entry &entry) { return entry.server ? entry.server->version : 0; }
 
 /// How entries stand in a file of that name.
-class Layout
+class ExportFormatter
 {
 public:
     /// \p isUnsynced: with what became of each.
-    Layout(const QString &path, bool isUnsynced)
+    ExportFormatter(const QString &path, bool includesSyncState)
         : m_isJson(path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive)),
-          m_isUnsynced(isUnsynced)
+          m_includesSyncState(includesSyncState)
     {
     }
 
-    QByteArray beginning() const
+    QByteArray header() const
     {
         if (m_isJson)
             return "{\"entries\":[";
-        const QLatin1StringView names("recordedAt,value,category,note");
-        return QByteArray(names.data()) +
-               (m_isUnsynced ? ",change,problem,clientEntryId,version\r\n" : "\r\n");
+        const QLatin1StringView columnNames("recordedAt,value,category,note");
+        return QByteArray(columnNames.data()) +
+               (m_includesSyncState ? ",change,problem,clientEntryId,version\r\n" : "\r\n");
     }
-    QByteArray toText(const QList<Entry> &entries)
+    QByteArray format(const QList<Entry> &entries)
     {
         QByteArray text;
         for (const Entry &entry : entries) {
@@ -62,7 +62,7 @@ public:
         }
         return text;
     }
-    QByteArray end() const { return m_isJson ? "\n]}\n" : ""; }
+    QByteArray footer() const { return m_isJson ? "\n]}\n" : ""; }
 
 private:
     QByteArray toJsonText(const Entry &entry) const
@@ -70,74 +70,74 @@ private:
         JsonWriter writer;
         writer.text(QLatin1StringView("clientEntryId"), entry.id.toString());
         writeFields(writer, entry.fields);
-        if (m_isUnsynced)
-            writer.text(QLatin1StringView("change"), changeOf(entry))
+        if (m_includesSyncState)
+            writer.text(QLatin1StringView("change"), changeType(entry))
                 .text(QLatin1StringView("problem"), entry.sync.errorCode)
-                .number(QLatin1StringView("version"), versionOf(entry));
+                .number(QLatin1StringView("version"), serverVersion(entry));
         return writer.object();
     }
     QStringList toCells(const Entry &entry) const
     {
         const EntryFields &fields = entry.fields;
         QStringList cells = {fields.recordedAt.toRfc3339(), fields.value.toString(),
-                             asPlainText(fields.category), asPlainText(fields.note)};
-        if (m_isUnsynced)
-            cells << changeOf(entry) << entry.sync.errorCode << entry.id.toString()
-                  << QString::number(versionOf(entry));
+                             escapeFormula(fields.category), escapeFormula(fields.note)};
+        if (m_includesSyncState)
+            cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()
+                  << QString::number(serverVersion(entry));
         return cells;
     }
 
     bool m_isJson;
-    bool m_isUnsynced;
+    bool m_includesSyncState;
     bool m_isFirst = true;
 };
 
-Error cannotWrite(const QString &path, const QString &reason)
+Error writeError(const QString &path, const QString &reason)
 {
     return {ErrorKind::InvalidArgument,
-            EntryFile::tr("the entries cannot be written to %1: %2").arg(path, reason)};
+            Exporter::tr("the entries cannot be written to %1: %2").arg(path, reason)};
 }
 
 /// What gives the text of a file piece by piece, and nothing once it has ended.
-using Pieces = std::function<Result<QByteArray>()>;
+using ChunkSource = std::function<Result<QByteArray>()>;
 
 /// All of it is on the disk before it gets its name, and its name before this returns.
-Result<void> writeDurably(const QString &path, const Pieces &next)
+Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
 {
     QSaveFile file(path);
-    const auto failed = [&] {
-        return cannotWrite(path,
-                           file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString());
+    const auto lastError = [&] {
+        return writeError(path,
+                          file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString());
     };
     if (!file.open(QIODevice::WriteOnly) ||
         !file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner))
-        return failed();
+        return lastError();
     for (;;) {
-        const auto piece = next();
-        if (!piece)
-            return piece.error();
-        if (piece->isEmpty())
+        const auto chunk = nextChunk();
+        if (!chunk)
+            return chunk.error();
+        if (chunk->isEmpty())
             break;
-        if (file.write(*piece) != piece->size())
-            return failed();
+        if (file.write(*chunk) != chunk->size())
+            return lastError();
     }
     if (file.flush() && syncFile(file.handle()) && file.commit() &&
         syncFolder(QFileInfo(path).canonicalPath()))
         return {};
-    return failed();
+    return lastError();
 }
 
-Result<void> writeFile(const QString &path, ExistingFile existing, const Pieces &next)
+Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSource &nextChunk)
 {
-    QFile taken(path); // by this name no other program can begin one meanwhile
-    if (existing == ExistingFile::Refuse && !taken.open(QIODevice::WriteOnly | QIODevice::NewOnly))
-        return taken.exists()
+    QFile placeholder(path); // by this name no other program can begin one meanwhile
+    if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly))
+        return placeholder.exists()
                    ? Error{ErrorKind::InvalidArgument,
-                           EntryFile::tr("there is a file %1 already; choose another name").arg(path)}
-                   : cannotWrite(path, taken.errorString());
-    const auto written = writeDurably(path, next);
-    if (!written && taken.isOpen())
-        taken.remove();
+                           Exporter::tr("there is a file %1 already; choose another name").arg(path)}
+                   : writeError(path, placeholder.errorString());
+    const auto written = writeDurably(path, nextChunk);
+    if (!written && placeholder.isOpen())
+        placeholder.remove();
     return written;
 }
 
@@ -156,30 +156,30 @@ QJsonObject toJson(const EntryFields &fields)
 
 Result<void> writeEntries(const QString &path, const QList<Entry> &entries, ExistingFile existing)
 {
-    Layout layout(path, true);
-    QList<QByteArray> pieces = {layout.beginning() + layout.toText(entries) + layout.end()};
-    return writeFile(path, existing, [&] { return pieces.isEmpty() ? QByteArray() : pieces.takeFirst(); });
+    ExportFormatter formatter(path, true);
+    QList<QByteArray> chunks = {formatter.header() + formatter.format(entries) + formatter.footer()};
+    return writeFile(path, existing, [&] { return chunks.isEmpty() ? QByteArray() : chunks.takeFirst(); });
 }
 
-Result<qint64> exportEntries(const DataFolder &folder, AccountId account, const QString &path,
-                             ExistingFile existing, const std::function<bool(qint64)> &goesOn)
+Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
+                             ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
 {
-    const auto walk = EntryWalk::begin(folder.databasePath(), account);
-    if (!walk)
-        return walk.error();
-    Layout layout(path, false);
-    QByteArray beginning = layout.beginning();
-    QByteArray end = layout.end();
+    const auto cursor = EntryCursor::open(folder.databasePath(), account);
+    if (!cursor)
+        return cursor.error();
+    ExportFormatter formatter(path, false);
+    QByteArray header = formatter.header();
+    QByteArray footer = formatter.footer();
     qint64 count = 0;
     const auto written = writeFile(path, existing, [&]() -> Result<QByteArray> {
-        const auto entries = (*walk)->next();
+        const auto entries = (*cursor)->next();
         if (!entries)
             return entries.error();
         count += entries->size();
-        if (!goesOn(count))
+        if (!shouldContinue(count))
             return Error{ErrorKind::Stale, QStringLiteral("the export was cancelled")};
-        return std::exchange(beginning, {}) + layout.toText(*entries) +
-               (entries->isEmpty() ? std::exchange(end, {}) : QByteArray());
+        return std::exchange(header, {}) + formatter.format(*entries) +
+               (entries->isEmpty() ? std::exchange(footer, {}) : QByteArray());
     });
     return written ? Result<qint64>(count) : Result<qint64>(written.error());
 }

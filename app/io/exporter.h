@@ -10,12 +10,12 @@
 namespace daybook {
 
 class AccountId;
-class DataFolder;
+class ProfilePaths;
 
 QJsonObject toJson(const EntryFields &fields);
 
 enum class ExistingFile {
-    Refuse,  ///< nobody was asked about it, and it may hold what is nowhere else
+    Fail,    ///< nobody was asked about it, and it may hold what is nowhere else
     Replace, ///< somebody has agreed to that
 };
 
@@ -27,7 +27,7 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
 /// The same with all entries of an account as they are at this moment, in a form that importFile() reads back
 /// exactly; gives how many. Takes its time where there are many: \p goesOn is told after each piece how many
 /// are written, and says whether to go on. Where not, it is Stale and nothing is left.
-Result<qint64> exportEntries(const DataFolder &folder, AccountId account, const QString &path,
-                             ExistingFile existing, const std::function<bool(qint64)> &goesOn);
+Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
+                             ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);
 
 } // namespace daybook

@@ -22,27 +22,27 @@ namespace daybook {
 namespace {
 
 /// The translation context of what a person is told.
-struct FileToImport
+struct Importer
 {
-    Q_DECLARE_TR_FUNCTIONS(FileToImport)
+    Q_DECLARE_TR_FUNCTIONS(Importer)
 };
 
-constexpr qint64 pieceLength = 65'536;
+constexpr qint64 importChunkSize = 65'536;
 constexpr QByteArrayView byteOrderMark("\xEF\xBB\xBF");
-constexpr qsizetype shownEntries = 50;
-constexpr qsizetype toldBadRows = 1000;
+constexpr qsizetype maxPreviewEntries = 50;
+constexpr qsizetype maxReportedBadRows = 1000;
 /// Whoever wants to save meanwhile looks for a free store each millisecond.
-constexpr qint64 shortestPause = 3;
+constexpr qint64 minImportPauseMs = 3;
 
-BadRow noJson(qint64 line) { return {line, ErrorKind::InvalidArgument, {}}; }
+InvalidRow invalidJsonRow(qint64 line) { return {line, ErrorKind::InvalidArgument, {}}; }
 
-std::variant<ImportedEntry, BadRow> readPiece(const JsonPiece &piece)
+std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &element)
 {
-    const Decoded<JsonValue> json = readJson(piece.text);
+    const Decoded<JsonValue> json = readJson(element.text);
     const auto *value = std::get_if<JsonValue>(&json);
     if (value == nullptr)
-        return noJson(piece.line);
-    MemberReader members(*value);
+        return invalidJsonRow(element.line);
+    ObjectReader members(*value);
     ImportedEntry entry{readFields(members), {}};
     if (members.has(QLatin1StringView("clientEntryId")))
         entry.id = members.entryId(QLatin1StringView("clientEntryId"));
@@ -50,168 +50,168 @@ std::variant<ImportedEntry, BadRow> readPiece(const JsonPiece &piece)
         members.has(QLatin1StringView("change")) ? members.text(QLatin1StringView("change")) : QString();
     const QLatin1StringView version("version");
     if (change == QLatin1StringView("changed"))
-        entry.changedVersion = members.has(version) ? members.integer(version, 0) : 0;
-    if (!members.ok())
-        return BadRow{piece.line, ErrorKind::InvalidArgument, members.problem().detail};
+        entry.baseVersion = members.has(version) ? members.integer(version, 0) : 0;
+    if (!members.isValid())
+        return InvalidRow{element.line, ErrorKind::InvalidArgument, members.problem().detail};
     if (change == QLatin1StringView("deleted"))
-        return BadRow{piece.line, ErrorKind::NotFound, entry.fields.value.toString()};
+        return InvalidRow{element.line, ErrorKind::NotFound, entry.fields.value.toString()};
     return entry;
 }
 
 /// One file on its way into an account.
-class Import
+class ImportRun
 {
 public:
-    Import(const ImportRequest &request, ImportWriter &writer, const ImportProgress &goesOn)
+    ImportRun(const ImportRequest &request, ImportWriter &writer, const ImportProgress &shouldContinue)
         : m_request(request),
           m_writer(writer),
-          m_goesOn(goesOn),
-          m_source(request.path.isEmpty() ? static_cast<QIODevice &>(m_text) : m_file)
+          m_shouldContinue(shouldContinue),
+          m_source(request.path.isEmpty() ? static_cast<QIODevice &>(m_buffer) : m_file)
     {
-        m_text.setData(request.text);
+        m_buffer.setData(request.pastedText);
         m_file.setFileName(request.path);
-        m_report.rules = request.rules;
-        m_report.isWritten = request.writes;
+        m_report.format = request.format;
+        m_report.isWritten = request.writeEntries;
     }
 
     ImportReport run()
     {
         if (!m_source.open(QIODevice::ReadOnly) || m_source.isSequential()) {
-            failToRead();
+            setReadError();
             return m_report;
         }
-        QByteArray beginning = m_source.peek(pieceLength);
-        if (beginning.startsWith(byteOrderMark))
-            beginning.remove(0, byteOrderMark.size());
-        beginning = beginning.trimmed();
-        m_report.isTable = !beginning.startsWith('{') && !beginning.startsWith('[');
-        if (!m_report.isTable)
-            readEntries();
-        else if (completeRules())
-            readRows();
+        QByteArray prefix = m_source.peek(importChunkSize);
+        if (prefix.startsWith(byteOrderMark))
+            prefix.remove(0, byteOrderMark.size());
+        prefix = prefix.trimmed();
+        m_report.isCsv = !prefix.startsWith('{') && !prefix.startsWith('[');
+        if (!m_report.isCsv)
+            importJson();
+        else if (detectFormat())
+            importCsv();
         return m_report;
     }
 
 private:
     /// Hands the file over piece by piece, up to its end, an error, or whoever does not want to go on.
     template<typename Take>
-    bool readAll(const Take &take)
+    bool forEachChunk(const Take &handleChunk)
     {
         m_source.seek(0);
         while (!m_source.atEnd()) {
-            const QByteArray piece = m_source.read(pieceLength);
-            if (piece.isEmpty())
-                return failToRead();
-            take(piece);
-            if (m_report.error || !m_goesOn(m_report, static_cast<double>(m_source.pos()) /
-                                                          static_cast<double>(m_source.size())))
+            const QByteArray chunk = m_source.read(importChunkSize);
+            if (chunk.isEmpty())
+                return setReadError();
+            handleChunk(chunk);
+            if (m_report.error || !m_shouldContinue(m_report, static_cast<double>(m_source.pos()) /
+                                                                  static_cast<double>(m_source.size())))
                 return false;
         }
         return true;
     }
 
     template<typename Take>
-    bool readTable(const Take &take)
+    bool forEachRow(const Take &handleRow)
     {
-        TextDecoder decoder(*m_report.rules.encoding);
+        TextDecoder decoder(*m_report.format.encoding);
         if (!decoder.isValid()) {
-            m_report.error =
-                Error{ErrorKind::InvalidArgument,
-                      FileToImport::tr(
-                          "this build does not support the encoding of the file; save the file as UTF-8")};
+            m_report.error = Error{
+                ErrorKind::InvalidArgument,
+                Importer::tr("this build does not support the encoding of the file; save the file as UTF-8")};
             return false;
         }
-        CsvReader reader(*m_report.rules.separator);
-        const auto takeAll = [&take](const QList<CsvRow> &rows) {
+        CsvReader reader(*m_report.format.separator);
+        const auto handleRows = [&handleRow](const QList<CsvRow> &rows) {
             for (const CsvRow &row : rows)
-                take(row);
+                handleRow(row);
         };
-        const bool isWhole =
-            readAll([&](const QByteArray &piece) { takeAll(reader.read(decoder.decode(piece))); });
-        if (isWhole)
-            takeAll(reader.end());
-        return isWhole;
+        const bool isComplete =
+            forEachChunk([&](const QByteArray &chunk) { handleRows(reader.read(decoder.decode(chunk))); });
+        if (isComplete)
+            handleRows(reader.finish());
+        return isComplete;
     }
 
-    bool completeRules()
+    bool detectFormat()
     {
-        CsvRules &rules = m_report.rules;
-        if (m_request.writes && rules.isSettled())
+        CsvFormat &format = m_report.format;
+        if (m_request.writeEntries && format.isFullySpecified())
             return true;
-        if (!rules.encoding) {
-            EncodingGuess guess;
-            if (!readAll([&guess](const QByteArray &piece) { guess.add(piece); }))
+        if (!format.encoding) {
+            EncodingDetector detector;
+            if (!forEachChunk([&detector](const QByteArray &chunk) { detector.add(chunk); }))
                 return false;
-            rules.encoding = guess.encoding();
+            format.encoding = detector.encoding();
         }
-        if (!rules.separator && TextDecoder(*rules.encoding).isValid()) {
+        if (!format.separator && TextDecoder(*format.encoding).isValid()) {
             m_source.seek(0);
-            rules.separator = guessSeparator(TextDecoder(*rules.encoding).decode(m_source.read(pieceLength)));
+            format.separator =
+                detectSeparator(TextDecoder(*format.encoding).decode(m_source.read(importChunkSize)));
         }
-        CsvGuess guess;
-        if (!readTable([&guess](const CsvRow &row) { guess.add(row); }))
+        CsvSniffer sniffer;
+        if (!forEachRow([&sniffer](const CsvRow &row) { sniffer.addRow(row); }))
             return false;
-        rules = guess.complete(rules);
-        m_report.columns = guess.columns();
-        m_report.doubtfulNumber = guess.doubtfulNumber(rules);
-        m_report.doubtfulDate = guess.doubtfulDate(rules);
-        return rules.isComplete();
+        format = sniffer.completeFormat(format);
+        m_report.columns = sniffer.columnNames();
+        m_report.ambiguousNumber = sniffer.ambiguousNumber(format);
+        m_report.ambiguousDate = sniffer.ambiguousDate(format);
+        return format.isComplete();
     }
 
-    void readRows()
+    void importCsv()
     {
-        std::optional<Instant> before;
-        QStringList names;
-        const bool isWhole = readTable([&](const CsvRow &row) {
-            if (row.line <= m_report.rules.namesLine) {
-                names = row.cells;
+        std::optional<Instant> previousTime;
+        QStringList columnNames;
+        const bool isComplete = forEachRow([&](const CsvRow &row) {
+            if (row.line <= m_report.format.headerLine) {
+                columnNames = row.cells;
                 return;
             }
-            const auto read = readCsvEntry(row, m_report.rules, before);
-            if (const auto *bad = std::get_if<BadRow>(&read))
-                return take(*bad);
-            const EntryFields &fields = std::get<EntryFields>(read);
-            before = fields.recordedAt.instant;
+            const auto parsed = readCsvEntry(row, m_report.format, previousTime);
+            if (const auto *bad = std::get_if<InvalidRow>(&parsed))
+                return append(*bad);
+            const EntryFields &fields = std::get<EntryFields>(parsed);
+            previousTime = fields.recordedAt.instant;
             ImportedEntry entry{fields};
             const auto cell = [&](const char *name) {
-                return row.cells.value(names.indexOf(QLatin1StringView(name)));
+                return row.cells.value(columnNames.indexOf(QLatin1StringView(name)));
             };
-            if (m_report.rules.isOwn && cell("change") == QLatin1StringView("changed")) {
+            if (m_report.format.isDaybookExport && cell("change") == QLatin1StringView("changed")) {
                 entry.id = ClientEntryId::fromString(cell("clientEntryId"));
-                entry.changedVersion = cell("version").toLongLong();
+                entry.baseVersion = cell("version").toLongLong();
             }
-            take(entry);
+            append(entry);
         });
-        if (isWhole)
+        if (isComplete)
             flush();
     }
 
-    void readEntries()
+    void importJson()
     {
-        JsonPieces pieces;
-        const bool isWhole = readAll([&](const QByteArray &bytes) {
-            for (const JsonPiece &piece : pieces.read(bytes))
-                std::visit([this](const auto &read) { take(read); }, readPiece(piece));
+        JsonArraySplitter splitter;
+        const bool isComplete = forEachChunk([&](const QByteArray &bytes) {
+            for (const JsonElement &element : splitter.read(bytes))
+                std::visit([this](const auto &parsed) { append(parsed); }, parseJsonEntry(element));
         });
-        if (isWhole)
+        if (isComplete)
             flush();
-        if (isWhole && !pieces.isWhole())
-            take(noJson(pieces.line()));
+        if (isComplete && !splitter.isComplete())
+            append(invalidJsonRow(splitter.line()));
     }
 
-    void take(const BadRow &row)
+    void append(const InvalidRow &row)
     {
-        ++m_report.bad;
-        if (m_report.badRows.size() < toldBadRows)
-            m_report.badRows.append(row);
+        ++m_report.invalid;
+        if (m_report.invalidRows.size() < maxReportedBadRows)
+            m_report.invalidRows.append(row);
     }
 
-    void take(const ImportedEntry &entry)
+    void append(const ImportedEntry &entry)
     {
-        if (m_report.first.size() < shownEntries)
-            m_report.first.append(entry.fields);
-        m_some.append(entry);
-        if (m_some.size() == entriesPerTransaction)
+        if (m_report.preview.size() < maxPreviewEntries)
+            m_report.preview.append(entry.fields);
+        m_batch.append(entry);
+        if (m_batch.size() == entriesPerTransaction)
             flush();
     }
 
@@ -219,58 +219,61 @@ private:
     {
         if (m_report.error)
             return;
-        QElapsedTimer time;
-        time.start();
-        const auto taken = m_request.writes ? m_writer.add(m_some) : m_writer.count(m_some);
-        if (!taken) {
-            m_report.error = taken.error();
+        QElapsedTimer timer;
+        timer.start();
+        const auto accepted = m_request.writeEntries ? m_writer.add(m_batch) : m_writer.count(m_batch);
+        if (!accepted) {
+            m_report.error = accepted.error();
             return;
         }
-        m_report.added += *taken - (m_writer.changed() - m_report.changed);
-        m_report.changed = m_writer.changed();
-        m_report.known += m_some.size() - *taken;
-        m_some.clear();
-        if (m_request.writes && *taken > 0) // on a busy computer all take longer, and so does finding the gap
-            QThread::msleep(static_cast<unsigned long>(std::max(shortestPause, time.elapsed())));
+        m_report.added += *accepted - (m_writer.editCount() - m_report.changed);
+        m_report.changed = m_writer.editCount();
+        m_report.duplicates += m_batch.size() - *accepted;
+        m_batch.clear();
+        if (m_request.writeEntries &&
+            *accepted > 0) // on a busy computer all take longer, and so does finding the gap
+            QThread::msleep(static_cast<unsigned long>(std::max(minImportPauseMs, timer.elapsed())));
     }
 
-    bool failToRead()
+    bool setReadError()
     {
-        const QString why = m_source.isOpen() && m_source.isSequential()
-                                ? FileToImport::tr("it is no regular file")
-                                : m_source.errorString();
+        const QString reason = m_source.isOpen() && m_source.isSequential()
+                                   ? Importer::tr("it is no regular file")
+                                   : m_source.errorString();
         m_report.error = Error{ErrorKind::InvalidArgument,
-                               FileToImport::tr("the file %1 cannot be read: %2").arg(m_request.path, why)};
+                               Importer::tr("the file %1 cannot be read: %2").arg(m_request.path, reason)};
         return false;
     }
 
     const ImportRequest &m_request;
     ImportWriter &m_writer;
-    const ImportProgress &m_goesOn;
-    QBuffer m_text;
+    const ImportProgress &m_shouldContinue;
+    QBuffer m_buffer;
     QFile m_file;
     QIODevice &m_source; ///< one of the two
     ImportReport m_report;
-    QList<ImportedEntry> m_some; ///< for the next transaction
+    QList<ImportedEntry> m_batch; ///< for the next transaction
 };
 
 } // namespace
 
-ImportReport importFile(const DataFolder &folder, AccountId account, const ImportRequest &request,
-                        const ImportProgress &goesOn)
+ImportReport importFile(const ProfilePaths &folder, AccountId account, const ImportRequest &request,
+                        const ImportProgress &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
-    const auto writer = ImportWriter::open(folder.databasePath(), account, request.skipsKnown, clock, random);
+    const auto writer =
+        ImportWriter::open(folder.databasePath(), account, request.skipDuplicates, clock, random);
     if (!writer) {
         ImportReport report;
-        report.isWritten = request.writes;
+        report.isWritten = request.writeEntries;
         report.error = writer.error();
         return report;
     }
-    ImportReport report = Import(request, **writer, goesOn).run();
-    report.changes = (*writer)->made();
-    if (const auto synced = report.taken() > 0 && request.writes ? (*writer)->sync() : Result<void>();
+    ImportReport report = ImportRun(request, **writer, shouldContinue).run();
+    report.changes = (*writer)->undoableChanges();
+    if (const auto synced =
+            report.importedCount() > 0 && request.writeEntries ? (*writer)->flush() : Result<void>();
         !synced)
         report.error = synced.error();
     return report;

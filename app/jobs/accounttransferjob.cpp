@@ -7,70 +7,72 @@
 
 namespace daybook {
 
-HandoverWork::HandoverWork(DataFolder folder, QObject *parent) : QObject(parent), m_folder(std::move(folder))
+AccountTransferJob::AccountTransferJob(ProfilePaths paths, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths))
 {
 }
 
-HandoverWork::~HandoverWork() { finish(); }
+AccountTransferJob::~AccountTransferJob() { finish(); }
 
-void HandoverWork::finish()
+void AccountTransferJob::finish()
 {
     stopAdopting();
     ++m_requests;
     m_thread.finish();
 }
 
-int HandoverWork::exportUnsynced(AccountId account, const QString &exportPath)
+int AccountTransferJob::exportUnsynced(AccountId account, const QString &exportPath)
 {
     stopAdopting();
     const int request = ++m_requests;
     m_thread.run([this, request, account, exportPath] {
         const auto unsynced = // the dialog asked
-            daybook::exportUnsynced(m_folder, account, exportPath, ExistingFile::Replace);
+            daybook::exportUnsynced(m_paths, account, exportPath, ExistingFile::Replace);
         if (unsynced)
             Q_EMIT exported(request, account, *unsynced, !exportPath.isEmpty());
         else
             Q_EMIT failed(unsynced.error());
     });
-    forgetWords();
+    purgeSearchIndex();
     return request;
 }
 
-void HandoverWork::giveUp(AccountId account, const QList<Entry> &unsynced, bool isExported)
+void AccountTransferJob::discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported)
 {
     ++m_requests;
     m_thread.run([this, account, unsynced, isExported] {
-        if (const auto done = daybook::giveUp(m_folder, account, unsynced, isExported); !done)
-            Q_EMIT notGivenUp(done.error());
+        if (const auto done = daybook::discardUnsynced(m_paths, account, unsynced, isExported); !done)
+            Q_EMIT discardFailed(done.error());
     });
-    forgetWords();
+    purgeSearchIndex();
 }
 
-void HandoverWork::forgetWords()
+void AccountTransferJob::purgeSearchIndex()
 {
     m_thread.run([this, requests = m_requests.load()] {
         const auto goesOn = [this, requests] { return m_requests == requests; };
-        if (const auto done = daybook::forgetWords(m_folder, goesOn); !done)
+        if (const auto done = daybook::purgeSearchIndex(m_paths, goesOn); !done)
             qCWarning(lcStore) << "the search index keeps words until the next start:" << done.error().detail;
     });
 }
 
-void HandoverWork::purgeExpiredData()
+void AccountTransferJob::purgeExpiredData()
 {
     m_thread.run([this, requests = m_requests.load()] {
         const auto isIdle = [this, requests] { return m_requests == requests && m_adopting == 0; };
-        if (const auto done = daybook::purgeExpiredData(m_folder.databasePath(), isIdle); !done)
+        if (const auto done = daybook::purgeExpiredData(m_paths.databasePath(), isIdle); !done)
             qCWarning(lcStore) << "cannot purge expired data:" << done.error().detail;
     });
 }
 
-void HandoverWork::adoptLocalEntries(AccountId account)
+void AccountTransferJob::adoptLocalEntries(AccountId account)
 {
     if (m_adopting.exchange(account.key()) == account.key())
         return;
     m_thread.run([this, account] {
         ListThrottle list;
-        const auto done = daybook::adoptLocalEntries(m_folder, account, [&] {
+        const auto done = daybook::adoptLocalEntries(m_paths, account, [&] {
             if (list.isDue())
                 Q_EMIT adopted();
             return m_adopting == account.key();
@@ -83,6 +85,6 @@ void HandoverWork::adoptLocalEntries(AccountId account)
     });
 }
 
-void HandoverWork::stopAdopting() { m_adopting = 0; }
+void AccountTransferJob::stopAdopting() { m_adopting = 0; }
 
 } // namespace daybook

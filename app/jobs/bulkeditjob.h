@@ -12,33 +12,33 @@ namespace daybook {
 
 /// What the person does with so many entries at once that the window would stand still.
 /// **Thread:** the window's. **Ends:** the destructor waits for a piece at most; the rest stays as it is.
-class BulkWork final : public QObject
+class BulkEditJob final : public QObject
 {
     Q_OBJECT
 
 public:
-    using Work = std::function<Result<void>(AccountStore &)>;
+    using Work = std::function<Result<void>(EntryStore &)>;
 
     /// Fewer are done at once.
-    static constexpr qsizetype manyEntries = 200;
+    static constexpr qsizetype maxSynchronousEntries = 200;
 
-    explicit BulkWork(DataFolder folder, QObject *parent = nullptr);
-    ~BulkWork() override;
+    explicit BulkEditJob(ProfilePaths paths, QObject *parent = nullptr);
+    ~BulkEditJob() override;
 
     /// Does it with another object of the same account, which has the history of \p store until all is done.
-    void run(AccountStore &store, const Work &work);
+    void run(EntryStore &store, const Work &work);
     void stop();
     bool isBusy() const { return m_running > 0; }
 
 Q_SIGNALS:
     void progressed(); ///< some entries are done; now and then
-    void done(daybook::AccountId account, const daybook::UndoHistory &history,
-              const daybook::Result<void> &outcome);
+    void finished(daybook::AccountId account, const daybook::UndoHistory &history,
+                  const daybook::Result<void> &outcome);
 
 private:
     void tell(AccountId account, const UndoHistory &history, const Result<void> &outcome);
 
-    DataFolder m_folder;
+    ProfilePaths m_paths;
     int m_running = 0;
     AccountId m_account{};
     UndoHistory m_history; ///< of \c m_account, of what is done while more is under way

@@ -13,90 +13,91 @@ namespace daybook {
 namespace {
 
 /// The translation context of this file.
-struct Figures
+struct DiagnosticRows
 {
-    Q_DECLARE_TR_FUNCTIONS(Figures)
+    Q_DECLARE_TR_FUNCTIONS(DiagnosticRows)
 };
 
 /// Figures of one group, in their order.
-class Group
+class RowGroup
 {
 public:
-    Group(QString group, QList<DiagnosticFigure> &to) : m_group(std::move(group)), m_to(to) {}
+    RowGroup(QString group, QList<DiagnosticMetric> &rows) : m_group(std::move(group)), m_rows(rows) {}
 
-    void add(const QString &words, const QString &value, const QString &name)
+    void add(const QString &title, const QString &value, const QString &name)
     {
-        m_to.append({m_group, words, value, name});
+        m_rows.append({m_group, title, value, name});
     }
-    void add(const QString &words, qint64 number, const QString &name)
+    void add(const QString &title, qint64 number, const QString &name)
     {
-        add(words, QLocale().toString(number), name);
+        add(title, QLocale().toString(number), name);
     }
 
 private:
     QString m_group;
-    QList<DiagnosticFigure> &m_to;
+    QList<DiagnosticMetric> &m_rows;
 };
 
 /// As it stands at the beginning of a line.
-QString capitalised(QString words)
+QString capitalized(QString text)
 {
-    if (!words.isEmpty())
-        words[0] = words[0].toUpper();
-    return words;
+    if (!text.isEmpty())
+        text[0] = text[0].toUpper();
+    return text;
 }
 
-QString labelled(const char *family, const char *label, const QString &value)
+QString metricNameWithLabel(const char *family, const char *label, const QString &value)
 {
     return QStringLiteral("%1{%2=\"%3\"}").arg(QLatin1StringView(family), QLatin1StringView(label), value);
 }
 
-QString clockWords(std::optional<Milliseconds> difference)
+QString clockDifferenceText(std::optional<Milliseconds> difference)
 {
     if (!difference)
         return {};
-    const QString length = durationText(difference->count() < 0 ? -*difference : *difference);
-    return difference->count() < 0 ? Figures::tr("%1 behind").arg(length)
-                                   : Figures::tr("%1 ahead").arg(length);
+    const QString duration = durationText(difference->count() < 0 ? -*difference : *difference);
+    return difference->count() < 0 ? DiagnosticRows::tr("%1 behind").arg(duration)
+                                   : DiagnosticRows::tr("%1 ahead").arg(duration);
 }
 
 } // namespace
 
-QList<DiagnosticFigure> diagnosticFigures(const QueueMetrics &metrics,
-                                          std::optional<Milliseconds> clockDifference, Instant now)
+QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
+                                       std::optional<Milliseconds> clockDifference, Instant now)
 {
-    QList<DiagnosticFigure> figures;
-    Group queue(Figures::tr("Queue"), figures);
+    QList<DiagnosticMetric> rows;
+    RowGroup queue(DiagnosticRows::tr("Queue"), rows);
     for (const OperationState state : allOperationStates)
-        queue.add(capitalised(stateWords(state)), metrics.operations.value(state),
-                  labelled("offline_queue_depth", "state", name(state)));
-    queue.add(Figures::tr("Oldest that still has to be sent"),
-              metrics.oldestWaitingAt ? durationText(now - *metrics.oldestWaitingAt) : Figures::tr("none"),
+        queue.add(capitalized(operationStateText(state)), metrics.operations.value(state),
+                  metricNameWithLabel("offline_queue_depth", "state", name(state)));
+    queue.add(DiagnosticRows::tr("Oldest that still has to be sent"),
+              metrics.oldestWaitingAt ? durationText(now - *metrics.oldestWaitingAt)
+                                      : DiagnosticRows::tr("none"),
               QStringLiteral("offline_queue_oldest_age_seconds"));
 
-    Group tries(Figures::tr("Tries"), figures);
+    RowGroup attempts(DiagnosticRows::tr("Tries"), rows);
     for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it) {
-        Attempt ended;
-        ended.result = it.key();
-        tries.add(resultWords(ended), it.value(),
-                  labelled("offline_attempts_total", "result", name(it.key())));
+        Attempt attempt;
+        attempt.result = it.key();
+        attempts.add(attemptResultText(attempt), it.value(),
+                     metricNameWithLabel("offline_attempts_total", "result", name(it.key())));
     }
-    tries.add(Figures::tr("Answered with a stored reply"), metrics.replays,
-              QStringLiteral("offline_replays_total"));
-    tries.add(Figures::tr("Taken over after a lease ran out"), metrics.leaseRecoveries,
-              QStringLiteral("offline_lease_recoveries_total"));
+    attempts.add(DiagnosticRows::tr("Answered with a stored reply"), metrics.replays,
+                 QStringLiteral("offline_replays_total"));
+    attempts.add(DiagnosticRows::tr("Taken over after a lease ran out"), metrics.leaseRecoveries,
+                 QStringLiteral("offline_lease_recoveries_total"));
 
-    Group refusals(Figures::tr("Refused for good"), figures);
+    RowGroup rejections(DiagnosticRows::tr("Refused for good"), rows);
     for (auto it = metrics.permanentFailures.begin(); it != metrics.permanentFailures.end(); ++it)
-        refusals.add(capitalised(problemText(it.key()).what), it.value(),
-                     labelled("offline_permanent_failures_total", "code", it.key()));
+        rejections.add(capitalized(problemText(it.key()).reason), it.value(),
+                       metricNameWithLabel("offline_permanent_failures_total", "code", it.key()));
 
-    Group computer(Figures::tr("This computer"), figures);
-    computer.add(Figures::tr("Size of the data file"), QLocale().formattedDataSize(metrics.databaseBytes),
-                 QStringLiteral("offline_database_bytes"));
-    computer.add(Figures::tr("Clock of the server"), clockWords(clockDifference),
-                 QStringLiteral("offline_clock_difference_seconds"));
-    return figures;
+    RowGroup device(DiagnosticRows::tr("This computer"), rows);
+    device.add(DiagnosticRows::tr("Size of the data file"),
+               QLocale().formattedDataSize(metrics.databaseBytes), QStringLiteral("offline_database_bytes"));
+    device.add(DiagnosticRows::tr("Clock of the server"), clockDifferenceText(clockDifference),
+               QStringLiteral("offline_clock_difference_seconds"));
+    return rows;
 }
 
 } // namespace daybook

@@ -12,7 +12,7 @@ namespace daybook {
 struct QueueMetrics;
 
 /// The figures of prometheusText(), under the same names, as the window shows them.
-QList<DiagnosticFigure> diagnosticFigures(const QueueMetrics &metrics,
-                                          std::optional<Milliseconds> clockDifference, Instant now);
+QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
+                                       std::optional<Milliseconds> clockDifference, Instant now);
 
 } // namespace daybook

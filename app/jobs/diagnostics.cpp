@@ -16,23 +16,25 @@ namespace daybook {
 
 namespace {
 
-VerifyOutcome outcomeOf(const AuditReport &report)
+VerificationResult toVerifyOutcome(const IntegrityReport &report)
 {
     const QLocale locale;
-    const qint64 found = std::accumulate(report.found.begin(), report.found.end(), qint64(0));
-    VerifyOutcome outcome;
-    outcome.clean = report.clean();
-    outcome.summary = Diagnostics::tr("Entries: %1, operations: %2, attempts: %3. %4")
-                          .arg(locale.toString(report.entries), locale.toString(report.operations),
-                               locale.toString(report.attempts),
-                               report.clean() ? Diagnostics::tr("Everything is as it must be.")
-                                              : Diagnostics::tr("Findings: %1.").arg(locale.toString(found)));
-    for (const Finding &finding : report.findings)
-        outcome.findings += Diagnostics::tr("Rule %1: %2").arg(finding.invariant).arg(finding.detail);
+    const qint64 found =
+        std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
+    VerificationResult outcome;
+    outcome.isClean = report.isClean();
+    outcome.summary =
+        Diagnostics::tr("Entries: %1, operations: %2, attempts: %3. %4")
+            .arg(locale.toString(report.entries), locale.toString(report.operations),
+                 locale.toString(report.attempts),
+                 report.isClean() ? Diagnostics::tr("Everything is as it must be.")
+                                  : Diagnostics::tr("Findings: %1.").arg(locale.toString(found)));
+    for (const Violation &finding : report.violations)
+        outcome.violations += Diagnostics::tr("Rule %1: %2").arg(finding.invariant).arg(finding.detail);
     return outcome;
 }
 
-Result<void> write(const QString &path, const QString &text)
+Result<void> writeReportFile(const QString &path, const QString &text)
 {
     QSaveFile file(path);
     if (file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) >= 0 && file.commit())
@@ -49,14 +51,14 @@ Diagnostics::Diagnostics(QString databasePath, QObject *parent)
 {
 }
 
-void Diagnostics::readFigures(const Subject &subject)
+void Diagnostics::loadMetrics(const Context &context)
 {
-    run([this, subject](Connection &connection) -> Result<void> {
-        const auto metrics = queueMetrics(connection, subject.account, SystemClock().now());
+    run([this, context](Connection &connection) -> Result<void> {
+        const auto metrics = queueMetrics(connection, context.account, SystemClock().now());
         if (!metrics)
             return metrics.error();
-        Q_EMIT figuresRead(subject.account,
-                           diagnosticFigures(*metrics, subject.clockDifference, SystemClock().now()));
+        Q_EMIT metricsLoaded(context.account,
+                             diagnosticRows(*metrics, context.clockDifference, SystemClock().now()));
         return {};
     });
 }
@@ -64,24 +66,24 @@ void Diagnostics::readFigures(const Subject &subject)
 void Diagnostics::verify()
 {
     run([this](Connection &connection) -> Result<void> {
-        const auto report = audit(connection);
+        const auto report = checkIntegrity(connection);
         if (!report)
             return report.error();
-        Q_EMIT verified(outcomeOf(*report));
-        if (report->found[0] > 0)
-            Q_EMIT damageFound({ErrorKind::StoreCorrupt, report->findings.first().detail});
+        Q_EMIT verified(toVerifyOutcome(*report));
+        if (report->violationCounts[0] > 0)
+            Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
         return {};
     });
 }
 
-void Diagnostics::saveReport(const Subject &subject, const QString &path)
+void Diagnostics::saveReport(const Context &context, const QString &path)
 {
-    run([this, subject, path](Connection &connection) -> Result<void> {
+    run([this, context, path](Connection &connection) -> Result<void> {
         const auto text =
-            reportText(connection, subject.account, subject.clockDifference, SystemClock().now());
+            supportReport(connection, context.account, context.clockDifference, SystemClock().now());
         if (!text)
             return text.error();
-        if (const auto written = write(path, *text); !written)
+        if (const auto written = writeReportFile(path, *text); !written)
             return written;
         Q_EMIT reportSaved(path);
         return {};

@@ -23,22 +23,22 @@ class Diagnostics final : public QObject
 
 public:
     /// What is asked about.
-    struct Subject
+    struct Context
     {
         AccountId account;
-        std::optional<Milliseconds> clockDifference; ///< see SyncFacts
+        std::optional<Milliseconds> clockDifference; ///< see ServiceStatus
     };
 
     explicit Diagnostics(QString databasePath, QObject *parent = nullptr);
 
-    void readFigures(const Subject &subject);
+    void loadMetrics(const Context &context);
     void verify();
-    void saveReport(const Subject &subject, const QString &path);
+    void saveReport(const Context &context, const QString &path);
 
 Q_SIGNALS:
-    void figuresRead(daybook::AccountId account, const QList<daybook::DiagnosticFigure> &figures);
-    void verified(const daybook::VerifyOutcome &outcome);
-    void damageFound(const daybook::Error &error); ///< by verify, in the file itself
+    void metricsLoaded(daybook::AccountId account, const QList<daybook::DiagnosticMetric> &rows);
+    void verified(const daybook::VerificationResult &outcome);
+    void corruptionDetected(const daybook::Error &error); ///< by verify, in the file itself
     void reportSaved(const QString &path);
     void failed(const daybook::Error &error);
 

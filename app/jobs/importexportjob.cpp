@@ -5,36 +5,40 @@
 
 namespace daybook {
 
-FileWork::FileWork(DataFolder folder, QObject *parent) : QObject(parent), m_folder(std::move(folder)) {}
+ImportExportJob::ImportExportJob(ProfilePaths paths, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths))
+{
+}
 
-FileWork::~FileWork() { stop(); }
+ImportExportJob::~ImportExportJob() { stop(); }
 
-void FileWork::stop() { ++m_wanted; }
+void ImportExportJob::stop() { ++m_wanted; }
 
-void FileWork::importFile(AccountId account, const ImportRequest &request)
+void ImportExportJob::importFile(AccountId account, const ImportRequest &request)
 {
     m_thread.run([this, account, request, number = ++m_wanted] {
         ListThrottle list;
         const auto goesOn = [&](const ImportReport &soFar, double done) {
-            if (request.writes) {
+            if (request.writeEntries) {
                 Q_EMIT importProgressed(soFar.added, done);
                 if (list.isDue())
                     Q_EMIT entriesAdded();
             }
             return m_wanted == number;
         };
-        const ImportReport report = daybook::importFile(m_folder, account, request, goesOn);
-        if (request.writes)
+        const ImportReport report = daybook::importFile(m_paths, account, request, goesOn);
+        if (request.writeEntries)
             Q_EMIT entriesAdded();
-        if (request.writes || m_wanted == number)
+        if (request.writeEntries || m_wanted == number)
             Q_EMIT imported(report, account);
     });
 }
 
-void FileWork::exportTo(AccountId account, const QString &path)
+void ImportExportJob::exportFile(AccountId account, const QString &path)
 {
     m_thread.run([this, account, path, number = ++m_wanted] {
-        const auto count = exportEntries(m_folder, account, path, ExistingFile::Replace, [&](qint64 written) {
+        const auto count = exportEntries(m_paths, account, path, ExistingFile::Replace, [&](qint64 written) {
             Q_EMIT exportProgressed(written);
             return m_wanted == number;
         });

@@ -13,20 +13,20 @@ namespace daybook {
 /// Files with entries on their way in and out, without holding the window up. What is asked for takes over
 /// from what runs. **Thread:** the window's. **Ends:** the destructor waits for a piece at most; what was
 /// added by then stays.
-class FileWork final : public QObject
+class ImportExportJob final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit FileWork(DataFolder folder, QObject *parent = nullptr);
-    ~FileWork() override;
+    explicit ImportExportJob(ProfilePaths paths, QObject *parent = nullptr);
+    ~ImportExportJob() override;
 
     /// See importfile.h; imported() follows, of what is only looked through not once something else was asked
     /// for.
     void importFile(AccountId account, const ImportRequest &request);
     /// Of all entries of the account; exported() or exportFailed() follows. Somebody agreed to replace the
     /// file.
-    void exportTo(AccountId account, const QString &path);
+    void exportFile(AccountId account, const QString &path);
     void stop();
 
 Q_SIGNALS:
@@ -38,7 +38,7 @@ Q_SIGNALS:
     void exportFailed(const daybook::Error &error); ///< Stale where it was stopped
 
 private:
-    DataFolder m_folder;
+    ProfilePaths m_paths;
     std::atomic<int> m_wanted = 0; ///< number of what was asked for last
     WorkThread m_thread{QStringLiteral("files")};
 };

@@ -21,37 +21,37 @@ constexpr int restFactor = 20;
 
 } // namespace
 
-TrendReader::TrendReader(QString databasePath, QObject *parent)
+TrendLoader::TrendLoader(QString databasePath, QObject *parent)
     : QObject(parent),
       m_databasePath(std::move(databasePath))
 {
     m_again.setSingleShot(true);
-    connect(&m_again, &QTimer::timeout, this, &TrendReader::start);
+    connect(&m_again, &QTimer::timeout, this, &TrendLoader::start);
 }
 
-TrendReader::~TrendReader() { ++m_number; }
+TrendLoader::~TrendLoader() { ++m_number; }
 
-void TrendReader::read(AccountId account, const TrendRange &range)
+void TrendLoader::load(AccountId account, const TrendRange &range)
 {
     m_account = account;
     m_range = range;
     start();
 }
 
-void TrendReader::stop()
+void TrendLoader::stop()
 {
     m_range.reset();
     m_again.stop();
     ++m_number;
 }
 
-void TrendReader::readAgainSoon()
+void TrendLoader::scheduleReload()
 {
     if (m_range && !m_again.isActive())
         m_again.start();
 }
 
-void TrendReader::start()
+void TrendLoader::start()
 {
     m_again.stop();
     m_again.setInterval(longestRest); // until it is known how long this one takes
@@ -72,12 +72,12 @@ void TrendReader::start()
     });
 }
 
-void TrendReader::answer(int number, const TrendRange &range, const Trend &trend, Milliseconds taken)
+void TrendLoader::answer(int number, const TrendRange &range, const Trend &trend, Milliseconds taken)
 {
     if (number != m_number)
         return;
     m_again.setInterval(std::clamp(taken * restFactor, shortestRest, longestRest));
-    Q_EMIT trendRead(range, trend);
+    Q_EMIT loaded(range, trend);
 }
 
 } // namespace daybook

@@ -13,20 +13,20 @@ namespace daybook {
 /// Reads what the chart shows, and reads it again when entries change, without holding the window up: only
 /// the last question counts, and after a long reading it rests.
 /// **Thread:** the window's. **Ends:** the destructor gives up what is being read.
-class TrendReader final : public QObject
+class TrendLoader final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit TrendReader(QString databasePath, QObject *parent = nullptr);
-    ~TrendReader() override;
+    explicit TrendLoader(QString databasePath, QObject *parent = nullptr);
+    ~TrendLoader() override;
 
-    void read(AccountId account, const TrendRange &range);
+    void load(AccountId account, const TrendRange &range);
     void stop();
-    void readAgainSoon();
+    void scheduleReload();
 
 Q_SIGNALS:
-    void trendRead(const daybook::TrendRange &range, const daybook::Trend &trend);
+    void loaded(const daybook::TrendRange &range, const daybook::Trend &trend);
 
 private:
     void start();

@@ -13,60 +13,61 @@ namespace daybook {
 namespace {
 
 // The desktop notifications specification.
-constexpr QLatin1StringView desktopService("org.freedesktop.Notifications");
-constexpr QLatin1StringView desktopPath("/org/freedesktop/Notifications");
+constexpr QLatin1StringView notificationService("org.freedesktop.Notifications");
+constexpr QLatin1StringView notificationPath("/org/freedesktop/Notifications");
 
 } // namespace
 
 Notifier::Notifier(QObject *parent) : QObject(parent) {}
 
-void Notifier::setText(Notice notice, const QString &text)
+void Notifier::setText(Notification notice, const QString &text)
 {
-    Shown &shown = m_shown[static_cast<size_t>(notice)];
-    shown.text = text;
+    Popup &notification = m_notifications[static_cast<size_t>(notice)];
+    notification.text = text;
     if (!text.isEmpty())
         show(notice);
-    else if (shown.id != 0)
-        close(std::exchange(shown.id, 0));
+    else if (notification.id != 0)
+        close(std::exchange(notification.id, 0));
 }
 
-void Notifier::show(Notice notice)
+void Notifier::show(Notification notice)
 {
     QDBusConnection bus = QDBusConnection::sessionBus();
-    bus.connect(desktopService, desktopPath, desktopService, QStringLiteral("ActionInvoked"), this,
-                SLOT(choose(uint, QString))); // again is no second time
-    Shown &shown = m_shown[static_cast<size_t>(notice)];
-    QDBusMessage message =
-        QDBusMessage::createMethodCall(desktopService, desktopPath, desktopService, QStringLiteral("Notify"));
-    message << QGuiApplication::applicationDisplayName() << shown.id << QStringLiteral("org.daybook.Daybook")
-            << QGuiApplication::applicationDisplayName() << shown.text
-            << QStringList{QStringLiteral("default"), tr("Open Daybook")}
+    bus.connect(notificationService, notificationPath, notificationService, QStringLiteral("ActionInvoked"),
+                this, SLOT(handleActionInvoked(uint, QString))); // again is no second time
+    Popup &notification = m_notifications[static_cast<size_t>(notice)];
+    QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
+                                                          notificationService, QStringLiteral("Notify"));
+    message << QGuiApplication::applicationDisplayName() << notification.id
+            << QStringLiteral("org.daybook.Daybook") << QGuiApplication::applicationDisplayName()
+            << notification.text << QStringList{QStringLiteral("default"), tr("Open Daybook")}
             << QVariantMap{{QStringLiteral("desktop-entry"), QGuiApplication::desktopFileName()}} << -1;
-    auto *answer = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this, [this, answer, &shown] {
-        answer->deleteLater();
-        const QDBusPendingReply<uint> id = *answer;
-        if (id.isError())
+    auto *watcher = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
+    connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher, &notification] {
+        watcher->deleteLater();
+        const QDBusPendingReply<uint> reply = *watcher;
+        if (reply.isError())
             return;
-        if (shown.text.isEmpty()) // its cause went meanwhile
-            close(id.value());
+        if (notification.text.isEmpty()) // its cause went meanwhile
+            close(reply.value());
         else
-            shown.id = id.value();
+            notification.id = reply.value();
     });
 }
 
 void Notifier::close(uint id)
 {
-    QDBusMessage message = QDBusMessage::createMethodCall(desktopService, desktopPath, desktopService,
-                                                          QStringLiteral("CloseNotification"));
+    QDBusMessage message = QDBusMessage::createMethodCall(
+        notificationService, notificationPath, notificationService, QStringLiteral("CloseNotification"));
     message << id;
     QDBusConnection::sessionBus().send(message);
 }
 
-void Notifier::choose(uint id, const QString &)
+void Notifier::handleActionInvoked(uint id, const QString &)
 {
-    if (std::any_of(m_shown.begin(), m_shown.end(), [id](const Shown &shown) { return shown.id == id; }))
-        Q_EMIT chosen();
+    if (std::any_of(m_notifications.begin(), m_notifications.end(),
+                    [id](const Popup &notification) { return notification.id == id; }))
+        Q_EMIT activated();
 }
 
 } // namespace daybook

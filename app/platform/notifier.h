@@ -16,24 +16,24 @@ public:
     explicit Notifier(QObject *parent = nullptr);
 
     /// In place of what it said before; empty where it is to go.
-    void setText(Notice notice, const QString &text);
+    void setText(Notification notice, const QString &text);
 
 Q_SIGNALS:
-    void chosen(); ///< the person wants to see what it is about
+    void activated(); ///< the person wants to see what it is about
 
 private Q_SLOTS:
-    void choose(uint id, const QString &action);
+    void handleActionInvoked(uint id, const QString &action);
 
 private:
-    struct Shown
+    struct Popup
     {
         uint id = 0; ///< the desktop's; 0 while there is none
         QString text;
     };
-    void show(Notice notice);
+    void show(Notification notice);
     void close(uint id);
 
-    std::array<Shown, noticeCount> m_shown;
+    std::array<Popup, notificationCount> m_notifications;
 };
 
 } // namespace daybook

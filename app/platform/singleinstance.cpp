@@ -17,7 +17,7 @@ namespace daybook {
 
 namespace {
 
-constexpr int patienceMilliseconds = 500;
+constexpr int instanceTimeoutMs = 500;
 
 #ifdef Q_OS_UNIX
 /// Returns true if \p path is a directory, not a symbolic link, that only the current user can access.
@@ -30,7 +30,7 @@ bool isPrivateDirectory(const QString &path)
 #endif
 
 /// Returns the socket path for \p folder, or an empty string if no private directory is available.
-QString instanceSocketPath(const DataFolder &folder)
+QString instanceSocketPath(const ProfilePaths &folder)
 {
     const QString name = QLatin1Char('/') + folder.socketName();
 #ifdef Q_OS_UNIX
@@ -62,13 +62,13 @@ QString instanceSocketPath(const DataFolder &folder)
 
 } // namespace
 
-InstanceLink::InstanceLink(QObject *parent) : QObject(parent)
+SingleInstance::SingleInstance(QObject *parent) : QObject(parent)
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
-    connect(&m_server, &QLocalServer::newConnection, this, &InstanceLink::acceptConnections);
+    connect(&m_server, &QLocalServer::newConnection, this, &SingleInstance::acceptConnections);
 }
 
-bool InstanceLink::listen(const DataFolder &folder)
+bool SingleInstance::listen(const ProfilePaths &folder)
 {
     const QString path = instanceSocketPath(folder);
     if (path.isEmpty()) {
@@ -78,7 +78,7 @@ bool InstanceLink::listen(const DataFolder &folder)
     // Only the lock identifies a running instance; an open socket may belong to any process. Other lock
     // errors, such as a full disk, must not prevent startup.
     QLockFile &lock = m_lock.emplace(path + QStringLiteral(".lock"));
-    if (!lock.tryLock(patienceMilliseconds) && lock.error() == QLockFile::LockFailedError)
+    if (!lock.tryLock(instanceTimeoutMs) && lock.error() == QLockFile::LockFailedError)
         return false;
     QLocalServer::removeServer(path);
     if (!m_server.listen(path))
@@ -86,20 +86,20 @@ bool InstanceLink::listen(const DataFolder &folder)
     return true;
 }
 
-void InstanceLink::close()
+void SingleInstance::close()
 {
     m_server.close();
     m_lock.reset();
 }
 
-void InstanceLink::acceptConnections()
+void SingleInstance::acceptConnections()
 {
     while (QLocalSocket *socket = m_server.nextPendingConnection()) {
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
         const auto read = [this, socket] {
             for (const char message : socket->readAll()) {
-                if (message == static_cast<char>(InstanceMessage::Nudge))
-                    Q_EMIT nudged();
+                if (message == static_cast<char>(InstanceMessage::DataChanged))
+                    Q_EMIT dataChanged();
                 else if (message == static_cast<char>(InstanceMessage::Raise))
                     Q_EMIT raiseRequested();
             }
@@ -109,18 +109,18 @@ void InstanceLink::acceptConnections()
     }
 }
 
-bool tellInstance(const DataFolder &folder, InstanceMessage message)
+bool notifyInstance(const ProfilePaths &folder, InstanceMessage message)
 {
     const QString path = instanceSocketPath(folder);
     if (path.isEmpty())
         return false;
     QLocalSocket socket;
     socket.connectToServer(path);
-    if (!socket.waitForConnected(patienceMilliseconds))
+    if (!socket.waitForConnected(instanceTimeoutMs))
         return false;
-    const char text = static_cast<char>(message);
-    socket.write(&text, 1);
-    socket.waitForBytesWritten(patienceMilliseconds);
+    const char byte = static_cast<char>(message);
+    socket.write(&byte, 1);
+    socket.waitForBytesWritten(instanceTimeoutMs);
     socket.disconnectFromServer();
     return true;
 }

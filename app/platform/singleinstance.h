@@ -8,29 +8,29 @@
 
 namespace daybook {
 
-class DataFolder;
+class ProfilePaths;
 
 /// What one program on a data folder can tell another one.
 enum class InstanceMessage : char {
-    Nudge = 'n', ///< there is new work in the queue, or entries changed
-    Raise = 'r', ///< show the window: somebody started the program again
+    DataChanged = 'n', ///< there is new work in the queue, or entries changed
+    Raise = 'r',       ///< show the window: somebody started the program again
 };
 
 /// Listens for other programs on the same data folder. **Thread:** the one that made it.
-class InstanceLink final : public QObject
+class SingleInstance final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit InstanceLink(QObject *parent = nullptr);
+    explicit SingleInstance(QObject *parent = nullptr);
 
     /// Acquires the instance lock for \p folder and listens until close(). Returns false only if another
     /// instance holds the lock. Replaces the lock and socket of a crashed instance.
-    bool listen(const DataFolder &folder);
+    bool listen(const ProfilePaths &folder);
     void close();
 
 Q_SIGNALS:
-    void nudged();
+    void dataChanged();
     void raiseRequested();
 
 private:
@@ -41,6 +41,6 @@ private:
 };
 
 /// Tells the program that listens, if there is one; true when it was told. Waits at most 500 ms.
-bool tellInstance(const DataFolder &folder, InstanceMessage message);
+bool notifyInstance(const ProfilePaths &folder, InstanceMessage message);
 
 } // namespace daybook

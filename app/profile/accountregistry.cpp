@@ -16,135 +16,140 @@ namespace daybook {
 namespace {
 
 /// Whoever wants to save meanwhile looks for a free store now and then, and has to find one.
-constexpr unsigned long breathMilliseconds = 10;
+constexpr unsigned long batchPauseMs = 10;
 
 } // namespace
 
-Result<Account> currentAccount(const DataFolder &folder)
+Result<Account> currentAccount(const ProfilePaths &folder)
 {
     const auto connection = Connection::open(folder.databasePath());
     return connection ? AccountRepository(**connection).current() : Result<Account>(connection.error());
 }
 
-Result<Account> makeCurrent(const DataFolder &folder, const Account &account)
+Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account)
 {
-    crashPoint(CrashPoint::SessionKept);
+    failpoint(Failpoint::SessionStored);
     const auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
-    return inTransaction(**connection, [&](Transaction &transaction) {
+    return runInTransaction(**connection, [&](Transaction &transaction) {
         return AccountRepository(**connection).signIn(transaction, account);
     });
 }
 
-Result<Account> leaveAccount(const DataFolder &folder, AccountId id)
+Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id)
 {
     const auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
     AccountRepository accounts(**connection);
-    const auto left = inTransaction(
+    const auto signedOut = runInTransaction(
         **connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
-    crashPoint(CrashPoint::AccountLeft);
-    return left ? accounts.current() : Result<Account>(left.error());
+    failpoint(Failpoint::SignedOutLocally);
+    return signedOut ? accounts.current() : Result<Account>(signedOut.error());
 }
 
-Result<void> sessionEnded(const DataFolder &folder, AccountId id)
+Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id)
 {
     const auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
-    return inTransaction(**connection, [&](Transaction &transaction) {
-        return AccountRepository(**connection).sessionEnded(transaction, id);
+    return runInTransaction(**connection, [&](Transaction &transaction) {
+        return AccountRepository(**connection).clearPendingRevocation(transaction, id);
     });
 }
 
-Result<QList<Account>> sessionsToEnd(const DataFolder &folder)
+Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder)
 {
     const auto connection = Connection::open(folder.databasePath());
-    return connection ? AccountRepository(**connection).withSessionToEnd()
+    return connection ? AccountRepository(**connection).pendingRevocations()
                       : Result<QList<Account>>(connection.error());
 }
 
-Result<LeftHere> leftHere(const DataFolder &folder)
+Result<ProfileSummary> profileSummary(const ProfilePaths &folder)
 {
     const auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
     const AccountRepository accounts(**connection);
-    const auto known = accounts.known();
-    auto kept = known ? accounts.kept() : Result<QList<KeptWork>>(known.error());
-    if (!kept)
-        return kept.error();
-    for (KeptWork &work : *kept)
-        work.exportCommand =
-            commandLine(folder, QStringLiteral("export entries.csv"), choiceOf(work.account, *known));
-    const auto localEntries = accounts.localEntryCount();
-    if (!localEntries)
-        return localEntries.error();
-    const auto latest = accounts.latest();
-    return latest ? LeftHere{*kept, *localEntries, *latest} : Result<LeftHere>(latest.error());
+    const auto knownAccounts = accounts.serverAccounts();
+    auto unsyncedAccounts = knownAccounts ? accounts.unsyncedSummaries()
+                                          : Result<QList<UnsyncedAccountSummary>>(knownAccounts.error());
+    if (!unsyncedAccounts)
+        return unsyncedAccounts.error();
+    for (UnsyncedAccountSummary &summary : *unsyncedAccounts)
+        summary.exportCommand = cliCommandLine(folder, QStringLiteral("export entries.csv"),
+                                               selectorFor(summary.account, *knownAccounts));
+    const auto localEntryCount = accounts.localEntryCount();
+    if (!localEntryCount)
+        return localEntryCount.error();
+    const auto lastAccount = accounts.lastSignedIn();
+    return lastAccount ? ProfileSummary{*unsyncedAccounts, *localEntryCount, *lastAccount}
+                       : Result<ProfileSummary>(lastAccount.error());
 }
 
-Result<QList<Entry>> exportUnsynced(const DataFolder &folder, AccountId id, const QString &exportPath,
+Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, const QString &exportPath,
                                     ExistingFile existing)
 {
     SystemClock clock;
     SystemRandom random;
-    const auto handover = Handover::open(folder.databasePath(), id, clock, random);
-    auto unsynced = handover ? (*handover)->unsynced() : Result<QList<Entry>>(handover.error());
+    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
+    auto unsynced = transfer ? (*transfer)->unsyncedEntries() : Result<QList<Entry>>(transfer.error());
     if (unsynced && !exportPath.isEmpty())
         if (const auto written = writeEntries(exportPath, *unsynced, existing); !written)
             return written.error();
     return unsynced;
 }
 
-Result<void> giveUp(const DataFolder &folder, AccountId id, const QList<Entry> &unsynced, bool isExported)
+Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QList<Entry> &unsynced,
+                             bool isExported)
 {
     SystemClock clock;
     SystemRandom random;
-    const auto handover = Handover::open(folder.databasePath(), id, clock, random);
-    if (!handover)
-        return handover.error();
-    const auto unanswered = isExported ? Handover::Unanswered::Kept : Handover::Unanswered::TakenBack;
-    const auto discarded = (*handover)->discard(unsynced, unanswered);
+    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
+    if (!transfer)
+        return transfer.error();
+    const auto unacknowledged =
+        isExported ? AccountTransfer::InFlightPolicy::Keep : AccountTransfer::InFlightPolicy::Cancel;
+    const auto discarded = (*transfer)->discard(unsynced, unacknowledged);
     return discarded ? Result<void>() : Result<void>(discarded.error());
 }
 
-Result<void> forgetWords(const DataFolder &folder, const std::function<bool()> &goesOn)
+Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
     const auto current = currentAccount(folder);
     if (!current)
         return current.error();
-    const auto handover = Handover::open(folder.databasePath(), current->id, clock, random);
-    if (!handover)
-        return handover.error();
-    while (goesOn()) {
-        const auto some = (*handover)->forgetWords();
-        if (!some || !*some)
-            return some ? Result<void>() : Result<void>(some.error());
-        QThread::msleep(breathMilliseconds);
+    const auto transfer = AccountTransfer::open(folder.databasePath(), current->id, clock, random);
+    if (!transfer)
+        return transfer.error();
+    while (shouldContinue()) {
+        const auto hasPurged = (*transfer)->purgeSearchIndex();
+        if (!hasPurged || !*hasPurged)
+            return hasPurged ? Result<void>() : Result<void>(hasPurged.error());
+        QThread::msleep(batchPauseMs);
     }
     return {};
 }
 
-Result<qint64> adoptLocalEntries(const DataFolder &folder, AccountId id, const std::function<bool()> &goesOn)
+Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
+                                 const std::function<bool()> &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
-    const auto handover = Handover::open(folder.databasePath(), id, clock, random);
-    if (!handover)
-        return handover.error();
+    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
+    if (!transfer)
+        return transfer.error();
     for (qint64 adopted = 0;;) {
-        const auto some = (*handover)->adoptSome();
-        if (!some)
-            return some.error();
-        adopted += *some;
-        if (*some == 0 || !goesOn())
+        const auto batchSize = (*transfer)->transferBatch();
+        if (!batchSize)
+            return batchSize.error();
+        adopted += *batchSize;
+        if (*batchSize == 0 || !shouldContinue())
             return adopted;
-        QThread::msleep(breathMilliseconds);
+        QThread::msleep(batchPauseMs);
     }
 }
 

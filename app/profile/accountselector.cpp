@@ -14,87 +14,88 @@ namespace daybook {
 namespace {
 
 /// Names come from servers, and may hold what means something to a shell.
-QString quoted(const QString &word)
+QString shellQuoted(const QString &word)
 {
-    static const QRegularExpression plain(QStringLiteral("^[\\w.:/@][\\w.:/@-]*$"));
-    return plain.match(word).hasMatch()
+    static const QRegularExpression safePattern(QStringLiteral("^[\\w.:/@][\\w.:/@-]*$"));
+    return safePattern.match(word).hasMatch()
                ? word
                : QLatin1Char('\'') + QString(word).replace(QLatin1Char('\''), QLatin1String("'\\''")) +
                      QLatin1Char('\'');
 }
 
-bool isSameName(const QString &one, const QString &other)
+bool isSameUsername(const QString &left, const QString &right)
 {
-    return one.compare(other, Qt::CaseInsensitive) == 0; // as servers see it
+    return left.compare(right, Qt::CaseInsensitive) == 0; // as servers see it
 }
 
-QString listed(const QList<Account> &accounts, const QList<Account> &all)
+QString describeAccounts(const QList<Account> &accounts, const QList<Account> &knownAccounts)
 {
-    QStringList texts;
+    QStringList descriptions;
     for (const Account &account : accounts)
-        texts += choiceOf(account, all).toOptions() +
-                 (account.signedIn ? QStringLiteral(" (signed in)") : QStringLiteral(" (signed out)"));
-    return texts.join(QStringLiteral(", "));
+        descriptions += selectorFor(account, knownAccounts).toOptions() +
+                        (account.signedIn ? QStringLiteral(" (signed in)") : QStringLiteral(" (signed out)"));
+    return descriptions.join(QStringLiteral(", "));
 }
 
 } // namespace
 
-bool AccountChoice::fits(const Account &account) const
+bool AccountSelector::matches(const Account &account) const
 {
-    return (username.isEmpty() || isSameName(username, account.username)) &&
+    return (username.isEmpty() || isSameUsername(username, account.username)) &&
            (serverOrigin.isEmpty() || serverOrigin == account.serverOrigin) &&
            (accountId.isEmpty() || accountId == account.serverAccountId);
 }
 
-QString AccountChoice::toOptions() const
+QString AccountSelector::toOptions() const
 {
     QStringList words;
     for (const auto &[option, value] :
          {std::pair("--username", username), {"--server", serverOrigin}, {"--account-id", accountId}})
         if (!value.isEmpty())
-            words << QString::fromLatin1(option) << quoted(value);
+            words << QString::fromLatin1(option) << shellQuoted(value);
     return words.join(QLatin1Char(' '));
 }
 
-AccountChoice choiceOf(const Account &account, const QList<Account> &all)
+AccountSelector selectorFor(const Account &account, const QList<Account> &knownAccounts)
 {
-    for (const AccountChoice &choice :
-         {AccountChoice{account.username, {}, {}}, {account.username, account.serverOrigin, {}}})
-        if (std::count_if(all.begin(), all.end(),
-                          [&choice](const Account &other) { return choice.fits(other); }) == 1)
-            return choice;
+    for (const AccountSelector &selector :
+         {AccountSelector{account.username, {}, {}}, {account.username, account.serverOrigin, {}}})
+        if (std::count_if(knownAccounts.begin(), knownAccounts.end(),
+                          [&selector](const Account &other) { return selector.matches(other); }) == 1)
+            return selector;
     return {account.username, {}, account.serverAccountId};
 }
 
-Result<Account> chosenAccount(const DataFolder &folder, const AccountChoice &choice)
+Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector &selector)
 {
-    if (choice.isEmpty())
+    if (selector.isEmpty())
         return currentAccount(folder);
     const auto connection = Connection::open(folder.databasePath());
-    const auto all =
-        connection ? AccountRepository(**connection).known() : Result<QList<Account>>(connection.error());
-    if (!all)
-        return all.error();
-    QList<Account> fitting;
-    for (const Account &account : *all)
-        if (choice.fits(account))
-            fitting.append(account);
-    if (fitting.size() == 1)
-        return fitting.first();
-    if (all->isEmpty())
+    const auto knownAccounts = connection ? AccountRepository(**connection).serverAccounts()
+                                          : Result<QList<Account>>(connection.error());
+    if (!knownAccounts)
+        return knownAccounts.error();
+    QList<Account> matchingAccounts;
+    for (const Account &account : *knownAccounts)
+        if (selector.matches(account))
+            matchingAccounts.append(account);
+    if (matchingAccounts.size() == 1)
+        return matchingAccounts.first();
+    if (knownAccounts->isEmpty())
         return Error{ErrorKind::NotFound, QStringLiteral("nobody ever signed in here")};
     return Error{ErrorKind::InvalidArgument,
-                 fitting.isEmpty()
-                     ? QStringLiteral("no such account signed in here; there is %1").arg(listed(*all, *all))
-                     : QStringLiteral("several accounts fit; choose one: %1").arg(listed(fitting, *all))};
+                 matchingAccounts.isEmpty() ? QStringLiteral("no such account signed in here; there is %1")
+                                                  .arg(describeAccounts(*knownAccounts, *knownAccounts))
+                                            : QStringLiteral("several accounts fit; choose one: %1")
+                                                  .arg(describeAccounts(matchingAccounts, *knownAccounts))};
 }
 
-QString commandLine(const DataFolder &folder, const QString &command, const AccountChoice &choice)
+QString cliCommandLine(const ProfilePaths &folder, const QString &command, const AccountSelector &selector)
 {
     QString text = QStringLiteral("daybook-cli ");
-    if (folder.path() != DataFolder({}).path())
-        text += QStringLiteral("--data %1 ").arg(quoted(folder.path()));
-    return text + command + QLatin1Char(' ') + choice.toOptions();
+    if (folder.path() != ProfilePaths({}).path())
+        text += QStringLiteral("--data %1 ").arg(shellQuoted(folder.path()));
+    return text + command + QLatin1Char(' ') + selector.toOptions();
 }
 
 } // namespace daybook

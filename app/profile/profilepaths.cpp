@@ -7,27 +7,27 @@
 
 namespace daybook {
 
-DataFolder::DataFolder(const QString &path)
+ProfilePaths::ProfilePaths(const QString &path)
 {
-    const QString chosen = path.isEmpty()
-                               ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
-                                     QStringLiteral("/daybook")
-                               : path;
+    const QString requestedPath =
+        path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+                             QStringLiteral("/daybook")
+                       : path;
     // Two spellings, one folder, also while the last part of the way does not exist yet.
-    QFileInfo there(QDir::cleanPath(QFileInfo(chosen).absoluteFilePath()));
-    QString missing;
-    while (!there.exists() && !there.isRoot()) {
-        missing.prepend(QLatin1Char('/') + there.fileName());
-        there = QFileInfo(there.path());
+    QFileInfo ancestor(QDir::cleanPath(QFileInfo(requestedPath).absoluteFilePath()));
+    QString missingPath;
+    while (!ancestor.exists() && !ancestor.isRoot()) {
+        missingPath.prepend(QLatin1Char('/') + ancestor.fileName());
+        ancestor = QFileInfo(ancestor.path());
     }
-    m_path = QDir::cleanPath(there.canonicalFilePath() + missing);
+    m_path = QDir::cleanPath(ancestor.canonicalFilePath() + missingPath);
 }
 
-QString DataFolder::databasePath() const { return m_path + QStringLiteral("/daybook.sqlite"); }
+QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/daybook.sqlite"); }
 
-QString DataFolder::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
+QString ProfilePaths::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
 
-QString DataFolder::socketName() const
+QString ProfilePaths::socketName() const
 {
     const QByteArray hash =
         QCryptographicHash::hash(m_path.toUtf8(), QCryptographicHash::Sha256).toHex().left(16);

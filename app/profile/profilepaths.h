@@ -6,11 +6,11 @@ namespace daybook {
 
 /// Where one profile lives: the store and nothing secret (sessions are kept elsewhere, so that a copied
 /// folder takes none along).
-class DataFolder
+class ProfilePaths
 {
 public:
     /// \p path as given by `--data`; empty for the user's data folder.
-    explicit DataFolder(const QString &path);
+    explicit ProfilePaths(const QString &path);
 
     const QString &path() const { return m_path; }
     QString databasePath() const;

@@ -18,34 +18,33 @@
 #include <sys/resource.h>
 
 using namespace daybook;
+using namespace daybook::server;
 
 namespace {
 
-enum ExitStatus { Done = 0, Failed = 1, NotUnderstood = 2 };
+enum ExitCode { Success = 0, GeneralFailure = 1, UsageError = 2 };
 
-constexpr std::chrono::seconds drainTime(30);
+constexpr std::chrono::seconds drainTimeout(30);
 
-int fail(ExitStatus status, const Error &error)
+int fail(ExitCode status, const Error &error)
 {
     std::fprintf(stderr, "daybook-server: %s\n", qPrintable(escapeControlCharacters(error.detail)));
     return status;
 }
 
-Error withDatabaseName(const Error &error, const QString &where)
+Error withDatabaseName(const Error &error, const QString &location)
 {
-    return {
-        error.kind,
-        error.detail +
-            QStringLiteral(" (The database is %1; --database names another.)").arg(withoutPassword(where))};
+    return {error.kind, error.detail + QStringLiteral(" (The database is %1; --database names another.)")
+                                           .arg(withoutPassword(location))};
 }
 
 /// Only `serve` and `account add` make a database: for the others a missing one is a mistyped one.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
-    const QString &path = options.service.databasePath;
-    const bool mayBeNew = options.command == ServerOptions::Command::Serve ||
-                          options.command == ServerOptions::Command::AddAccount;
-    if (!mayBeNew)
+    const QString &path = options.service.databaseLocation;
+    const bool canCreate = options.command == ServerOptions::Command::Serve ||
+                           options.command == ServerOptions::Command::AddAccount;
+    if (!canCreate)
         if (const auto existing = openReadOnly(path, RequiredSchema::CurrentOrOlder); !existing)
             return withDatabaseName(existing.error(), path);
     auto service = Service::open(options.service, clock);
@@ -55,7 +54,7 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
 }
 
 /// Thousands of connections need as many file descriptors; the usual limit is 1024.
-void allowManyConnections()
+void raiseFileDescriptorLimit()
 {
     rlimit files = {};
     if (getrlimit(RLIMIT_NOFILE, &files) == 0) {
@@ -65,78 +64,79 @@ void allowManyConnections()
 }
 
 /// Before any thread is made, so that all threads inherit it and the signals wait for sigwait().
-sigset_t holdBackSignals()
+sigset_t blockTerminationSignals()
 {
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN); // a limit on files is a full disk, not the end
-    sigset_t ends;
-    sigemptyset(&ends);
-    sigaddset(&ends, SIGTERM);
-    sigaddset(&ends, SIGINT);
-    pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-    return ends;
+    sigset_t terminationSignals;
+    sigemptyset(&terminationSignals);
+    sigaddset(&terminationSignals, SIGTERM);
+    sigaddset(&terminationSignals, SIGINT);
+    pthread_sigmask(SIG_BLOCK, &terminationSignals, nullptr);
+    return terminationSignals;
 }
 
 /// With everything that happens before a request reaches the service told to \p metrics.
 HttpOptions httpOptions(const ServerOptions &options, Metrics &metrics)
 {
-    return {.host = options.listenHost,
-            .port = options.listenPort,
-            .tlsCertificate = options.tlsCertificate,
-            .tlsKey = options.tlsKey,
-            .trustedProxy = options.trustedProxy,
-            .refused = [&metrics](const Problem &problem,
-                                  const QString &peer) { noteRefusal(problem, peer, metrics); },
-            .connectionsChanged = [&metrics](std::size_t count) { metrics.connectionsChanged(count); }};
+    return {
+        .host = options.listenHost,
+        .port = options.listenPort,
+        .tlsCertificate = options.tlsCertificate,
+        .tlsKey = options.tlsKey,
+        .trustedProxy = options.trustedProxy,
+        .requestRejected = [&metrics](const Problem &problem,
+                                      const QString &peer) { logRejectedRequest(problem, peer, metrics); },
+        .connectionsChanged = [&metrics](std::size_t count) { metrics.setConnectionCount(count); }};
 }
 
 int serve(const ServerOptions &options, const Clock &clock)
 {
-    startLogs(options.logLevel);
-    const sigset_t ends = holdBackSignals();
-    allowManyConnections();
+    installJsonLogger(options.logLevel);
+    const sigset_t terminationSignals = blockTerminationSignals();
+    raiseFileDescriptorLimit();
     const auto service = openService(options, clock);
     if (!service)
-        return fail(Failed, service.error());
+        return fail(GeneralFailure, service.error());
 
     Metrics &metrics = (*service)->metrics();
-    const auto handle = [&service, &metrics](const ServerRequest &request, ReplyHandler done) {
-        (*service)->handle(request, watched(request, metrics, std::move(done)));
+    const auto handle = [&service, &metrics](const ServerRequest &request, ResponseCallback respond) {
+        (*service)->handle(request, withAccessLog(request, metrics, std::move(respond)));
     };
     const auto server = HttpServer::listen(httpOptions(options, metrics), handle);
     if (!server)
-        return fail(Failed, server.error());
-    (*service)->deliverEvents();
+        return fail(GeneralFailure, server.error());
+    (*service)->startWebhookDelivery();
     std::printf("listening on %s\n", qPrintable((*server)->url()));
     std::fflush(stdout);
 
     int signal = 0;
-    sigwait(&ends, &signal);
-    pthread_sigmask(SIG_UNBLOCK, &ends, nullptr); // a second one ends the process at once
-    (*service)->setNotReady();
-    (*server)->drain(drainTime);
-    return Done;
+    sigwait(&terminationSignals, &signal);
+    pthread_sigmask(SIG_UNBLOCK, &terminationSignals, nullptr); // a second one ends the process at once
+    (*service)->beginShutdown();
+    (*server)->drain(drainTimeout);
+    return Success;
 }
 
-int writeAccount(const ServerOptions &options, const Clock &clock)
+int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
 {
     const auto password = readPassword("Password: ");
     if (!password)
-        return fail(Failed, password.error());
+        return fail(GeneralFailure, password.error());
     const auto service = openService(options, clock);
     if (!service)
-        return fail(Failed, service.error());
+        return fail(GeneralFailure, service.error());
     const bool isNew = options.command == ServerOptions::Command::AddAccount;
     const auto written = isNew ? (*service)->addAccount(options.username, *password, options.displayName)
                                : (*service)->changePassword(options.username, *password);
     if (!written)
-        return fail(Failed, written.error());
+        return fail(GeneralFailure, written.error());
     std::printf(isNew ? "account %s added\n" : "password of %s changed\n", qPrintable(options.username));
-    return Done;
+    return Success;
 }
 
 /// Whether the operator types the name once more.
-bool confirms(const QString &username)
+bool confirmRemoval(const QString &username)
 {
     std::printf("All entries of %s go for good. Type the user name to confirm: ", qPrintable(username));
     std::fflush(stdout);
@@ -145,31 +145,31 @@ bool confirms(const QString &username)
     return QString::fromStdString(line).trimmed() == username;
 }
 
-int report(const Result<void> &outcome, const char *done)
+int report(const Result<void> &outcome, const char *successMessage)
 {
     if (!outcome)
-        return fail(Failed, outcome.error());
-    std::puts(done);
-    return Done;
+        return fail(GeneralFailure, outcome.error());
+    std::puts(successMessage);
+    return Success;
 }
 
 int report(const Result<QStringList> &lines)
 {
     if (!lines)
-        return fail(Failed, lines.error());
+        return fail(GeneralFailure, lines.error());
     for (const QString &line : *lines)
         std::puts(qPrintable(line));
-    return Done;
+    return Success;
 }
 
 int removeAccount(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
     if (!service)
-        return fail(Failed, service.error());
-    if (!options.isConfirmed && !confirms(options.username))
-        return fail(Failed,
-                    {ErrorKind::Refused, QStringLiteral("That is not the name; nothing was removed.")});
+        return fail(GeneralFailure, service.error());
+    if (!options.isConfirmed && !confirmRemoval(options.username))
+        return fail(GeneralFailure,
+                    {ErrorKind::Rejected, QStringLiteral("That is not the name; nothing was removed.")});
     return report((*service)->removeAccount(options.username), "account removed");
 }
 
@@ -177,34 +177,34 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
     if (!service)
-        return fail(Failed, service.error());
+        return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::ListWebhooks)
         return report((*service)->webhooks());
     if (options.command == ServerOptions::Command::RemoveWebhook)
         return report((*service)->removeWebhook(options.webhook.toLongLong()), "webhook removed");
     const auto secret = (*service)->addWebhook(options.webhook, options.username);
-    return secret ? report(QStringList(*secret)) : fail(Failed, secret.error());
+    return secret ? report(QStringList(*secret)) : fail(GeneralFailure, secret.error());
 }
 
 /// `purge` and `restored`, beside a server that runs or while none does.
-int maintain(const ServerOptions &options, const Clock &clock)
+int runMaintenance(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
     if (!service)
-        return fail(Failed, service.error());
+        return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::Purge)
         return report((*service)->purge(), "purged");
     return report((*service)->beginEpoch(), "apps will read everything anew");
 }
 
-int checkDatabase(const QString &where)
+int checkDatabase(const QString &location)
 {
-    const auto damage = findDamage(where);
-    if (!damage)
-        return fail(Failed, withDatabaseName(damage.error(), where));
-    for (const QString &sentence : *damage)
-        std::puts(qPrintable(sentence));
-    return damage->isEmpty() ? report({}, "the database is sound") : Failed;
+    const auto violations = checkIntegrity(location);
+    if (!violations)
+        return fail(GeneralFailure, withDatabaseName(violations.error(), location));
+    for (const QString &violation : *violations)
+        std::puts(qPrintable(violation));
+    return violations->isEmpty() ? report({}, "the database is sound") : GeneralFailure;
 }
 
 } // namespace
@@ -214,24 +214,24 @@ int main(int argc, char *argv[])
     checkStandardOutputAtExit("daybook-server");
     const QCoreApplication application(argc, argv); // Qt finds its database drivers through it
     const auto options =
-        readServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
+        parseServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
     if (!options)
-        return fail(NotUnderstood, {options.error().kind,
-                                    options.error().detail + QStringLiteral(" (--help shows all options.)")});
+        return fail(UsageError, {options.error().kind,
+                                 options.error().detail + QStringLiteral(" (--help shows all options.)")});
     const SystemClock clock;
     switch (options->command) {
     case ServerOptions::Command::Serve: return serve(*options, clock);
     case ServerOptions::Command::AddAccount:
-    case ServerOptions::Command::ChangePassword: return writeAccount(*options, clock);
+    case ServerOptions::Command::ChangePassword: return addAccountOrChangePassword(*options, clock);
     case ServerOptions::Command::RemoveAccount: return removeAccount(*options, clock);
     case ServerOptions::Command::AddWebhook:
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
-    case ServerOptions::Command::Check: return checkDatabase(options->service.databasePath);
+    case ServerOptions::Command::Check: return checkDatabase(options->service.databaseLocation);
     case ServerOptions::Command::Purge:
-    case ServerOptions::Command::BeginEpoch: return maintain(*options, clock);
-    case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(serverHelp()), stdout); return Done;
-    case ServerOptions::Command::ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Done;
+    case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
+    case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(serverHelp()), stdout); return Success;
+    case ServerOptions::Command::ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Success;
     }
-    return Failed;
+    return GeneralFailure;
 }

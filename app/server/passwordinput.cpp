@@ -8,17 +8,17 @@
 #include <termios.h>
 #include <unistd.h>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 constexpr qsizetype longestLine = 4096; // bytes; far above the longest password
 
 /// No echo of what is typed, until the end of its life. An interrupt only ends the reading, so that the
 /// terminal is never left without echo.
-class HiddenTyping
+class EchoGuard
 {
 public:
-    HiddenTyping()
+    EchoGuard()
     {
         struct sigaction interrupt = {};
         interrupt.sa_handler = [](int) {};
@@ -29,14 +29,14 @@ public:
         hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
         tcsetattr(STDIN_FILENO, TCSAFLUSH, &hidden);
     }
-    ~HiddenTyping()
+    ~EchoGuard()
     {
         tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_terminal);
         sigaction(SIGTERM, &m_terminate, nullptr);
         sigaction(SIGINT, &m_interrupt, nullptr);
         std::fputc('\n', stderr);
     }
-    Q_DISABLE_COPY_MOVE(HiddenTyping)
+    Q_DISABLE_COPY_MOVE(EchoGuard)
 
 private:
     termios m_terminal = {};
@@ -67,7 +67,7 @@ Result<QString> readPassword(const char *prompt)
     const auto line = [prompt] {
         if (!isatty(STDIN_FILENO))
             return readLine();
-        const HiddenTyping hidden;
+        const EchoGuard hidden;
         std::fputs(prompt, stderr);
         return readLine();
     }();
@@ -83,4 +83,4 @@ Result<QString> readPassword(const char *prompt)
     return password;
 }
 
-} // namespace daybook
+} // namespace daybook::server

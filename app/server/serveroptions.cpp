@@ -8,7 +8,7 @@
 #include <QFile>
 #include <QMap>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 using Values = QMap<QString, QString>;
@@ -124,7 +124,7 @@ Result<void> readCommand(ServerOptions &options, const QCommandLineParser &parse
 }
 
 /// What belongs to some commands only.
-Result<void> readParticulars(ServerOptions &options, const QCommandLineParser &parser)
+Result<void> parseCommandOptions(ServerOptions &options, const QCommandLineParser &parser)
 {
     using Command = ServerOptions::Command;
     const bool isAboutAccount = parser.positionalArguments().first() == QLatin1StringView("account");
@@ -180,7 +180,7 @@ Result<void> readSettings(ServerOptions &options, const QCommandLineParser &pars
     return {};
 }
 
-Result<void> checkTogether(const ServerOptions &options)
+Result<void> checkConsistency(const ServerOptions &options)
 {
     if (options.tlsCertificate.isEmpty() != options.tlsKey.isEmpty())
         return usageError(
@@ -199,7 +199,7 @@ Result<void> checkTogether(const ServerOptions &options)
 
 } // namespace
 
-Result<ServerOptions> readServerOptions(const QStringList &arguments, const QProcessEnvironment &environment)
+Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QProcessEnvironment &environment)
 {
     QCommandLineParser parser;
     describe(parser);
@@ -207,7 +207,7 @@ Result<ServerOptions> readServerOptions(const QStringList &arguments, const QPro
         return usageError(parser.errorText());
 
     ServerOptions options;
-    options.service.databasePath = defaultDatabase(environment);
+    options.service.databaseLocation = defaultDatabase(environment);
     if (parser.isSet(QStringLiteral("help")))
         return options;
     if (parser.isSet(QStringLiteral("version"))) {
@@ -216,11 +216,11 @@ Result<ServerOptions> readServerOptions(const QStringList &arguments, const QPro
     }
     auto outcome = readCommand(options, parser);
     if (outcome)
-        outcome = readParticulars(options, parser);
+        outcome = parseCommandOptions(options, parser);
     if (outcome)
         outcome = readSettings(options, parser, environment);
     if (outcome)
-        outcome = checkTogether(options);
+        outcome = checkConsistency(options);
     return outcome ? Result<ServerOptions>(options) : outcome.error();
 }
 
@@ -231,4 +231,4 @@ QString serverHelp()
     return parser.helpText();
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -6,7 +6,7 @@
 #include <QProcessEnvironment>
 #include <QStringList>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What the operator asks for, put together from the command line, the environment and the configuration
 /// file.
@@ -35,7 +35,7 @@ struct ServerOptions
     QString tlsKey;
     bool allowPlainHttp = false;
     QString trustedProxy;                         ///< IP address; empty: none
-    QString logLevel = QStringLiteral("warning"); ///< as startLogs() takes it
+    QString logLevel = QStringLiteral("warning"); ///< as installJsonLogger() takes it
     QString username;                             ///< of `account`, and of `webhook add` if given
     QString displayName;                          ///< of `account add`
     bool isConfirmed = false;                     ///< of `account remove`: not asked for any more
@@ -44,8 +44,9 @@ struct ServerOptions
 
 /// Reads \p arguments (program name first), `DAYBOOK_SERVER_*` of \p environment and the file that `--config`
 /// names; the first of the three that says something wins. Every error is a mistake in what was written.
-Result<ServerOptions> readServerOptions(const QStringList &arguments, const QProcessEnvironment &environment);
+Result<ServerOptions> parseServerOptions(const QStringList &arguments,
+                                         const QProcessEnvironment &environment);
 
 QString serverHelp();
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,7 +5,7 @@
 
 #include <QRegularExpression>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 Result<void> setDatabase(ServerOptions &options, const QString &value)
@@ -16,14 +16,14 @@ Result<void> setDatabase(ServerOptions &options, const QString &value)
         return usageError(QStringLiteral("This is no database: write sqlite:///folder/file or "
                                          "postgresql://user@host/database, and %40, %2F and %3F for "
                                          "an @, a / and a ? in its password."));
-    options.service.databasePath = isFile ? value.mid(scheme.size()) : value;
+    options.service.databaseLocation = isFile ? value.mid(scheme.size()) : value;
     return {};
 }
 
 Result<void> setListen(ServerOptions &options, const QString &value)
 {
-    static const QRegularExpression shape(QStringLiteral(R"(^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$)"));
-    const auto match = shape.match(value);
+    static const QRegularExpression pattern(QStringLiteral(R"(^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$)"));
+    const auto match = pattern.match(value);
     QString host = match.captured(1) + match.captured(2);
     if (host == QLatin1StringView("localhost"))
         host = QStringLiteral("127.0.0.1");
@@ -49,8 +49,8 @@ Result<void> setRegistration(ServerOptions &options, const QString &value)
 
 Result<void> setDuration(std::chrono::seconds &duration, const QString &value)
 {
-    static const QRegularExpression shape(QStringLiteral("^([1-9]\\d{0,4})([smhd])$"));
-    const auto match = shape.match(value);
+    static const QRegularExpression pattern(QStringLiteral("^([1-9]\\d{0,4})([smhd])$"));
+    const auto match = pattern.match(value);
     if (!match.hasMatch())
         return usageError(
             QStringLiteral("\"%1\" is no length of time: write a number from 1 to 99999 and s, m, h "
@@ -78,8 +78,8 @@ Result<void> setTombstoneRetention(ServerOptions &options, const QString &value)
 
 Result<void> setRequestsPerMinute(ServerOptions &options, const QString &value)
 {
-    static const QRegularExpression shape(QStringLiteral("^\\d{1,9}$"));
-    if (!shape.match(value).hasMatch())
+    static const QRegularExpression pattern(QStringLiteral("^\\d{1,9}$"));
+    if (!pattern.match(value).hasMatch())
         return usageError(
             QStringLiteral("\"%1\" is no number of requests: write 0 for no limit, or such as 6000.")
                 .arg(value));
@@ -183,4 +183,4 @@ const Setting *findSetting(const QString &name)
     return nullptr;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-namespace daybook {
+namespace daybook::server {
 
 /// An option that the command line, the environment and the configuration file know under one name.
 struct Setting
@@ -22,4 +22,4 @@ const Setting *findSetting(const QString &name);
 /// A mistake of the operator's.
 inline Error usageError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
-} // namespace daybook
+} // namespace daybook::server

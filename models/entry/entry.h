@@ -13,8 +13,8 @@ namespace daybook {
 /// What a person records: the fields that can be edited.
 struct EntryFields
 {
-    DecimalValue value;
-    RecordedAt recordedAt;
+    Decimal value;
+    OffsetDateTime recordedAt;
     QString category; ///< 0 to 64 code points
     QString note;     ///< 0 to 2000 code points, may hold line breaks
 

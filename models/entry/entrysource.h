@@ -34,15 +34,15 @@ inline EntryKey keyOf(const Entry &entry) { return {entry.position}; }
 inline bool comesBefore(const EntryKey &a, const EntryKey &b) { return a.position > b.position; }
 
 /// Between \p key and whatever stands above it: a stretch until there ends right above the entry.
-inline EntryKey rightAbove(const EntryKey &key) { return {key.position + 1}; }
+inline EntryKey keyBefore(const EntryKey &key) { return {key.position + 1}; }
 
 /// A stretch of the list.
-struct EntryStretch
+struct EntryRange
 {
     qint64 count = 0;
     std::optional<EntryKey> last; ///< of the last entry in it; empty where there is none
 
-    bool operator==(const EntryStretch &) const = default;
+    bool operator==(const EntryRange &) const = default;
 };
 
 /// Where the item models read entries from: the list of one account, newest first.
@@ -59,8 +59,8 @@ public:
                                               int limit, qint64 skip = 0) const = 0;
     /// The stretch of at most \p limit entries behind \p after, up to and including \p until where that is
     /// given: a long list is counted piece by piece, so that nobody waits for it.
-    virtual Result<EntryStretch> measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                         qint64 limit, const std::optional<EntryKey> &until = {}) const = 0;
+    virtual Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                          qint64 limit, const std::optional<EntryKey> &until = {}) const = 0;
     /// Those of \p ids that the filter shows, in no particular order.
     virtual Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                              const QList<ClientEntryId> &ids) const = 0;

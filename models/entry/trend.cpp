@@ -4,21 +4,21 @@
 
 namespace daybook {
 
-TrendThinner::TrendThinner(Instant first, Instant last)
+M4Downsampler::M4Downsampler(Instant first, Instant last)
     : m_first(first),
-      m_length((last - first) / stretches + Milliseconds(1))
+      m_bucketLength((last - first) / bucketCount + Milliseconds(1))
 {
 }
 
-void TrendThinner::add(const TrendPoint &point)
+void M4Downsampler::add(const TrendPoint &point)
 {
-    if (++m_trend.count <= 4 * stretches)
-        m_all.append(point);
-    auto &[first, lowest, highest, last] = m_kept;
-    if (const qint64 stretch = (point.recordedAt.instant - m_first) / m_length; stretch != m_stretch) {
-        endStretch();
-        m_stretch = stretch;
-        m_kept.fill(point);
+    if (++m_trend.count <= 4 * bucketCount)
+        m_allPoints.append(point);
+    auto &[first, lowest, highest, last] = m_bucketPoints;
+    if (const qint64 bucket = (point.recordedAt.instant - m_first) / m_bucketLength; bucket != m_bucket) {
+        flushBucket();
+        m_bucket = bucket;
+        m_bucketPoints.fill(point);
         return;
     }
     last = point;
@@ -28,21 +28,21 @@ void TrendThinner::add(const TrendPoint &point)
         highest = point;
 }
 
-void TrendThinner::endStretch()
+void M4Downsampler::flushBucket()
 {
-    if (m_stretch < 0)
+    if (m_bucket < 0)
         return;
-    std::sort(m_kept.begin(), m_kept.end(),
+    std::sort(m_bucketPoints.begin(), m_bucketPoints.end(),
               [](const TrendPoint &a, const TrendPoint &b) { return comesBefore(b.key, a.key); });
-    const auto end = std::unique(m_kept.begin(), m_kept.end());
-    std::copy(m_kept.begin(), end, std::back_inserter(m_trend.points));
+    const auto end = std::unique(m_bucketPoints.begin(), m_bucketPoints.end());
+    std::copy(m_bucketPoints.begin(), end, std::back_inserter(m_trend.points));
 }
 
-Trend TrendThinner::take()
+Trend M4Downsampler::finish()
 {
-    endStretch();
-    if (m_trend.count == m_all.size())
-        m_trend.points = m_all;
+    flushBucket();
+    if (m_trend.count == m_allPoints.size())
+        m_trend.points = m_allPoints;
     return m_trend;
 }
 

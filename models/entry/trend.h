@@ -10,8 +10,8 @@ namespace daybook {
 struct TrendPoint
 {
     EntryKey key;
-    RecordedAt recordedAt;
-    DecimalValue value;
+    OffsetDateTime recordedAt;
+    Decimal value;
 
     bool operator==(const TrendPoint &) const = default;
 };
@@ -37,25 +37,25 @@ struct Trend
 
 /// Makes a picture of any number of values: where they are very many, the first, the last, the lowest and the
 /// highest of each short stretch of time stay.
-class TrendThinner
+class M4Downsampler
 {
 public:
-    static constexpr int stretches = 512;
+    static constexpr int bucketCount = 512;
 
     /// Of values between these two times.
-    TrendThinner(Instant first, Instant last);
+    M4Downsampler(Instant first, Instant last);
     /// In the order of time.
     void add(const TrendPoint &point);
-    Trend take(); ///< once
+    Trend finish(); ///< once
 
 private:
-    void endStretch();
+    void flushBucket();
 
     Instant m_first;
-    Milliseconds m_length; ///< of a stretch
-    qint64 m_stretch = -1;
-    std::array<TrendPoint, 4> m_kept; ///< of this stretch: first, lowest, highest, last
-    QList<TrendPoint> m_all;          ///< as long as they are few
+    Milliseconds m_bucketLength; ///< of a stretch
+    qint64 m_bucket = -1;
+    std::array<TrendPoint, 4> m_bucketPoints; ///< of this stretch: first, lowest, highest, last
+    QList<TrendPoint> m_allPoints;            ///< as long as they are few
     Trend m_trend;
 };
 

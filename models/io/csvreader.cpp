@@ -8,9 +8,9 @@ namespace daybook {
 namespace {
 
 /// In characters; far beyond the longest entry.
-constexpr qsizetype longestRow = 1'000'000;
+constexpr qsizetype maxCsvRowLength = 1'000'000;
 
-bool isBreak(QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); }
+bool isLineBreak(QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); }
 
 /// Also what separates cells for others.
 bool needsQuotes(QChar c) { return QStringView(u",;\t|\"\r\n").contains(c); }
@@ -28,83 +28,86 @@ bool looksLikeFormula(QStringView text)
 QList<CsvRow> CsvReader::read(QStringView text)
 {
     for (const QChar c : text)
-        take(c);
+        consume(c);
     return std::exchange(m_rows, {});
 }
 
-QList<CsvRow> CsvReader::end()
+QList<CsvRow> CsvReader::finish()
 {
-    m_row.isBroken |= m_place == Place::Quoted;
+    m_row.isMalformed |= m_state == State::Quoted;
     endRow();
     return std::exchange(m_rows, {});
 }
 
-void CsvReader::take(QChar c)
+void CsvReader::consume(QChar c)
 {
-    const bool endsBreak = m_previous == QLatin1Char('\r') && c == QLatin1Char('\n');
+    const bool completesCrLf = m_previous == QLatin1Char('\r') && c == QLatin1Char('\n');
     m_previous = c;
-    if (isBreak(c) && !endsBreak)
+    if (isLineBreak(c) && !completesCrLf)
         ++m_line;
-    if (m_place == Place::Quoted) {
+    if (m_state == State::Quoted) {
         if (c == QLatin1Char('"'))
-            m_place = Place::BehindQuote;
+            m_state = State::AfterQuote;
         else
             append(c);
-    } else if (c == QLatin1Char('"') && m_place != Place::Plain) {
-        if (m_place == Place::BehindQuote)
+    } else if (c == QLatin1Char('"') && m_state != State::Unquoted) {
+        if (m_state == State::AfterQuote)
             append(c);
-        m_place = Place::Quoted;
+        m_state = State::Quoted;
     } else if (c == m_separator) {
         endCell();
-    } else if (!isBreak(c)) {
+    } else if (!isLineBreak(c)) {
         append(c);
-        m_place = Place::Plain;
-    } else if (!endsBreak) {
+        m_state = State::Unquoted;
+    } else if (!completesCrLf) {
         endRow();
     }
 }
 
 void CsvReader::append(QChar c)
 {
-    if (++m_size <= longestRow)
+    if (++m_rowLength <= maxCsvRowLength)
         m_cell += c;
 }
 
 void CsvReader::endCell()
 {
-    if (++m_size <= longestRow)
+    if (++m_rowLength <= maxCsvRowLength)
         m_row.cells.append(m_cell);
     m_cell.clear();
-    m_place = Place::Start;
+    m_state = State::Start;
 }
 
 void CsvReader::endRow()
 {
-    const bool isEmpty = m_row.cells.isEmpty() && m_place == Place::Start;
+    const bool isEmpty = m_row.cells.isEmpty() && m_state == State::Start;
     endCell();
-    m_row.isBroken |= m_size > longestRow;
+    m_row.isMalformed |= m_rowLength > maxCsvRowLength;
     if (!isEmpty)
         m_rows.append(m_row);
     m_row = {m_line, {}, false};
-    m_size = 0;
+    m_rowLength = 0;
 }
 
 QString toCsvRow(const QStringList &cells, QLatin1Char separator)
 {
-    QStringList written;
+    QStringList encoded;
     for (const QString &cell : cells) {
         const bool isPlain = std::none_of(cell.begin(), cell.end(), [](QChar c) { return needsQuotes(c); });
-        written += isPlain ? cell
+        encoded += isPlain ? cell
                            : QLatin1Char('"') +
                                  QString(cell).replace(QLatin1Char('"'), QLatin1StringView("\"\"")) +
                                  QLatin1Char('"');
     }
-    return written.join(separator) + QLatin1StringView("\r\n");
+    return encoded.join(separator) + QLatin1StringView("\r\n");
 }
 
-QString asPlainText(const QString &text) { return looksLikeFormula(text) ? QLatin1Char('\'') + text : text; }
+QString escapeFormula(const QString &text)
+{
+    return looksLikeFormula(text) ? QLatin1Char('\'') + text : text;
+}
 
-QString asWritten(const QString &text)
+QString unescapeFormula(const QString &text)
 {
     return text.startsWith(QLatin1Char('\'')) && looksLikeFormula(text) ? text.mid(1) : text;
 }

@@ -9,7 +9,7 @@ struct CsvRow
 {
     qint64 line = 1; ///< where it begins in the file
     QStringList cells;
-    bool isBroken = false; ///< its quotation mark never ends, or no row of a table is as long
+    bool isMalformed = false; ///< its quotation mark never ends, or no row of a table is as long
 
     bool operator==(const CsvRow &) const = default;
 };
@@ -25,21 +25,21 @@ public:
     /// The rows that end in \p text.
     QList<CsvRow> read(QStringView text);
     /// The row that the file ends with, where no line break follows it.
-    QList<CsvRow> end();
+    QList<CsvRow> finish();
 
 private:
-    enum class Place { Start, Plain, Quoted, BehindQuote };
+    enum class State { Start, Unquoted, Quoted, AfterQuote };
 
-    void take(QChar c);
+    void consume(QChar c);
     void append(QChar c);
     void endCell();
     void endRow();
 
     QChar m_separator;
-    Place m_place = Place::Start;
+    State m_state = State::Start;
     QChar m_previous;
     qint64 m_line = 1;
-    qsizetype m_size = 0; ///< of the row so far
+    qsizetype m_rowLength = 0; ///< of the row so far
     QString m_cell;
     CsvRow m_row;
     QList<CsvRow> m_rows;
@@ -48,8 +48,9 @@ private:
 /// \p cells as a row that CsvReader reads back.
 QString toCsvRow(const QStringList &cells, QLatin1Char separator = QLatin1Char(','));
 
-/// What a spreadsheet would take for a formula gets an apostrophe before it, which asWritten() takes away.
-QString asPlainText(const QString &text);
-QString asWritten(const QString &text);
+/// What a spreadsheet would take for a formula gets an apostrophe before it, which unescapeFormula() takes
+/// away.
+QString escapeFormula(const QString &text);
+QString unescapeFormula(const QString &text);
 
 } // namespace daybook

@@ -13,46 +13,46 @@ constexpr std::array decimalPoints = {QLatin1Char('.'), QLatin1Char(',')};
 constexpr std::array dateOrders = {DateOrder::DayFirst, DateOrder::MonthFirst, DateOrder::YearFirst};
 
 /// Of an export of ours: its decimals are told by a point, also where all of them have three digits.
-constexpr QLatin1StringView ownTimeColumn("recordedAt");
+constexpr QLatin1StringView exportTimeColumnName("recordedAt");
 
-struct Named
+struct KnownColumnName
 {
-    CsvPurpose purpose;
+    ColumnRole role;
     const char16_t *name;
 };
 
-constexpr std::array names = {
-    Named{CsvPurpose::Value, u"value"},    Named{CsvPurpose::Value, u"amount"},
-    Named{CsvPurpose::Value, u"값"},       Named{CsvPurpose::Value, u"금액"},
-    Named{CsvPurpose::Value, u"수치"},     Named{CsvPurpose::Time, u"recordedat"},
-    Named{CsvPurpose::Time, u"date"},      Named{CsvPurpose::Time, u"time"},
-    Named{CsvPurpose::Time, u"날짜"},      Named{CsvPurpose::Time, u"일시"},
-    Named{CsvPurpose::Time, u"시간"},      Named{CsvPurpose::TimeOfDay, u"time"},
-    Named{CsvPurpose::TimeOfDay, u"시간"}, Named{CsvPurpose::Category, u"category"},
-    Named{CsvPurpose::Category, u"분류"},  Named{CsvPurpose::Category, u"카테고리"},
-    Named{CsvPurpose::Note, u"note"},      Named{CsvPurpose::Note, u"notes"},
-    Named{CsvPurpose::Note, u"comment"},   Named{CsvPurpose::Note, u"description"},
-    Named{CsvPurpose::Note, u"메모"},      Named{CsvPurpose::Note, u"비고"},
-    Named{CsvPurpose::Change, u"change"},
+constexpr std::array knownColumnNames = {
+    KnownColumnName{ColumnRole::Value, u"value"},    KnownColumnName{ColumnRole::Value, u"amount"},
+    KnownColumnName{ColumnRole::Value, u"값"},       KnownColumnName{ColumnRole::Value, u"금액"},
+    KnownColumnName{ColumnRole::Value, u"수치"},     KnownColumnName{ColumnRole::Time, u"recordedat"},
+    KnownColumnName{ColumnRole::Time, u"date"},      KnownColumnName{ColumnRole::Time, u"time"},
+    KnownColumnName{ColumnRole::Time, u"날짜"},      KnownColumnName{ColumnRole::Time, u"일시"},
+    KnownColumnName{ColumnRole::Time, u"시간"},      KnownColumnName{ColumnRole::TimeOfDay, u"time"},
+    KnownColumnName{ColumnRole::TimeOfDay, u"시간"}, KnownColumnName{ColumnRole::Category, u"category"},
+    KnownColumnName{ColumnRole::Category, u"분류"},  KnownColumnName{ColumnRole::Category, u"카테고리"},
+    KnownColumnName{ColumnRole::Note, u"note"},      KnownColumnName{ColumnRole::Note, u"notes"},
+    KnownColumnName{ColumnRole::Note, u"comment"},   KnownColumnName{ColumnRole::Note, u"description"},
+    KnownColumnName{ColumnRole::Note, u"메모"},      KnownColumnName{ColumnRole::Note, u"비고"},
+    KnownColumnName{ColumnRole::Change, u"change"},
 };
 
-bool isNamed(CsvPurpose purpose, const QString &column)
+bool isColumnNameForRole(ColumnRole role, const QString &column)
 {
-    return std::any_of(names.begin(), names.end(), [&](const Named &named) {
-        return named.purpose == purpose &&
-               column.trimmed().compare(QStringView(named.name), Qt::CaseInsensitive) == 0;
+    return std::any_of(knownColumnNames.begin(), knownColumnNames.end(), [&](const KnownColumnName &known) {
+        return known.role == role &&
+               column.trimmed().compare(QStringView(known.name), Qt::CaseInsensitive) == 0;
     });
 }
 
-bool isNamed(const QString &column)
+bool isKnownColumnName(const QString &column)
 {
-    return std::any_of(names.begin(), names.end(),
-                       [&](const Named &named) { return isNamed(named.purpose, column); });
+    return std::any_of(knownColumnNames.begin(), knownColumnNames.end(),
+                       [&](const KnownColumnName &known) { return isColumnNameForRole(known.role, column); });
 }
 
-Candidates<QString, 2>::Readings asNumbers(const QString &cell)
+FormatCandidates<QString, 2>::ParseResults parseNumberCandidates(const QString &cell)
 {
-    return {plainNumber(cell, decimalPoints[0]), plainNumber(cell, decimalPoints[1])};
+    return {normalizeNumber(cell, decimalPoints[0]), normalizeNumber(cell, decimalPoints[1])};
 }
 
 bool hasDigit(const QString &cell)
@@ -60,173 +60,178 @@ bool hasDigit(const QString &cell)
     return std::any_of(cell.begin(), cell.end(), [](QChar c) { return c.isDigit(); });
 }
 
-bool isNumber(const QString &cell)
+bool isNumberCell(const QString &cell)
 {
-    const auto numbers = asNumbers(cell);
+    const auto numbers = parseNumberCandidates(cell);
     return numbers[0] || numbers[1];
 }
 
-bool isDate(const QString &cell) { return WrittenTime::read(cell).has_value(); }
+bool isDateCell(const QString &cell) { return ParsedDateTime::parse(cell).has_value(); }
 
-qsizetype filledCells(const QStringList &cells) { return cells.size() - cells.count(QString()); }
+qsizetype nonEmptyCellCount(const QStringList &cells) { return cells.size() - cells.count(QString()); }
 
 } // namespace
 
 /// Banks write the account, the period and the balance above the table, in fewer columns than it has.
-bool CsvGuess::beginsTable(const CsvRow &row) const
+bool CsvSniffer::isHeaderRow(const CsvRow &row) const
 {
-    return !m_hasEntries && filledCells(row.cells) > filledCells(m_names) &&
+    return !m_hasEntries && nonEmptyCellCount(row.cells) > nonEmptyCellCount(m_columnNames) &&
            std::none_of(row.cells.begin(), row.cells.end(),
-                        [](const QString &cell) { return isNumber(cell) || isDate(cell); });
+                        [](const QString &cell) { return isNumberCell(cell) || isDateCell(cell); });
 }
 
-void CsvGuess::add(const CsvRow &row)
+void CsvSniffer::addRow(const CsvRow &row)
 {
-    if (row.isBroken)
+    if (row.isMalformed)
         return;
-    if (beginsTable(row)) {
-        m_names = row.cells;
-        m_namesLine = row.line;
+    if (isHeaderRow(row)) {
+        m_columnNames = row.cells;
+        m_headerLine = row.line;
         m_columns = QList<Column>(row.cells.size());
         return;
     }
-    if (m_names.isEmpty())
-        m_names = row.cells;
+    if (m_columnNames.isEmpty())
+        m_columnNames = row.cells;
     while (m_columns.size() < row.cells.size())
         m_columns.append(Column());
-    m_hasEntries = m_hasEntries || (std::any_of(row.cells.begin(), row.cells.end(), isNumber) &&
-                                    std::any_of(row.cells.begin(), row.cells.end(), isDate));
+    m_hasEntries = m_hasEntries || (std::any_of(row.cells.begin(), row.cells.end(), isNumberCell) &&
+                                    std::any_of(row.cells.begin(), row.cells.end(), isDateCell));
     for (qsizetype i = 0; i < row.cells.size(); ++i)
         if (!row.cells[i].isEmpty())
-            add(m_columns[i], row.cells[i]);
+            addCell(m_columns[i], row.cells[i]);
 }
 
-void CsvGuess::add(Column &column, const QString &cell) const
+void CsvSniffer::addCell(Column &column, const QString &cell) const
 {
-    ++column.filled;
-    column.isLong |= cell.size() > maximumCategoryCodePoints;
+    ++column.nonEmptyCount;
+    column.hasLongText |= cell.size() > maximumCategoryCodePoints;
     if (!hasDigit(cell))
         return;
-    const auto numbers = asNumbers(cell);
+    const auto numbers = parseNumberCandidates(cell);
     column.numbers.add(cell, numbers);
-    if ((numbers[0] || numbers[1]) && !WrittenTime::isPlain(cell))
+    if ((numbers[0] || numbers[1]) && !ParsedDateTime::isCompactDate(cell))
         return;
-    if (const auto time = WrittenTime::read(cell)) {
+    if (const auto time = ParsedDateTime::parse(cell)) {
         column.dates.add(cell,
                          {time->date(dateOrders[0]), time->date(dateOrders[1]), time->date(dateOrders[2])});
-        column.withTimeOfDay += time->isMidnight() ? 0 : 1;
-    } else if (WrittenTime::readTimeOfDay(cell)) {
-        ++column.timesOfDay;
+        column.dateTimeCount += time->isMidnight() ? 0 : 1;
+    } else if (ParsedDateTime::parseTimeOfDay(cell)) {
+        ++column.timeOfDayCount;
     }
 }
 
 /// Mostly: some rows may be bad.
-bool CsvGuess::Column::holds(CsvPurpose purpose) const
+bool CsvSniffer::Column::matchesRole(ColumnRole role) const
 {
-    const auto mostly = [this](qint64 count) { return count > 0 && count * 2 >= filled; };
-    const bool isNumber = mostly(*std::max_element(numbers.readable.begin(), numbers.readable.end()));
-    const bool isDate = mostly(*std::max_element(dates.readable.begin(), dates.readable.end()));
-    switch (purpose) {
-    case CsvPurpose::Value: return isNumber && !isDate;
-    case CsvPurpose::Time: return isDate;
-    case CsvPurpose::TimeOfDay: return mostly(timesOfDay);
-    case CsvPurpose::Category: return filled > 0 && !isNumber && !isDate && !isLong;
-    case CsvPurpose::Note: return filled > 0 && !isNumber && !isDate && !mostly(timesOfDay);
-    case CsvPurpose::Change: break;
+    const auto isMajority = [this](qint64 count) { return count > 0 && count * 2 >= nonEmptyCount; };
+    const bool isNumber =
+        isMajority(*std::max_element(numbers.parsedCount.begin(), numbers.parsedCount.end()));
+    const bool isDate = isMajority(*std::max_element(dates.parsedCount.begin(), dates.parsedCount.end()));
+    switch (role) {
+    case ColumnRole::Value: return isNumber && !isDate;
+    case ColumnRole::Time: return isDate;
+    case ColumnRole::TimeOfDay: return isMajority(timeOfDayCount);
+    case ColumnRole::Category: return nonEmptyCount > 0 && !isNumber && !isDate && !hasLongText;
+    case ColumnRole::Note: return nonEmptyCount > 0 && !isNumber && !isDate && !isMajority(timeOfDayCount);
+    case ColumnRole::Change: break;
     }
     return false;
 }
 
-int CsvGuess::find(CsvPurpose purpose, const CsvRules &taken) const
+int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
 {
-    const bool isText = purpose >= CsvPurpose::Category; // holds whatever the person says it does
-    int found = noColumn;
+    const bool isText = role >= ColumnRole::Category; // holds whatever the person says it does
+    int firstMatch = noColumn;
     for (int i = 0; i < m_columns.size(); ++i) {
-        if (std::find(taken.columns.begin(), taken.columns.end(), i) != taken.columns.end())
+        if (std::find(assigned.columns.begin(), assigned.columns.end(), i) != assigned.columns.end())
             continue;
-        const bool holds = m_columns[i].holds(purpose);
-        if (isNamed(purpose, m_names.value(i)) && (holds || isText))
+        const bool matches = m_columns[i].matchesRole(role);
+        if (isColumnNameForRole(role, m_columnNames.value(i)) && (matches || isText))
             return i;
-        if (holds && found == noColumn && !isNamed(m_names.value(i)))
-            found = i;
+        if (matches && firstMatch == noColumn && !isKnownColumnName(m_columnNames.value(i)))
+            firstMatch = i;
     }
     // Of nameless texts the first is the category, the next one the note, and a single one is a note. What
     // they hold must not decide: the next file of the same bank is longer, and its rows have to be known
     // again.
-    if (purpose == CsvPurpose::Category && found != noColumn) {
-        CsvRules others = taken;
-        others.column(purpose) = found;
-        return find(CsvPurpose::Note, others) == noColumn ? noColumn : found;
+    if (role == ColumnRole::Category && firstMatch != noColumn) {
+        CsvFormat remaining = assigned;
+        remaining.column(role) = firstMatch;
+        return findColumn(ColumnRole::Note, remaining) == noColumn ? noColumn : firstMatch;
     }
-    return found;
+    return firstMatch;
 }
 
 /// Of several nameless columns of numbers one may count the rows: only a person knows.
-bool CsvGuess::isClear(int value, const CsvRules &taken) const
+bool CsvSniffer::isUnambiguousValueColumn(int valueColumn, const CsvFormat &assigned) const
 {
-    if (value == noColumn || isNamed(m_names.value(value)))
+    if (valueColumn == noColumn || isKnownColumnName(m_columnNames.value(valueColumn)))
         return true;
-    CsvRules others = taken;
-    others.column(CsvPurpose::Value) = value;
-    return find(CsvPurpose::Value, others) == noColumn;
+    CsvFormat remaining = assigned;
+    remaining.column(ColumnRole::Value) = valueColumn;
+    return findColumn(ColumnRole::Value, remaining) == noColumn;
 }
 
-int CsvGuess::found() const
+int CsvSniffer::requiredColumnsFound() const
 {
-    return (find(CsvPurpose::Value, {}) == noColumn ? 0 : 1) +
-           (find(CsvPurpose::Time, {}) == noColumn ? 0 : 1);
+    return (findColumn(ColumnRole::Value, {}) == noColumn ? 0 : 1) +
+           (findColumn(ColumnRole::Time, {}) == noColumn ? 0 : 1);
 }
 
-CsvRules CsvGuess::complete(CsvRules known) const
+CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
 {
-    for (const CsvPurpose purpose : {CsvPurpose::Time, CsvPurpose::TimeOfDay, CsvPurpose::Value,
-                                     CsvPurpose::Change, CsvPurpose::Category, CsvPurpose::Note}) {
-        if (known.column(purpose))
+    for (const ColumnRole role : {ColumnRole::Time, ColumnRole::TimeOfDay, ColumnRole::Value,
+                                  ColumnRole::Change, ColumnRole::Category, ColumnRole::Note}) {
+        if (format.column(role))
             continue;
-        const int time = known.columnOf(CsvPurpose::Time);
-        const bool isTold = purpose == CsvPurpose::TimeOfDay && m_columns.value(time).withTimeOfDay > 0;
-        const int found = isTold ? noColumn : find(purpose, known);
-        known.column(purpose) = purpose != CsvPurpose::Value || isClear(found, known) ? found : noColumn;
+        const int timeColumn = format.columnIndex(ColumnRole::Time);
+        const bool timeColumnHasTimeOfDay =
+            role == ColumnRole::TimeOfDay && m_columns.value(timeColumn).dateTimeCount > 0;
+        const int detected = timeColumnHasTimeOfDay ? noColumn : findColumn(role, format);
+        format.column(role) =
+            role != ColumnRole::Value || isUnambiguousValueColumn(detected, format) ? detected : noColumn;
     }
-    known.isOwn = m_names.contains(ownTimeColumn);
-    const Column value = m_columns.value(known.columnOf(CsvPurpose::Value));
-    if (const auto best = value.numbers.best(); best && !known.decimalPoint)
-        known.decimalPoint = decimalPoints[*best]; // an export may have been saved by a spreadsheet since
-    if (!known.decimalPoint && known.isOwn)
-        known.decimalPoint = decimalPoints[0];
-    const Column time = m_columns.value(known.columnOf(CsvPurpose::Time));
-    if (const auto best = time.dates.best(); best && !known.dateOrder)
-        known.dateOrder = dateOrders[*best];
-    if (!known.namesLine)
-        known.namesLine = m_namesLine;
-    return known;
+    format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
+    const Column valueColumn = m_columns.value(format.columnIndex(ColumnRole::Value));
+    if (const auto best = valueColumn.numbers.best(); best && !format.decimalPoint)
+        format.decimalPoint = decimalPoints[*best]; // an export may have been saved by a spreadsheet since
+    if (!format.decimalPoint && format.isDaybookExport)
+        format.decimalPoint = decimalPoints[0];
+    const Column timeColumn = m_columns.value(format.columnIndex(ColumnRole::Time));
+    if (const auto best = timeColumn.dates.best(); best && !format.dateOrder)
+        format.dateOrder = dateOrders[*best];
+    if (!format.headerLine)
+        format.headerLine = m_headerLine;
+    return format;
 }
 
-QString CsvGuess::doubtfulNumber(const CsvRules &rules) const
+QString CsvSniffer::ambiguousNumber(const CsvFormat &format) const
 {
-    return rules.decimalPoint ? QString()
-                              : m_columns.value(rules.columnOf(CsvPurpose::Value)).numbers.doubtful;
+    return format.decimalPoint
+               ? QString()
+               : m_columns.value(format.columnIndex(ColumnRole::Value)).numbers.ambiguousExample;
 }
 
-QString CsvGuess::doubtfulDate(const CsvRules &rules) const
+QString CsvSniffer::ambiguousDate(const CsvFormat &format) const
 {
-    return rules.dateOrder ? QString() : m_columns.value(rules.columnOf(CsvPurpose::Time)).dates.doubtful;
+    return format.dateOrder ? QString()
+                            : m_columns.value(format.columnIndex(ColumnRole::Time)).dates.ambiguousExample;
 }
 
-QChar guessSeparator(const QString &beginning)
+QChar detectSeparator(const QString &sample)
 {
     QChar best = QLatin1Char(',');
-    auto bestFit = std::tuple(0, qsizetype(0));
+    auto bestScore = std::tuple(0, qsizetype(0));
     for (const char candidate : {',', ';', '\t', '|'}) {
         const QChar separator = QLatin1Char(candidate);
-        CsvGuess guess;
-        const QList<CsvRow> rows = CsvReader(separator).read(beginning + QLatin1Char('\n'));
+        CsvSniffer sniffer;
+        const QList<CsvRow> rows = CsvReader(separator).read(sample + QLatin1Char('\n'));
         for (const CsvRow &row : rows)
-            guess.add(row);
-        const auto fit = std::tuple(guess.found(), guess.columns().size());
-        if (fit > bestFit) {
+            sniffer.addRow(row);
+        const auto score = std::tuple(sniffer.requiredColumnsFound(), sniffer.columnNames().size());
+        if (score > bestScore) {
             best = separator;
-            bestFit = fit;
+            bestScore = score;
         }
     }
     return best;

@@ -7,53 +7,53 @@ namespace daybook {
 namespace {
 
 /// Far beyond the longest entry; a longer one is cut, which leaves no good JSON.
-constexpr qsizetype longestPiece = 1'000'000;
+constexpr qsizetype maxJsonElementSize = 1'000'000;
 
 } // namespace
 
-QList<JsonPiece> JsonPieces::read(QByteArrayView bytes)
+QList<JsonElement> JsonArraySplitter::read(QByteArrayView bytes)
 {
     for (const char c : bytes)
-        take(c);
-    return std::exchange(m_pieces, {});
+        consume(c);
+    return std::exchange(m_elements, {});
 }
 
-void JsonPieces::take(char c)
+void JsonArraySplitter::consume(char c)
 {
     m_line += c == '\n' ? 1 : 0;
-    if (m_depth > 0 && m_piece.text.size() < longestPiece)
-        m_piece.text += c;
-    if (m_isText) {
-        m_isText = c != '"' || m_isEscaped;
+    if (m_depth > 0 && m_element.text.size() < maxJsonElementSize)
+        m_element.text += c;
+    if (m_isInString) {
+        m_isInString = c != '"' || m_isEscaped;
         m_isEscaped = c == '\\' && !m_isEscaped;
     } else if (c == '"') {
-        m_isText = true;
+        m_isInString = true;
     } else if (c == '{' || c == '[') {
-        open(c);
+        openBracket(c);
     } else if (c == '}' || c == ']') {
-        close();
+        closeBracket();
     }
 }
 
-void JsonPieces::open(char c)
+void JsonArraySplitter::openBracket(char c)
 {
     if (m_depth > 0) {
         ++m_depth;
-    } else if (c == '{' && m_open.endsWith('[')) {
+    } else if (c == '{' && m_outerBrackets.endsWith('[')) {
         m_depth = 1;
-        m_piece = {m_line, "{"};
+        m_element = {m_line, "{"};
     } else {
-        m_open += c;
+        m_outerBrackets += c;
         m_hasArray |= c == '[';
     }
 }
 
-void JsonPieces::close()
+void JsonArraySplitter::closeBracket()
 {
     if (m_depth == 0)
-        m_open.chop(1);
+        m_outerBrackets.chop(1);
     else if (--m_depth == 0)
-        m_pieces.append(m_piece);
+        m_elements.append(m_element);
 }
 
 } // namespace daybook

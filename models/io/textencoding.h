@@ -11,7 +11,7 @@ enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Windows1252, 
 /// Finds the encoding out from all bytes of a file, given piece by piece: UTF-16 by its mark or by the zeros
 /// of its first characters, else UTF-8 unless more than a few characters are none. Then it is from Korea
 /// (Windows-949, also called EUC-KR) where the bytes beyond ASCII come in pairs.
-class EncodingGuess
+class EncodingDetector
 {
 public:
     void add(QByteArrayView bytes);
@@ -20,13 +20,13 @@ public:
 private:
     void endRun();
 
-    QByteArray m_beginning;
-    QByteArray m_run; ///< bytes beyond ASCII that stand together
-    bool m_isBehindLetter = false;
-    qint64 m_utf8 = 0;  ///< runs that are UTF-8
-    qint64 m_other = 0; ///< and that are not
-    qint64 m_pairs = 0;
-    qint64 m_single = 0;
+    QByteArray m_prefix;
+    QByteArray m_nonAsciiRun; ///< bytes beyond ASCII that stand together
+    bool m_followsLetter = false;
+    qint64 m_validUtf8Runs = 0;   ///< runs that are UTF-8
+    qint64 m_invalidUtf8Runs = 0; ///< and that are not
+    qint64 m_bytePairs = 0;
+    qint64 m_singleBytes = 0;
 };
 
 /// Makes text of bytes, piece by piece, without the byte order mark.

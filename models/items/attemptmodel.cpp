@@ -11,8 +11,8 @@ OperationDetails newestFirst(const OperationDetails &details)
     return {details.operation, {details.attempts.crbegin(), details.attempts.crend()}};
 }
 
-qint64 orderOf(const OperationDetails &details) { return details.operation.sequence; }
-qint64 orderOf(const Attempt &attempt) { return attempt.number; }
+qint64 sortKey(const OperationDetails &details) { return details.operation.sequence; }
+qint64 sortKey(const Attempt &attempt) { return attempt.number; }
 
 } // namespace
 
@@ -20,69 +20,69 @@ AttemptModel::AttemptModel(QObject *parent) : QAbstractItemModel(parent) {}
 
 void AttemptModel::setOperations(const QList<OperationDetails> &operations)
 {
-    QList<OperationDetails> wanted;
-    wanted.reserve(operations.size());
-    std::transform(operations.crbegin(), operations.crend(), std::back_inserter(wanted), newestFirst);
-    const bool isSameEntry = !wanted.isEmpty() && !m_operations.isEmpty() &&
-                             wanted.first().operation.entryId == m_operations.first().operation.entryId;
+    QList<OperationDetails> target;
+    target.reserve(operations.size());
+    std::transform(operations.crbegin(), operations.crend(), std::back_inserter(target), newestFirst);
+    const bool isSameEntry = !target.isEmpty() && !m_operations.isEmpty() &&
+                             target.first().operation.entryId == m_operations.first().operation.entryId;
     if (!isSameEntry) {
         beginResetModel();
-        m_operations = wanted;
+        m_operations = target;
         endResetModel();
         return;
     }
-    takeRows(m_operations, wanted, {});
+    syncRows(m_operations, target, {});
     for (int row = 0; row < m_operations.size(); ++row)
-        update(row, wanted[row]);
+        updateOperation(row, target[row]);
 }
 
 /// \p held gets the rows of \p wanted, as runs inserted and removed; what is in rows that stay is not looked
 /// at.
 template<typename Row>
-void AttemptModel::takeRows(QList<Row> &held, const QList<Row> &wanted, const QModelIndex &parent)
+void AttemptModel::syncRows(QList<Row> &current, const QList<Row> &target, const QModelIndex &parent)
 {
     const auto isAbove = [](const QList<Row> &rows, qsizetype row, const QList<Row> &others,
                             qsizetype other) {
-        return row < rows.size() && (other == others.size() || orderOf(rows[row]) > orderOf(others[other]));
+        return row < rows.size() && (other == others.size() || sortKey(rows[row]) > sortKey(others[other]));
     };
-    for (qsizetype row = 0; row < held.size() || row < wanted.size(); ++row) {
+    for (qsizetype row = 0; row < current.size() || row < target.size(); ++row) {
         qsizetype end = row;
-        while (isAbove(held, end, wanted, row))
+        while (isAbove(current, end, target, row))
             ++end;
         if (end > row) {
             beginRemoveRows(parent, static_cast<int>(row), static_cast<int>(end) - 1);
-            held.remove(row, end - row);
+            current.remove(row, end - row);
             endRemoveRows();
         }
         end = row;
-        while (isAbove(wanted, end, held, row))
+        while (isAbove(target, end, current, row))
             ++end;
         if (end > row) {
             beginInsertRows(parent, static_cast<int>(row), static_cast<int>(end) - 1);
-            held = held.first(row) + wanted.sliced(row, end - row) + held.sliced(row);
+            current = current.first(row) + target.sliced(row, end - row) + current.sliced(row);
             endInsertRows();
             row = end - 1;
         }
     }
 }
 
-void AttemptModel::update(int row, const OperationDetails &wanted)
+void AttemptModel::updateOperation(int row, const OperationDetails &target)
 {
     const QModelIndex operation = index(row, 0);
-    OperationDetails &held = m_operations[row];
-    takeRows(held.attempts, wanted.attempts, operation);
-    for (int i = 0; i < held.attempts.size(); ++i) {
-        if (held.attempts[i] == wanted.attempts[i])
+    OperationDetails &current = m_operations[row];
+    syncRows(current.attempts, target.attempts, operation);
+    for (int i = 0; i < current.attempts.size(); ++i) {
+        if (current.attempts[i] == target.attempts[i])
             continue;
-        held.attempts[i] = wanted.attempts[i];
+        current.attempts[i] = target.attempts[i];
         const QModelIndex changed = index(i, 0, operation);
         Q_EMIT dataChanged(changed, changed);
     }
-    if (held.operation == wanted.operation)
+    if (current.operation == target.operation)
         return;
-    held.operation = wanted.operation;
+    current.operation = target.operation;
     Q_EMIT dataChanged(operation, operation);
-    if (!held.attempts.isEmpty()) // they tell of their operation as well
+    if (!current.attempts.isEmpty()) // they tell of their operation as well
         Q_EMIT dataChanged(index(0, 0, operation), index(rowCount(operation) - 1, 0, operation),
                            {OperationRole});
 }
@@ -102,10 +102,10 @@ QModelIndex AttemptModel::parent(const QModelIndex &child) const
     if (!child.isValid() || child.internalId() == 0)
         return {};
     const auto sequence = static_cast<qint64>(child.internalId());
-    const auto found =
-        std::partition_point(m_operations.begin(), m_operations.end(),
-                             [sequence](const OperationDetails &held) { return orderOf(held) > sequence; });
-    return createIndex(static_cast<int>(found - m_operations.begin()), 0, quintptr(0));
+    const auto it = std::partition_point(
+        m_operations.begin(), m_operations.end(),
+        [sequence](const OperationDetails &details) { return sortKey(details) > sequence; });
+    return createIndex(static_cast<int>(it - m_operations.begin()), 0, quintptr(0));
 }
 
 int AttemptModel::rowCount(const QModelIndex &parent) const

@@ -32,8 +32,8 @@ public:
 
 private:
     template<typename Row>
-    void takeRows(QList<Row> &held, const QList<Row> &wanted, const QModelIndex &parent);
-    void update(int row, const OperationDetails &wanted);
+    void syncRows(QList<Row> &current, const QList<Row> &target, const QModelIndex &parent);
+    void updateOperation(int row, const OperationDetails &target);
 
     QList<OperationDetails> m_operations; ///< the newest first, and so are their attempts
 };

@@ -8,15 +8,15 @@ namespace daybook {
 namespace {
 
 /// The translation context of this file.
-struct RecordedText
+struct DateTimeFormat
 {
-    Q_DECLARE_TR_FUNCTIONS(RecordedText)
+    Q_DECLARE_TR_FUNCTIONS(DateTimeFormat)
 };
 
-QString withOffset(const QString &text, const RecordedAt &recordedAt)
+QString withOffset(const QString &text, const OffsetDateTime &recordedAt)
 {
-    const bool isOnlyMoment = momentsHere(recordedAt.wallClock()) == QList{recordedAt};
-    return isOnlyMoment ? text : text + QLatin1Char(' ') + offsetText(recordedAt);
+    const bool isUnambiguous = resolveLocalTime(recordedAt.wallClock()) == QList{recordedAt};
+    return isUnambiguous ? text : text + QLatin1Char(' ') + offsetText(recordedAt);
 }
 
 /// The locale's long date with short names, except of a weekday tied to what precedes it. Where its year
@@ -53,7 +53,7 @@ QString dateTimeFormat(const QLocale &locale)
     return date + QLatin1Char(' ') + timeFormat(locale);
 }
 
-QString recordedText(const RecordedAt &recordedAt, const QLocale &locale)
+QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QString text =
@@ -61,27 +61,27 @@ QString recordedText(const RecordedAt &recordedAt, const QLocale &locale)
     return withOffset(text, recordedAt);
 }
 
-QString recordedTimeText(const RecordedAt &recordedAt, const QLocale &locale)
+QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale)
 {
     return withOffset(locale.toString(recordedAt.wallClock().time(), timeFormat(locale)), recordedAt);
 }
 
-QDate recordedDay(const RecordedAt &recordedAt) { return recordedAt.wallClock().date(); }
+QDate recordedDay(const OffsetDateTime &recordedAt) { return recordedAt.wallClock().date(); }
 
 QString dayText(QDate day, QDate today, const QLocale &locale)
 {
     if (day == today)
-        return RecordedText::tr("Today");
+        return DateTimeFormat::tr("Today");
     if (day == today.addDays(-1))
-        return RecordedText::tr("Yesterday");
+        return DateTimeFormat::tr("Yesterday");
     return locale.toString(day, dayFormat(locale, day.year() != today.year()));
 }
 
-bool isRecordedHere(const RecordedAt &recordedAt)
+bool hasLocalOffset(const OffsetDateTime &recordedAt)
 {
-    return recordedAt.utcOffset == recordedHere(recordedAt.instant).utcOffset;
+    return recordedAt.utcOffset == withLocalOffset(recordedAt.instant).utcOffset;
 }
 
-QString offsetText(const RecordedAt &recordedAt) { return recordedAt.wallClock().timeZoneAbbreviation(); }
+QString offsetText(const OffsetDateTime &recordedAt) { return recordedAt.wallClock().timeZoneAbbreviation(); }
 
 } // namespace daybook

@@ -12,17 +12,17 @@ QString timeFormat(const QLocale &locale);
 QString dateTimeFormat(const QLocale &locale);
 /// The wall clock it was recorded with; its offset follows where the clocks here show that at another moment,
 /// or at two.
-QString recordedText(const RecordedAt &recordedAt, const QLocale &locale);
-/// Only the time of day, with the offset as in recordedText().
-QString recordedTimeText(const RecordedAt &recordedAt, const QLocale &locale);
+QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale);
+/// Only the time of day, with the offset as in dateTimeText().
+QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale);
 /// The day an entry belongs to, wherever and whenever it is looked at: the date its wall clock showed.
-QDate recordedDay(const RecordedAt &recordedAt);
+QDate recordedDay(const OffsetDateTime &recordedAt);
 /// "Today", "Yesterday", otherwise weekday and date in the locale's way, with the year where that is not
 /// today's.
 QString dayText(QDate day, QDate today, const QLocale &locale);
 /// The same offset that this computer's time zone has at that instant.
-bool isRecordedHere(const RecordedAt &recordedAt);
+bool hasLocalOffset(const OffsetDateTime &recordedAt);
 /// `UTC+09:00`
-QString offsetText(const RecordedAt &recordedAt);
+QString offsetText(const OffsetDateTime &recordedAt);
 
 } // namespace daybook

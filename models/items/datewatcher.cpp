@@ -10,22 +10,22 @@ using namespace std::chrono_literals;
 namespace {
 
 /// How long a date that was set, or that changed while the computer slept, may go unnoticed.
-constexpr Milliseconds longestWait = 60s;
+constexpr Milliseconds maxDateCheckInterval = 60s;
 
 } // namespace
 
-DateWatch::DateWatch(const Clock &clock, QObject *parent) : QObject(parent), m_clock(clock)
+DateWatcher::DateWatcher(const Clock &clock, QObject *parent) : QObject(parent), m_clock(clock)
 {
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &DateWatch::look);
-    look();
+    connect(&m_timer, &QTimer::timeout, this, &DateWatcher::checkDate);
+    checkDate();
 }
 
-void DateWatch::look()
+void DateWatcher::checkDate()
 {
     const QDateTime now = toUtcDateTime(m_clock.now()).toLocalTime();
     const Milliseconds untilMidnight(now.msecsTo(now.date().addDays(1).startOfDay()));
-    m_timer.start(std::clamp(untilMidnight, Milliseconds(1), longestWait));
+    m_timer.start(std::clamp(untilMidnight, Milliseconds(1), maxDateCheckInterval));
     if (std::exchange(m_today, now.date()) != now.date())
         Q_EMIT dateChanged();
 }

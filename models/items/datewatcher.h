@@ -8,13 +8,13 @@
 namespace daybook {
 
 /// Which date it is here, and when it becomes another.
-class DateWatch final : public QObject
+class DateWatcher final : public QObject
 {
     Q_OBJECT
 
 public:
     /// Borrows the clock.
-    explicit DateWatch(const Clock &clock, QObject *parent = nullptr);
+    explicit DateWatcher(const Clock &clock, QObject *parent = nullptr);
 
     /// As of the last signal.
     QDate today() const { return m_today; }
@@ -23,7 +23,7 @@ Q_SIGNALS:
     void dateChanged();
 
 private:
-    void look();
+    void checkDate();
 
     const Clock &m_clock;
     QDate m_today;

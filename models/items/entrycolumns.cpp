@@ -17,10 +17,10 @@ struct EntryColumns
 };
 
 /// Marks where its lines end.
-QString inOneLine(const QString &note)
+QString withVisibleLineBreaks(const QString &note)
 {
-    static const QRegularExpression ends(QStringLiteral("\\s*[\\n\\r\\x{2028}\\x{2029}]\\s*"));
-    return note.trimmed().replace(ends, QStringLiteral(" ↵ ")).simplified();
+    static const QRegularExpression lineBreaks(QStringLiteral("\\s*[\\n\\r\\x{2028}\\x{2029}]\\s*"));
+    return note.trimmed().replace(lineBreaks, QStringLiteral(" ↵ ")).simplified();
 }
 
 } // namespace
@@ -49,22 +49,22 @@ QString columnText(EntryTableModel::Column column, const Entry &entry, QDate tod
     const EntryFields &fields = entry.fields;
     switch (column) {
     case EntryTableModel::Day: return dayText(recordedDay(fields.recordedAt), today, QLocale());
-    case EntryTableModel::Time: return recordedTimeText(fields.recordedAt, QLocale());
+    case EntryTableModel::Time: return timeOfDayText(fields.recordedAt, QLocale());
     case EntryTableModel::Category: return fields.category;
     case EntryTableModel::Value: return fields.value.toUserText(QLocale());
-    case EntryTableModel::Note: return inOneLine(fields.note);
+    case EntryTableModel::Note: return withVisibleLineBreaks(fields.note);
     case EntryTableModel::Badge:
     case EntryTableModel::ColumnCount: break;
     }
     return {};
 }
 
-QString wholeColumnText(EntryTableModel::Column column, const Entry &entry, QDate today)
+QString fullColumnText(EntryTableModel::Column column, const Entry &entry, QDate today)
 {
     const EntryFields &fields = entry.fields;
     switch (column) {
     case EntryTableModel::Day: return QLocale().toString(recordedDay(fields.recordedAt), QLocale::LongFormat);
-    case EntryTableModel::Time: return recordedText(fields.recordedAt, QLocale());
+    case EntryTableModel::Time: return dateTimeText(fields.recordedAt, QLocale());
     case EntryTableModel::Note: return fields.note;
     default: return columnText(column, entry, today);
     }

@@ -6,39 +6,39 @@ namespace daybook {
 
 namespace {
 
-bool isBelow(const EntryKey &key, const EntryWindow::Mark &mark)
+bool isBelow(const EntryKey &key, const EntryPageCache::Anchor &anchor)
 {
-    return !mark.last || comesBefore(*mark.last, key);
+    return !anchor.last || comesBefore(*anchor.last, key);
 }
 
 } // namespace
 
-void EntryWindow::reset(QList<Entry> firstPage)
+void EntryPageCache::reset(QList<Entry> firstPage)
 {
     m_size = static_cast<int>(firstPage.size());
     m_endKnown = m_size < pageSize;
     m_pages.clear();
-    m_held.clear();
-    m_marks.clear();
-    m_counted = {};
-    hold(firstPage);
+    m_ids.clear();
+    m_anchors.clear();
+    m_countProgress = {};
+    addIds(firstPage);
     if (m_size > 0)
-        m_pages.push_back({0, std::move(firstPage), ++m_uses});
+        m_pages.push_back({0, std::move(firstPage), ++m_useCounter});
 }
 
-void EntryWindow::hold(const QList<Entry> &entries)
+void EntryPageCache::addIds(const QList<Entry> &entries)
 {
     for (const Entry &entry : entries)
-        m_held.insert(entry.id);
+        m_ids.insert(entry.id);
 }
 
-void EntryWindow::letGo(const QList<Entry> &entries)
+void EntryPageCache::removeIds(const QList<Entry> &entries)
 {
     for (const Entry &entry : entries)
-        m_held.remove(entry.id);
+        m_ids.remove(entry.id);
 }
 
-int EntryWindow::loaded() const
+int EntryPageCache::cachedCount() const
 {
     int count = 0;
     for (const Page &page : m_pages)
@@ -46,43 +46,43 @@ int EntryWindow::loaded() const
     return count;
 }
 
-EntryWindow::Pages::const_iterator EntryWindow::pageAtOrAbove(int row) const
+EntryPageCache::Pages::const_iterator EntryPageCache::pageAtOrAbove(int row) const
 {
     const auto next = std::upper_bound(m_pages.begin(), m_pages.end(), row,
-                                       [](int wanted, const Page &page) { return wanted < page.first; });
+                                       [](int value, const Page &page) { return value < page.first; });
     return next == m_pages.begin() ? m_pages.end() : std::prev(next);
 }
 
-EntryWindow::Page &EntryWindow::pageOf(int row)
+EntryPageCache::Page &EntryPageCache::pageForRow(int row)
 {
     return m_pages[static_cast<size_t>(pageAtOrAbove(row) - m_pages.cbegin())];
 }
 
-const Entry *EntryWindow::find(int row)
+const Entry *EntryPageCache::find(int row)
 {
     const auto above = pageAtOrAbove(row);
     if (above == m_pages.end() || row >= above->end())
         return nullptr;
-    pageOf(row).usedAt = ++m_uses;
+    pageForRow(row).lastUsed = ++m_useCounter;
     return &at(row);
 }
 
-bool EntryWindow::holds(int row) const
+bool EntryPageCache::contains(int row) const
 {
     const auto above = pageAtOrAbove(row);
     return above != m_pages.end() && row < above->end();
 }
 
-const Entry &EntryWindow::at(int row) const
+const Entry &EntryPageCache::at(int row) const
 {
     const auto page = pageAtOrAbove(row);
     return page->entries.at(row - page->first);
 }
 
-QHash<ClientEntryId, int> EntryWindow::rows() const
+QHash<ClientEntryId, int> EntryPageCache::rowsById() const
 {
     QHash<ClientEntryId, int> rows;
-    rows.reserve(loaded());
+    rows.reserve(cachedCount());
     for (const Page &page : m_pages) {
         for (int i = 0; i < page.entries.size(); ++i)
             rows.insert(page.entries[i].id, page.first + i);
@@ -90,24 +90,24 @@ QHash<ClientEntryId, int> EntryWindow::rows() const
     return rows;
 }
 
-EntryWindow::Gap EntryWindow::gapAt(int row) const
+EntryPageCache::Gap EntryPageCache::gapAt(int row) const
 {
     const auto above = pageAtOrAbove(row);
     const auto below = above == m_pages.end() ? m_pages.begin() : std::next(above);
-    const Mark bottom = above == m_pages.end() ? Mark() : above->bottom();
+    const Anchor bottom = above == m_pages.end() ? Anchor() : above->bottom();
 
     Gap gap;
     gap.first = std::max(bottom.rows, row / pageSize * pageSize);
     gap.length = std::min(below == m_pages.end() ? m_size : below->first, gap.first + pageSize) - gap.first;
     gap.above = bottom;
-    for (const Mark &mark : m_marks) {
-        if (mark.rows <= gap.first && mark.rows > gap.above.rows)
-            gap.above = mark;
+    for (const Anchor &anchor : m_anchors) {
+        if (anchor.rows <= gap.first && anchor.rows > gap.above.rows)
+            gap.above = anchor;
     }
     return gap;
 }
 
-bool EntryWindow::fill(const Gap &gap, QList<Entry> entries)
+bool EntryPageCache::fill(const Gap &gap, QList<Entry> entries)
 {
     if (entries.size() != gap.length)
         return false;
@@ -119,166 +119,170 @@ bool EntryWindow::fill(const Gap &gap, QList<Entry> entries)
         return false;
     if (below != m_pages.end() && !comesBefore(last, keyOf(below->entries.first())))
         return false;
-    if (std::any_of(entries.begin(), entries.end(), [this](const Entry &entry) { return holds(entry.id); }))
+    if (std::any_of(entries.begin(), entries.end(),
+                    [this](const Entry &entry) { return contains(entry.id); }))
         return false;
-    hold(entries);
-    m_pages.insert(below, {gap.first, std::move(entries), ++m_uses});
-    forgetUnused();
+    addIds(entries);
+    m_pages.insert(below, {gap.first, std::move(entries), ++m_useCounter});
+    evictPages();
     return true;
 }
 
-std::optional<int> EntryWindow::placeOf(const EntryKey &key) const
+std::optional<int> EntryPageCache::rowForKey(const EntryKey &key) const
 {
-    int knownUntil =
+    int contiguousEnd =
         0; // rows above here are placed for certain: the list starts there, or a page ended there
     for (const Page &page : m_pages) {
         if (comesBefore(key, keyOf(page.entries.first())))
-            return page.first == knownUntil ? std::optional(page.first) : std::nullopt;
+            return page.first == contiguousEnd ? std::optional(page.first) : std::nullopt;
         if (!comesBefore(keyOf(page.entries.last()), key)) {
-            const auto at = std::lower_bound(
+            const auto it = std::lower_bound(
                 page.entries.begin(), page.entries.end(), key,
                 [](const Entry &entry, const EntryKey &k) { return comesBefore(keyOf(entry), k); });
-            return page.first + static_cast<int>(at - page.entries.begin());
+            return page.first + static_cast<int>(it - page.entries.begin());
         }
-        knownUntil = page.end();
+        contiguousEnd = page.end();
     }
-    return m_endKnown && knownUntil == m_size ? std::optional(m_size) : std::nullopt;
+    return m_endKnown && contiguousEnd == m_size ? std::optional(m_size) : std::nullopt;
 }
 
-EntryWindow::Mark EntryWindow::markAbove(const EntryKey &key) const
+EntryPageCache::Anchor EntryPageCache::anchorAbove(const EntryKey &key) const
 {
-    Mark found;
-    const auto take = [&](const Mark &mark) {
-        if (!comesBefore(key, *mark.last) && isBelow(*mark.last, found))
-            found = mark;
+    Anchor result;
+    const auto consider = [&](const Anchor &anchor) {
+        if (!comesBefore(key, *anchor.last) && isBelow(*anchor.last, result))
+            result = anchor;
     };
     for (const Page &page : m_pages)
-        take(page.bottom());
-    std::for_each(m_marks.begin(), m_marks.end(), take);
-    return found;
+        consider(page.bottom());
+    std::for_each(m_anchors.begin(), m_anchors.end(), consider);
+    return result;
 }
 
-std::optional<EntryWindow::Mark> EntryWindow::markBelow(const Mark &mark) const
+std::optional<EntryPageCache::Anchor> EntryPageCache::anchorBelow(const Anchor &anchor) const
 {
     const auto page = std::find_if(m_pages.begin(), m_pages.end(),
-                                   [&mark](const Page &p) { return isBelow(*p.bottom().last, mark); });
-    std::optional<Mark> found;
+                                   [&anchor](const Page &p) { return isBelow(*p.bottom().last, anchor); });
+    std::optional<Anchor> result;
     if (page != m_pages.end()) {
-        if (!isBelow(*page->top().last, mark))
+        if (!isBelow(*page->top().last, anchor))
             return page->bottom();
-        found = page->top();
+        result = page->top();
     }
-    const auto other = std::find_if(m_marks.begin(), m_marks.end(),
-                                    [&mark](const Mark &m) { return isBelow(*m.last, mark); });
-    if (other != m_marks.end() && (!found || comesBefore(*other->last, *found->last)))
-        found = *other;
-    return found || !m_endKnown ? found : Mark{m_size, {}};
+    const auto other = std::find_if(m_anchors.begin(), m_anchors.end(),
+                                    [&anchor](const Anchor &m) { return isBelow(*m.last, anchor); });
+    if (other != m_anchors.end() && (!result || comesBefore(*other->last, *result->last)))
+        result = *other;
+    return result || !m_endKnown ? result : Anchor{m_size, {}};
 }
 
-void EntryWindow::addMark(const Mark &mark)
+void EntryPageCache::addAnchor(const Anchor &anchor)
 {
-    const auto below = std::find_if(m_marks.begin(), m_marks.end(),
-                                    [&mark](const Mark &m) { return !comesBefore(*m.last, *mark.last); });
-    if (below == m_marks.end() || *below->last != *mark.last)
-        m_marks.insert(below, mark);
+    const auto below = std::find_if(m_anchors.begin(), m_anchors.end(), [&anchor](const Anchor &m) {
+        return !comesBefore(*m.last, *anchor.last);
+    });
+    if (below == m_anchors.end() || *below->last != *anchor.last)
+        m_anchors.insert(below, anchor);
 }
 
-void EntryWindow::replace(int row, const Entry &entry)
+void EntryPageCache::replace(int row, const Entry &entry)
 {
-    Page &page = pageOf(row);
+    Page &page = pageForRow(row);
     page.entries[row - page.first] = entry;
 }
 
-void EntryWindow::shift(int row, int by, const std::function<int(const Mark &)> &marksBy)
+void EntryPageCache::shift(int row, int delta, const std::function<int(const Anchor &)> &anchorDelta)
 {
     for (Page &page : m_pages) {
         if (page.first >= row)
-            page.first += by;
+            page.first += delta;
     }
-    for (Mark &mark : m_marks)
-        mark.rows += marksBy(mark);
-    m_counted.rows += marksBy(m_counted);
-    m_size += by;
+    for (Anchor &anchor : m_anchors)
+        anchor.rows += anchorDelta(anchor);
+    m_countProgress.rows += anchorDelta(m_countProgress);
+    m_size += delta;
 }
 
-void EntryWindow::insert(int row, const QList<Entry> &entries)
+void EntryPageCache::insert(int row, const QList<Entry> &entries)
 {
     const auto page = std::find_if(m_pages.begin(), m_pages.end(),
                                    [row](const Page &p) { return p.first <= row && row <= p.end(); });
     const int count = static_cast<int>(entries.size());
-    hold(entries);
-    const auto countAbove = [&entries](const Mark &mark) {
-        return static_cast<int>(std::count_if(entries.begin(), entries.end(), [&mark](const Entry &entry) {
-            return !isBelow(keyOf(entry), mark);
+    addIds(entries);
+    const auto countAbove = [&entries](const Anchor &anchor) {
+        return static_cast<int>(std::count_if(entries.begin(), entries.end(), [&anchor](const Entry &entry) {
+            return !isBelow(keyOf(entry), anchor);
         }));
     };
     if (page == m_pages.end()) {
         const auto below =
             std::find_if(m_pages.begin(), m_pages.end(), [row](const Page &p) { return p.first > row; });
-        const auto at = below - m_pages.begin();
+        const auto pageIndex = below - m_pages.begin();
         shift(row, count, countAbove);
-        m_pages.insert(m_pages.begin() + at, {row, entries, ++m_uses});
+        m_pages.insert(m_pages.begin() + pageIndex, {row, entries, ++m_useCounter});
     } else {
         const int first = page->first;
-        QList<Entry> &held = page->entries;
-        held = held.first(row - first) + entries + held.sliced(row - first);
+        QList<Entry> &pageEntries = page->entries;
+        pageEntries = pageEntries.first(row - first) + entries + pageEntries.sliced(row - first);
         shift(row, count, countAbove);
         page->first = first;
     }
     splitLargePages();
-    forgetUnused();
+    evictPages();
 }
 
-void EntryWindow::insertUnread(const Mark &mark, int count)
+void EntryPageCache::insertUncached(const Anchor &anchor, int count)
 {
-    shift(mark.rows, count,
-          [&](const Mark &other) { return other.last && isBelow(*other.last, mark) ? count : 0; });
+    shift(anchor.rows, count,
+          [&](const Anchor &other) { return other.last && isBelow(*other.last, anchor) ? count : 0; });
 }
 
-void EntryWindow::remove(int row, int count)
+void EntryPageCache::remove(int row, int count)
 {
     const int end = row + count;
     for (Page &page : m_pages) {
         const int from = std::max(row, page.first);
         const int until = std::min(end, page.end());
         if (from < until) {
-            letGo(page.entries.sliced(from - page.first, until - from));
+            removeIds(page.entries.sliced(from - page.first, until - from));
             page.entries.remove(from - page.first, until - from);
         }
         page.first = page.first <= row ? page.first : std::max(row, page.first - count);
     }
-    const auto lift = [row, count](Mark &mark) { mark.rows -= std::clamp(mark.rows - row, 0, count); };
-    std::for_each(m_marks.begin(), m_marks.end(), lift);
-    lift(m_counted);
+    const auto moveUp = [row, count](Anchor &anchor) {
+        anchor.rows -= std::clamp(anchor.rows - row, 0, count);
+    };
+    std::for_each(m_anchors.begin(), m_anchors.end(), moveUp);
+    moveUp(m_countProgress);
     std::erase_if(m_pages, [](const Page &page) { return page.entries.isEmpty(); });
     m_size -= count;
 }
 
-void EntryWindow::splitLargePages()
+void EntryPageCache::splitLargePages()
 {
     for (size_t i = 0; i < m_pages.size(); ++i) {
         if (m_pages[i].entries.size() <= 2 * pageSize)
             continue;
-        Page rest{m_pages[i].first + pageSize, m_pages[i].entries.sliced(pageSize), m_pages[i].usedAt};
+        Page tail{m_pages[i].first + pageSize, m_pages[i].entries.sliced(pageSize), m_pages[i].lastUsed};
         m_pages[i].entries = m_pages[i].entries.first(pageSize);
-        m_pages.insert(m_pages.begin() + static_cast<std::ptrdiff_t>(i) + 1, std::move(rest));
+        m_pages.insert(m_pages.begin() + static_cast<std::ptrdiff_t>(i) + 1, std::move(tail));
     }
 }
 
 /// The first page stays: nearly everything new arrives there.
-void EntryWindow::forgetUnused()
+void EntryPageCache::evictPages()
 {
-    if (m_pages.size() <= maximumPages)
+    if (m_pages.size() <= maxPages)
         return;
     for (Page &page : m_pages)
         if (std::any_of(page.entries.begin(), page.entries.end(),
-                        [this](const Entry &entry) { return entry.id == m_kept; }))
-            page.usedAt = ++m_uses;
-    while (m_pages.size() > maximumPages) {
+                        [this](const Entry &entry) { return entry.id == m_pinnedId; }))
+            page.lastUsed = ++m_useCounter;
+    while (m_pages.size() > maxPages) {
         const auto begin = m_pages.begin() + (m_pages.front().first == 0 ? 1 : 0);
         const auto oldest = std::min_element(
-            begin, m_pages.end(), [](const Page &a, const Page &b) { return a.usedAt < b.usedAt; });
-        letGo(oldest->entries);
+            begin, m_pages.end(), [](const Page &a, const Page &b) { return a.lastUsed < b.lastUsed; });
+        removeIds(oldest->entries);
         m_pages.erase(oldest);
     }
 }

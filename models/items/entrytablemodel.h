@@ -36,14 +36,14 @@ public:
     /// Reads the row if it is not in memory; empty where that fails.
     std::optional<Entry> entry(int row) const;
     /// How many entries are in memory.
-    int loadedRows() const { return m_window.loaded(); }
+    int loadedRows() const { return m_cache.cachedCount(); }
 
     /// Where the entry stands; nothing where the filter hides it.
-    std::optional<EntryKey> keyOfShown(const ClientEntryId &id) const;
+    std::optional<EntryKey> visibleKey(const ClientEntryId &id) const;
     /// Its row stays known until there is another one, so that whoever selected it does not get a neighbour.
-    void keep(const std::optional<ClientEntryId> &id) { m_window.keep(id); }
-    /// Where a count is due, it does not wait: rows are right then. See EntryCounter::countNow().
-    void settle() { m_counter->countNow(); }
+    void pin(const std::optional<ClientEntryId> &id) { m_cache.pin(id); }
+    /// Where a count is due, it does not wait: rows are right then. See RowCounter::finishCounting().
+    void finishCounting() { m_counter->finishCounting(); }
     /// Looks for an entry, also where the list is not known so far; found() follows.
     void seek(const EntryKey &key);
 
@@ -62,42 +62,42 @@ public Q_SLOTS:
     void refresh();
 
 Q_SIGNALS:
-    void found(const std::optional<int> &row); ///< empty where the list does not show the entry
+    void seekFinished(const std::optional<int> &row); ///< empty where the list does not show the entry
     /// The source could not be read; rows may be missing until the next change.
     void readFailed(const daybook::Error &error);
 
 private:
-    const Entry *read(int row) const;
+    const Entry *loadRow(int row) const;
     bool startsDay(int row) const;
-    void report(const Error &error) const;
-    void reload();
-    void applyNext();
-    void apply(const QList<ClientEntryId> &ids);
-    void rowChanged(int row);
-    void neighbourChanged(int row);
-    void removeHeldRows(QList<int> rows);
+    void reportError(const Error &error) const;
+    void resetFromSource();
+    void applyNextBatch();
+    void applyChanges(const QList<ClientEntryId> &ids);
+    void emitRowChanged(int row);
+    void emitDayStartChanged(int row);
+    void removeCachedRows(QList<int> rows);
     void moveEntry(const Entry &entry);
     bool insertEntries(QList<Entry> entries);
-    void readAnew();
-    void sayDaysAnew();
-    std::optional<int> placeOf(const EntryKey &key);
-    void takeRows(int count);
-    void takeDifference(const EntryWindow::Mark &from, int known, int found);
-    void compareHeldRows(const EntryWindow::Mark &from, int known, int found);
-    void takeEnd();
-    void tellFound(bool isAllKnown);
+    void reload();
+    void refreshDayLabels();
+    std::optional<int> rowForKey(const EntryKey &key);
+    void appendRows(int count);
+    void handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount, int actualCount);
+    void reconcileCachedRows(const EntryPageCache::Anchor &from, int cachedCount, int actualCount);
+    void handleCountFinished();
+    void tryFinishSeek(bool isCountComplete);
 
     const EntrySource &m_source;
     EntryFilter m_filter;
-    mutable EntryWindow m_window;
-    std::optional<EntryKey> m_sought;
-    mutable bool m_outOfStep = false; ///< the list changed unheard: nothing is read before it was counted
-    mutable bool m_countAtFirstLook = false; ///< so that the first paint never waits for a count
-    EntryCounter *m_counter;
-    QList<ClientEntryId> m_changed; ///< and not looked at so far
+    mutable EntryPageCache m_cache;
+    std::optional<EntryKey> m_seekKey;
+    mutable bool m_isStale = false; ///< the list changed unheard: nothing is read before it was counted
+    mutable bool m_countOnFirstAccess = false; ///< so that the first paint never waits for a count
+    RowCounter *m_counter;
+    QList<ClientEntryId> m_pendingChanges; ///< and not looked at so far
     QTimer *m_changeTimer;
     QTimer *m_refreshTimer; ///< refreshes asked for meanwhile are one
-    DateWatch *m_date;
+    DateWatcher *m_dateWatcher;
 };
 
 } // namespace daybook

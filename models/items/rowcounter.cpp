@@ -11,131 +11,132 @@ namespace {
 /// Long enough for the rows that are known to be painted, and for several changes to be one.
 constexpr Milliseconds countDelay = 100ms;
 /// After a count there is none for this many times as long as it took, however long the list is.
-constexpr int restFactor = 20;
-constexpr Milliseconds longestRest = 5s;
+constexpr int countCooldownFactor = 20;
+constexpr Milliseconds maxCountCooldown = 5s;
 
 } // namespace
 
-EntryCounter::EntryCounter(const EntrySource &source, EntryWindow &window, QObject *parent)
+RowCounter::RowCounter(const EntrySource &source, EntryPageCache &cache, QObject *parent)
     : QObject(parent),
       m_source(source),
-      m_window(window)
+      m_cache(cache)
 {
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &EntryCounter::countPiece);
+    connect(&m_timer, &QTimer::timeout, this, &RowCounter::countChunk);
 }
 
-void EntryCounter::reset(const EntryFilter &filter)
+void RowCounter::reset(const EntryFilter &filter)
 {
     m_timer.stop();
     m_filter = filter;
     m_counting = false;
-    m_again = false;
-    m_rest = {};
+    m_needsRecount = false;
+    m_cooldown = {};
 }
 
-void EntryCounter::countSoon()
+void RowCounter::scheduleCount()
 {
     if (m_counting) {
-        m_again = true;
+        m_needsRecount = true;
     } else if (!m_timer.isActive()) {
-        const Milliseconds rested(m_sinceEnd.isValid() ? m_sinceEnd.elapsed() : 0);
-        m_timer.start(std::max(countDelay, m_rest - rested));
+        const Milliseconds elapsed(m_sinceLastPass.isValid() ? m_sinceLastPass.elapsed() : 0);
+        m_timer.start(std::max(countDelay, m_cooldown - elapsed));
     }
 }
 
-void EntryCounter::countNow()
+void RowCounter::finishCounting()
 {
-    while ((m_counting || m_timer.isActive()) && countPiece()) {
+    while ((m_counting || m_timer.isActive()) && countChunk()) {
     }
 }
 
-void EntryCounter::countAnew(Milliseconds delay)
+void RowCounter::restart(Milliseconds delay)
 {
     m_counting = false;
     m_timer.start(delay);
 }
 
-bool EntryCounter::countPiece()
+bool RowCounter::countChunk()
 {
     if (!m_counting) {
-        tellRowsFound(); // of a count that was given up
+        emitRowsFound(); // of a count that was given up
         m_counting = true;
-        m_again = false;
-        m_cost = {};
-        m_window.setCounted({});
+        m_needsRecount = false;
+        m_passDuration = {};
+        m_cache.setCountProgress({});
     }
     QElapsedTimer timer;
     timer.start();
-    const EntryWindow::Mark from = m_window.counted();
-    const std::optional<EntryWindow::Mark> to = m_window.markBelow(from);
-    const auto piece = m_source.measure(m_filter, from.last, to ? 2 * pieceLength : pieceLength,
-                                        to ? to->last : std::nullopt);
-    m_cost += std::chrono::nanoseconds(timer.nsecsElapsed());
-    m_timer.start(piece ? 0ms : failureRest);
-    if (!piece) {
-        tellRowsFound();
-        Q_EMIT failed(piece.error());
+    const EntryPageCache::Anchor from = m_cache.countProgress();
+    const std::optional<EntryPageCache::Anchor> to = m_cache.anchorBelow(from);
+    const auto chunk = m_source.countRange(m_filter, from.last, to ? 2 * chunkSize : chunkSize,
+                                           to ? to->last : std::nullopt);
+    m_passDuration += std::chrono::nanoseconds(timer.nsecsElapsed());
+    m_timer.start(chunk ? 0ms : retryDelay);
+    if (!chunk) {
+        emitRowsFound();
+        Q_EMIT failed(chunk.error());
     } else if (to) {
-        compare(from, *to, *piece);
+        verifyChunk(from, *to, *chunk);
     } else {
-        goOn(from, *piece);
+        appendChunk(from, *chunk);
     }
-    return bool(piece);
+    return bool(chunk);
 }
 
-void EntryCounter::compare(const EntryWindow::Mark &from, const EntryWindow::Mark &to,
-                           const EntryStretch &piece)
+void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPageCache::Anchor &to,
+                             const EntryRange &chunk)
 {
-    const int known = to.rows - from.rows;
-    const int found = static_cast<int>(piece.count);
-    if (found == 2 * pieceLength) { // which of the rows known below these are, nobody can tell
-        const EntryWindow::Mark reached{from.rows + found, piece.last};
-        Q_EMIT differenceFound(from, known, std::max(known, found));
-        m_window.addMark(reached);
-        m_window.setCounted(reached);
+    const int cachedCount = to.rows - from.rows;
+    const int actualCount = static_cast<int>(chunk.count);
+    if (actualCount == 2 * chunkSize) { // which of the rows known below these are, nobody can tell
+        const EntryPageCache::Anchor reached{from.rows + actualCount, chunk.last};
+        Q_EMIT countMismatch(from, cachedCount, std::max(cachedCount, actualCount));
+        m_cache.addAnchor(reached);
+        m_cache.setCountProgress(reached);
         return;
     }
-    m_window.setCounted(to);
-    if (found != known)
-        Q_EMIT differenceFound(from, known, found);
+    m_cache.setCountProgress(to);
+    if (actualCount != cachedCount)
+        Q_EMIT countMismatch(from, cachedCount, actualCount);
     if (!to.last)
-        end();
+        finishPass();
 }
 
 /// A view pays for new rows with a walk over all it has. Therefore the longer the list, the more of them are
 /// told at once.
-void EntryCounter::goOn(const EntryWindow::Mark &from, const EntryStretch &piece)
+void RowCounter::appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk)
 {
-    const EntryWindow::Mark reached{from.rows + static_cast<int>(piece.count),
-                                    piece.last ? piece.last : from.last};
-    m_window.setCounted(reached);
-    if (piece.last)
-        m_window.addMark(reached);
-    const bool isEnd = piece.count < pieceLength;
-    if (isEnd || reached.rows - m_window.size() >= m_window.size() / 4)
-        tellRowsFound();
+    const EntryPageCache::Anchor reached{from.rows + static_cast<int>(chunk.count),
+                                         chunk.last ? chunk.last : from.last};
+    m_cache.setCountProgress(reached);
+    if (chunk.last)
+        m_cache.addAnchor(reached);
+    const bool isEnd = chunk.count < chunkSize;
+    if (isEnd || reached.rows - m_cache.size() >= m_cache.size() / 4)
+        emitRowsFound();
     if (isEnd)
-        end();
+        finishPass();
 }
 
-void EntryCounter::tellRowsFound()
+void RowCounter::emitRowsFound()
 {
-    if (const int count = m_window.counted().rows - m_window.size(); count > 0)
+    if (const int count = m_cache.countProgress().rows - m_cache.size(); count > 0)
         Q_EMIT rowsFound(count);
 }
 
-void EntryCounter::end()
+void RowCounter::finishPass()
 {
     m_timer.stop();
-    m_window.setEndKnown();
-    m_window.setCounted({});
+    m_cache.setEndKnown();
+    m_cache.setCountProgress({});
     m_counting = false;
-    m_rest = std::min(std::chrono::ceil<Milliseconds>(m_cost) * restFactor, longestRest);
-    m_sinceEnd.start();
-    if (m_again)
-        countSoon();
-    Q_EMIT ended();
+    m_cooldown =
+        std::min(std::chrono::ceil<Milliseconds>(m_passDuration) * countCooldownFactor, maxCountCooldown);
+    m_sinceLastPass.start();
+    if (m_needsRecount)
+        scheduleCount();
+    Q_EMIT finished();
 }
 
 } // namespace daybook

@@ -13,30 +13,30 @@ namespace daybook {
 /// knows of it: at first it learns so how long the list is, later which rows came or went unheard. The marks
 /// it leaves keep every jump short.
 /// **Thread:** that of its source.
-class EntryCounter final : public QObject
+class RowCounter final : public QObject
 {
     Q_OBJECT
 
 public:
     /// Marks are so far apart when they are made. No turn goes through more than twice as many entries, and
     /// no jump passes over more, unless very many came in since the last count.
-    static constexpr int pieceLength = 8192;
+    static constexpr int chunkSize = 8192;
 
     /// What could not be read is left alone for so long.
-    static constexpr Milliseconds failureRest{1000};
+    static constexpr Milliseconds retryDelay{1000};
 
     /// Borrows source and window.
-    EntryCounter(const EntrySource &source, EntryWindow &window, QObject *parent);
+    RowCounter(const EntrySource &source, EntryPageCache &cache, QObject *parent);
 
     /// The window was reset and shows this. Whatever was being counted is dropped; nothing starts.
     void reset(const EntryFilter &filter);
     /// Starts a count unless one is due, a moment later and never so often that it keeps the computer busy.
     /// While one is under way: another after it.
-    void countSoon();
+    void scheduleCount();
     /// All that is due, before it returns: for a million entries about as long as people notice.
-    void countNow();
+    void finishCounting();
     /// Counts from the top after \p delay, whatever was under way.
-    void countAnew(Milliseconds delay);
+    void restart(Milliseconds delay);
 
 Q_SIGNALS:
     /// The list goes on below the last row of the window, at least for so many rows. The receiver appends
@@ -44,28 +44,29 @@ Q_SIGNALS:
     void rowsFound(int count);
     /// Right below \p from the window knows \p known rows, and the list has \p found. The receiver changes
     /// the window before it returns.
-    void differenceFound(const daybook::EntryWindow::Mark &from, int known, int found);
+    void countMismatch(const daybook::EntryPageCache::Anchor &from, int cachedCount, int actualCount);
     /// The window knows the whole list.
-    void ended();
+    void finished();
     /// It goes on by itself, after a rest.
     void failed(const daybook::Error &error);
 
 private:
-    bool countPiece(); ///< false where it cannot be read
-    void compare(const EntryWindow::Mark &from, const EntryWindow::Mark &to, const EntryStretch &piece);
-    void goOn(const EntryWindow::Mark &from, const EntryStretch &piece);
-    void tellRowsFound();
-    void end();
+    bool countChunk(); ///< false where it cannot be read
+    void verifyChunk(const EntryPageCache::Anchor &from, const EntryPageCache::Anchor &to,
+                     const EntryRange &chunk);
+    void appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk);
+    void emitRowsFound();
+    void finishPass();
 
     const EntrySource &m_source;
-    EntryWindow &m_window;
+    EntryPageCache &m_cache;
     EntryFilter m_filter;
     QTimer m_timer;
     bool m_counting = false;
-    bool m_again = false;              ///< something may have changed above what is counted already
-    Milliseconds m_rest{};             ///< how long no other count starts after the last one
-    QElapsedTimer m_sinceEnd;          ///< of the last count
-    std::chrono::nanoseconds m_cost{}; ///< of this count
+    bool m_needsRecount = false;               ///< something may have changed above what is counted already
+    Milliseconds m_cooldown{};                 ///< how long no other count starts after the last one
+    QElapsedTimer m_sinceLastPass;             ///< of the last count
+    std::chrono::nanoseconds m_passDuration{}; ///< of this count
 };
 
 } // namespace daybook

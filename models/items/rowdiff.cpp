@@ -6,31 +6,30 @@
 
 namespace daybook {
 
-EntryChanges::EntryChanges(const EntryWindow &window, const QList<ClientEntryId> &ids,
-                           const QList<Entry> &shown)
+RowDiff::RowDiff(const EntryPageCache &cache, const QList<ClientEntryId> &ids, const QList<Entry> &visible)
 {
-    const QHash<ClientEntryId, int> held = window.rows();
+    const QHash<ClientEntryId, int> cachedRows = cache.rowsById();
     QSet<ClientEntryId> hidden(ids.begin(), ids.end());
-    for (const Entry &entry : shown) {
+    for (const Entry &entry : visible) {
         if (!hidden.remove(entry.id))
             continue; // named twice
-        const int row = held.value(entry.id, -1);
+        const int row = cachedRows.value(entry.id, -1);
         if (row < 0) {
-            arrived.append(entry);
+            inserted.append(entry);
             continue;
         }
-        const Entry &former = window.at(row);
-        if (keyOf(former) != keyOf(entry))
+        const Entry &previous = cache.at(row);
+        if (keyOf(previous) != keyOf(entry))
             moved.append(entry);
-        else if (former != entry)
-            edited.append(
-                {row, entry, recordedDay(former.fields.recordedAt) != recordedDay(entry.fields.recordedAt)});
+        else if (previous != entry)
+            edited.append({row, entry,
+                           recordedDay(previous.fields.recordedAt) != recordedDay(entry.fields.recordedAt)});
     }
     for (const ClientEntryId &id : std::as_const(hidden)) {
-        if (const int row = held.value(id, -1); row >= 0)
-            gone.append(row);
+        if (const int row = cachedRows.value(id, -1); row >= 0)
+            removed.append(row);
         else
-            unknown = true;
+            hasUnknownIds = true;
     }
 }
 

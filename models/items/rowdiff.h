@@ -5,23 +5,23 @@
 namespace daybook {
 
 /// What has to happen to the rows in memory, after \p ids changed, for them to be those of the list again.
-struct EntryChanges
+struct RowDiff
 {
     struct Edit
     {
         int row = 0;
         Entry entry;
-        bool otherDay = false;
+        bool dayChanged = false;
     };
 
-    QList<Edit> edited;   ///< rows that stay where they are
-    QList<int> gone;      ///< rows that are not shown any more
-    QList<Entry> moved;   ///< in memory, at another place
-    QList<Entry> arrived; ///< shown, not in memory
-    bool unknown = false; ///< neither shown nor in memory: rows not in memory may have gone
+    QList<Edit> edited;         ///< rows that stay where they are
+    QList<int> removed;         ///< rows that are not shown any more
+    QList<Entry> moved;         ///< in memory, at another place
+    QList<Entry> inserted;      ///< shown, not in memory
+    bool hasUnknownIds = false; ///< neither shown nor in memory: rows not in memory may have gone
 
     /// \p shown are those of \p ids that the list shows.
-    EntryChanges(const EntryWindow &window, const QList<ClientEntryId> &ids, const QList<Entry> &shown);
+    RowDiff(const EntryPageCache &cache, const QList<ClientEntryId> &ids, const QList<Entry> &visible);
 };
 
 } // namespace daybook

@@ -11,33 +11,34 @@ constexpr qint64 entriesPerPage = 500;
 
 } // namespace
 
-Result<std::unique_ptr<EntryWalk>> EntryWalk::begin(const QString &databasePath, AccountId account)
+Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const QString &databasePath, AccountId account)
 {
     auto connection = Connection::open(databasePath);
     if (!connection)
         return connection.error();
-    auto moment = ReadTransaction::begin(**connection);
-    if (!moment)
-        return moment.error();
-    return std::unique_ptr<EntryWalk>(new EntryWalk(*std::move(connection), *std::move(moment), account));
+    auto snapshot = ReadTransaction::begin(**connection);
+    if (!snapshot)
+        return snapshot.error();
+    return std::unique_ptr<EntryCursor>(
+        new EntryCursor(*std::move(connection), *std::move(snapshot), account));
 }
 
-EntryWalk::EntryWalk(std::unique_ptr<Connection> connection, ReadTransaction moment, AccountId account)
+EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account)
     : m_connection(std::move(connection)),
-      m_moment(std::move(moment)),
+      m_snapshot(std::move(snapshot)),
       m_account(account)
 {
 }
 
-Result<QList<Entry>> EntryWalk::next()
+Result<QList<Entry>> EntryCursor::next()
 {
     auto page = selectAll(*m_connection,
                           QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 "
                                          "AND position > ? ORDER BY position LIMIT ?")
                               .arg(entryColumns()),
-                          readEntry, m_account, m_last, entriesPerPage);
+                          readEntry, m_account, m_lastPosition, entriesPerPage);
     if (page && !page->isEmpty())
-        m_last = page->last().position;
+        m_lastPosition = page->last().position;
     return page;
 }
 

@@ -9,25 +9,25 @@ namespace daybook {
 namespace {
 
 /// Looking one entry up in the search index takes as long as a walk over a hundred of them.
-constexpr int fewEntries = 200;
+constexpr int maxEntriesForLookup = 200;
 /// How many entries one statement looks up by their ids.
-constexpr qsizetype idsAtOnce = 50;
+constexpr qsizetype idLookupBatchSize = 50;
 
 /// Text of a statement together with the values of its parameters, growing side by side.
-struct Query
+struct SqlFragment
 {
     QString sql;
     QVariantList values{};
 
     template<typename... Values>
-    Query &add(const QString &text, const Values &...parameters)
+    SqlFragment &add(const QString &text, const Values &...parameters)
     {
         sql += text;
         (values.append(toColumn(parameters)), ...);
         return *this;
     }
 
-    Query &add(const Query &other)
+    SqlFragment &add(const SqlFragment &other)
     {
         sql += other.sql;
         values += other.values;
@@ -36,7 +36,7 @@ struct Query
 };
 
 /// The condition word for word as the partial index has it.
-QString badgeCondition(EntryFilter::Sync sync)
+QString syncStateCondition(EntryFilter::Sync sync)
 {
     switch (sync) {
     case EntryFilter::Sync::All: return QStringLiteral("deleted = 0");
@@ -47,19 +47,19 @@ QString badgeCondition(EntryFilter::Sync sync)
     Q_UNREACHABLE();
 }
 
-Query badge(const EntryFilter &filter, AccountId account)
+SqlFragment syncFilter(const EntryFilter &filter, AccountId account)
 {
-    Query query;
-    query.add(QStringLiteral("account_id = ? AND ") + badgeCondition(filter.sync), account);
+    SqlFragment query;
+    query.add(QStringLiteral("account_id = ? AND ") + syncStateCondition(filter.sync), account);
     if (filter.errorCode)
         query.add(QStringLiteral(" AND sync_error = ?"), *filter.errorCode);
     return query;
 }
 
 /// What the filter shows, the search left out.
-Query shownBy(const EntryFilter &filter, AccountId account)
+SqlFragment filterCondition(const EntryFilter &filter, AccountId account)
 {
-    Query query = badge(filter, account);
+    SqlFragment query = syncFilter(filter, account);
     // The plus keeps the category's index out of it where the badge's is shorter.
     if (filter.category)
         query.add(filter.sync == EntryFilter::Sync::All ? QStringLiteral(" AND category = ?")
@@ -70,141 +70,143 @@ Query shownBy(const EntryFilter &filter, AccountId account)
 
 /// `FROM … WHERE` by way of the entries, each looked up in the search index where there is a search. \p index
 /// is that of the entries, where SQLite is not to choose one.
-Query fromEntries(const EntryFilter &filter, AccountId account, const QString &words,
-                  const QString &index = {})
+SqlFragment fromEntries(const EntryFilter &filter, AccountId account, const QString &expression,
+                        const QString &index = {})
 {
-    Query query{QStringLiteral(" FROM entries ") + index};
-    if (words.isEmpty())
+    SqlFragment query{QStringLiteral(" FROM entries ") + index};
+    if (expression.isEmpty())
         query.add(QStringLiteral(" WHERE "));
     else
         query.add(QStringLiteral(" CROSS JOIN entries_search "
                                  "ON entries_search.rowid = position WHERE entries_search MATCH ? AND "),
-                  words);
-    return query.add(shownBy(filter, account));
+                  expression);
+    return query.add(filterCondition(filter, account));
 }
 
 /// `FROM … WHERE` by way of the search index, no farther than the last entry that may be shown.
-Query fromSearch(const EntryFilter &filter, AccountId account, const QString &words)
+SqlFragment fromSearch(const EntryFilter &filter, AccountId account, const QString &expression)
 {
-    Query query;
+    SqlFragment query;
     query.add(QStringLiteral(" FROM entries_search CROSS JOIN entries "
                              "ON position = entries_search.rowid WHERE entries_search MATCH ? AND "),
-              words);
-    query.add(shownBy(filter, account));
+              expression);
+    query.add(filterCondition(filter, account));
     if (filter.sync != EntryFilter::Sync::All)
         query.add(QStringLiteral(" AND entries_search.rowid >= (SELECT min(position) FROM entries WHERE "))
-            .add(badge(filter, account))
+            .add(syncFilter(filter, account))
             .add(QStringLiteral(")"));
     return query;
 }
 
 /// Categories are read with each Save.
-constexpr int categoriesCompared = 500;
-constexpr int entriesLookedAt = 2000;
+constexpr int maxSampledCategories = 500;
+constexpr int maxRecentEntries = 2000;
 
 } // namespace
 
 /// The list as the filter shows it: `FROM … WHERE`, and the column whose order is that of the walk.
-struct EntryList::Walk
+struct EntryQuery::Scan
 {
-    Query from;
-    QString place;
+    SqlFragment from;
+    QString orderColumn;
 
-    Query select(const QString &columns, const std::optional<EntryKey> &after,
-                 const std::optional<EntryKey> &until, qint64 limit, qint64 skip) const
+    SqlFragment select(const QString &columns, const std::optional<EntryKey> &after,
+                       const std::optional<EntryKey> &until, qint64 limit, qint64 skip) const
     {
-        Query query{QStringLiteral("SELECT ") + columns};
+        SqlFragment query{QStringLiteral("SELECT ") + columns};
         query.add(from);
         if (after)
-            query.add(QStringLiteral(" AND %1 < ?").arg(place), after->position);
+            query.add(QStringLiteral(" AND %1 < ?").arg(orderColumn), after->position);
         if (until)
-            query.add(QStringLiteral(" AND %1 >= ?").arg(place), until->position);
-        return query.add(QStringLiteral(" ORDER BY %1 DESC LIMIT ? OFFSET ?").arg(place), limit, skip);
+            query.add(QStringLiteral(" AND %1 >= ?").arg(orderColumn), until->position);
+        return query.add(QStringLiteral(" ORDER BY %1 DESC LIMIT ? OFFSET ?").arg(orderColumn), limit, skip);
     }
 };
 
 /// Either way costs what it goes past: the search goes past found entries of any badge, the badge past those
 /// that are not found.
-Result<EntryList::Walk> EntryList::walk(const EntryFilter &filter) const
+Result<EntryQuery::Scan> EntryQuery::planScan(const EntryFilter &filter) const
 {
-    const auto words = searchExpression(m_connection, m_account, filter);
-    if (!words)
-        return words.error();
-    const auto few = words->isEmpty() ? Result<bool>(true) : showsFew(filter);
-    if (!few)
-        return few.error();
-    return *few ? Walk{fromEntries(filter, m_account, *words), QStringLiteral("position")}
-                : Walk{fromSearch(filter, m_account, *words), QStringLiteral("entries_search.rowid")};
+    const auto expression = searchExpression(m_connection, m_account, filter);
+    if (!expression)
+        return expression.error();
+    const auto useLookup = expression->isEmpty() ? Result<bool>(true) : matchesFewEntries(filter);
+    if (!useLookup)
+        return useLookup.error();
+    return *useLookup
+               ? Scan{fromEntries(filter, m_account, *expression), QStringLiteral("position")}
+               : Scan{fromSearch(filter, m_account, *expression), QStringLiteral("entries_search.rowid")};
 }
 
-Result<bool> EntryList::showsFew(const EntryFilter &filter) const
+Result<bool> EntryQuery::matchesFewEntries(const EntryFilter &filter) const
 {
     if (filter.sync == EntryFilter::Sync::All)
         return false;
-    Query query{QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM entries WHERE ")};
-    query.add(badge(filter, m_account)).add(QStringLiteral(" LIMIT ?)"), fewEntries + 1);
-    const auto counted = selectOnly(m_connection, query.sql, readNumber, query.values);
-    return counted ? Result<bool>(*counted <= fewEntries) : Result<bool>(counted.error());
+    SqlFragment query{QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM entries WHERE ")};
+    query.add(syncFilter(filter, m_account)).add(QStringLiteral(" LIMIT ?)"), maxEntriesForLookup + 1);
+    const auto count = selectOne(m_connection, query.sql, readNumber, query.values);
+    return count ? Result<bool>(*count <= maxEntriesForLookup) : Result<bool>(count.error());
 }
 
-Result<QList<Entry>> EntryList::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                             int limit, qint64 skip) const
+Result<QList<Entry>> EntryQuery::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                              int limit, qint64 skip) const
 {
-    const auto way = walk(filter);
-    if (!way)
-        return way.error();
-    const Query query = way->select(entryColumns(), after, {}, limit, skip);
+    const auto scan = planScan(filter);
+    if (!scan)
+        return scan.error();
+    const SqlFragment query = scan->select(entryColumns(), after, {}, limit, skip);
     return selectAll(m_connection, query.sql, readEntry, query.values);
 }
 
-Result<EntryStretch> EntryList::measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                        qint64 limit, const std::optional<EntryKey> &until) const
+Result<EntryRange> EntryQuery::countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                          qint64 limit, const std::optional<EntryKey> &until) const
 {
-    const auto way = walk(filter);
-    if (!way)
-        return way.error();
-    const Query stretch = way->select(QStringLiteral("position"), after, until, limit, 0);
-    return selectOnly(
-        m_connection, QStringLiteral("SELECT count(*), min(position) FROM (%1)").arg(stretch.sql),
-        [](const Statement &row) -> Result<EntryStretch> {
-            const auto last = row.maybeNumber(1);
-            return EntryStretch{row.number(0), last ? std::optional(EntryKey{*last}) : std::nullopt};
+    const auto scan = planScan(filter);
+    if (!scan)
+        return scan.error();
+    const SqlFragment range = scan->select(QStringLiteral("position"), after, until, limit, 0);
+    return selectOne(
+        m_connection, QStringLiteral("SELECT count(*), min(position) FROM (%1)").arg(range.sql),
+        [](const Statement &row) -> Result<EntryRange> {
+            const auto last = row.optionalNumber(1);
+            return EntryRange{row.number(0), last ? std::optional(EntryKey{*last}) : std::nullopt};
         },
-        stretch.values);
+        range.values);
 }
 
-Result<QList<Entry>> EntryList::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
+Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
 {
-    const auto words = searchExpression(m_connection, m_account, filter);
-    if (!words)
-        return words.error();
+    const auto expression = searchExpression(m_connection, m_account, filter);
+    if (!expression)
+        return expression.error();
     // It would rather walk over a whole category than look fifty up.
-    const Query from = fromEntries(filter, m_account, *words, QStringLiteral("INDEXED BY entries_by_id"));
+    const SqlFragment from =
+        fromEntries(filter, m_account, *expression, QStringLiteral("INDEXED BY entries_by_id"));
     QList<Entry> entries;
     for (qsizetype first = 0, count = 0; first < ids.size(); first += count) {
         // So many or one: two statements that stay prepared.
-        count = ids.size() - first >= idsAtOnce ? idsAtOnce : 1;
-        Query query{QStringLiteral("SELECT ") + entryColumns()};
+        count = ids.size() - first >= idLookupBatchSize ? idLookupBatchSize : 1;
+        SqlFragment query{QStringLiteral("SELECT ") + entryColumns()};
         query.add(from).add(QStringLiteral(" AND local_id IN (?%1)")
                                 .arg(QStringLiteral(", ?").repeated(static_cast<int>(count) - 1)));
         for (const ClientEntryId &id : ids.sliced(first, count))
             query.values.append(toColumn(id));
-        const auto found = selectAll(m_connection, query.sql, readEntry, query.values);
-        if (!found)
-            return found.error();
-        entries += *found;
+        const auto batch = selectAll(m_connection, query.sql, readEntry, query.values);
+        if (!batch)
+            return batch.error();
+        entries += *batch;
     }
     return entries;
 }
 
-Result<EntryCounts> EntryList::counts() const
+Result<EntryCounts> EntryQuery::counts() const
 {
     const auto countOf = [](EntryFilter::Sync sync) {
         return QStringLiteral("(SELECT count(*) FROM entries WHERE account_id = @account AND %1)")
-            .arg(badgeCondition(sync));
+            .arg(syncStateCondition(sync));
     };
     using Sync = EntryFilter::Sync;
-    return selectOnly(
+    return selectOne(
         m_connection,
         QStringLiteral("SELECT %1, %2, %3")
             .arg(countOf(Sync::NotSynced), countOf(Sync::NeedsAttention), countOf(Sync::Conflicts)),
@@ -214,24 +216,24 @@ Result<EntryCounts> EntryList::counts() const
         m_account);
 }
 
-Result<QList<AttentionCause>> EntryList::attentionCauses() const
+Result<QList<FailureGroup>> EntryQuery::attentionCauses() const
 {
     return selectAll(
         m_connection,
         QStringLiteral("SELECT sync_error, count(*) FROM entries WHERE account_id = ? AND sync_state = 5 "
                        "GROUP BY sync_error ORDER BY count(*) DESC, sync_error"),
-        [](const Statement &row) -> Result<AttentionCause> {
-            return AttentionCause{row.text(0), row.number(1)};
+        [](const Statement &row) -> Result<FailureGroup> {
+            return FailureGroup{row.text(0), row.number(1)};
         },
         m_account);
 }
 
 /// Of the first so many in the alphabet; a table of payees has tens of thousands.
-Result<QStringList> EntryList::someCategories(int limit, Instant now) const
+Result<QStringList> EntryQuery::sampleCategories(int limit, Instant now) const
 {
     // From each category straight to the next: SQLite has no loose index scan of its own. The index knows the
     // latest place in each, but not the time.
-    const auto found = selectAll(
+    const auto names = selectAll(
         m_connection,
         QStringLiteral("WITH RECURSIVE used (category) AS ("
                        "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
@@ -242,27 +244,27 @@ Result<QStringList> EntryList::someCategories(int limit, Instant now) const
                        "(SELECT max(position) FROM entries WHERE account_id = @account AND deleted = 0 "
                        "AND entries.category = used.category AND position < (@now + 1) * 32768) DESC, "
                        "category LIMIT @limit"),
-        readText, m_account, categoriesCompared, now, limit);
-    return found ? Result<QStringList>(QStringList(*found)) : Result<QStringList>(found.error());
+        readText, m_account, maxSampledCategories, now, limit);
+    return names ? Result<QStringList>(QStringList(*names)) : Result<QStringList>(names.error());
 }
 
-Result<QStringList> EntryList::categories(int limit, Instant now) const
+Result<QStringList> EntryQuery::categories(int limit, Instant now) const
 {
-    const auto some = someCategories(limit, now);
-    if (!some || some->size() < limit)
-        return some;
-    const auto latest =
+    const auto sample = sampleCategories(limit, now);
+    if (!sample || sample->size() < limit)
+        return sample;
+    const auto recent =
         selectAll(m_connection,
                   QStringLiteral(
                       "SELECT category FROM (SELECT category, position FROM entries WHERE account_id = ? "
                       "AND deleted = 0 AND position < (? + 1) * 32768 ORDER BY position DESC LIMIT ?) "
                       "WHERE category <> '' GROUP BY category ORDER BY max(position) DESC, category LIMIT ?"),
-                  readText, m_account, now, entriesLookedAt, limit);
-    if (!latest)
-        return latest.error();
-    QStringList all = *latest + *some;
-    all.removeDuplicates();
-    return all.first(limit);
+                  readText, m_account, now, maxRecentEntries, limit);
+    if (!recent)
+        return recent.error();
+    QStringList merged = *recent + *sample;
+    merged.removeDuplicates();
+    return merged.first(limit);
 }
 
 } // namespace daybook

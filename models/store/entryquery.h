@@ -12,31 +12,31 @@ class Connection;
 /// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All.
 /// Signs are no words: a search of nothing else shows everything.
 /// **Thread:** that of its connection.
-class EntryList final : public EntrySource
+class EntryQuery final : public EntrySource
 {
 public:
-    EntryList(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
+    EntryQuery(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
     Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                       int limit, qint64 skip = 0) const override;
-    Result<EntryStretch> measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                 qint64 limit, const std::optional<EntryKey> &until = {}) const override;
+    Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                  qint64 limit, const std::optional<EntryKey> &until = {}) const override;
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override;
 
     /// What the filters of these names show. Walks their indexes.
     Result<EntryCounts> counts() const;
     /// Why entries need the person, the most frequent cause first.
-    Result<QList<AttentionCause>> attentionCauses() const;
+    Result<QList<FailureGroup>> attentionCauses() const;
     /// Those in use, the one of the newest entry first; entries dated after \p now do not count for that. Of
     /// very many, those used lately and some others. Costs the same however many entries there are.
     Result<QStringList> categories(int limit, Instant now) const;
 
 private:
-    Result<QStringList> someCategories(int limit, Instant now) const;
-    struct Walk;
-    Result<Walk> walk(const EntryFilter &filter) const;
-    Result<bool> showsFew(const EntryFilter &filter) const;
+    Result<QStringList> sampleCategories(int limit, Instant now) const;
+    struct Scan;
+    Result<Scan> planScan(const EntryFilter &filter) const;
+    Result<bool> matchesFewEntries(const EntryFilter &filter) const;
 
     Connection &m_connection;
     AccountId m_account;

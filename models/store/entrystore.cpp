@@ -18,7 +18,7 @@ namespace {
 
 /// Tells the listeners where that changes what can be taken back.
 template<typename Work>
-void changeHistory(AccountStore &store, const Work &work)
+void modifyUndoHistory(EntryStore &store, const Work &work)
 {
     const UndoState before = store.undoState();
     work();
@@ -28,87 +28,87 @@ void changeHistory(AccountStore &store, const Work &work)
 
 } // namespace
 
-struct AccountStore::Private
+struct EntryStore::Private
 {
-    explicit Private(std::unique_ptr<AccountTables> opened)
-        : tables(std::move(opened)),
-          list(*tables->connection, tables->account.id),
-          writer(*tables),
-          held(*tables),
-          undoWriter(*tables, writer)
+    explicit Private(std::unique_ptr<StoreContext> storeContext)
+        : context(std::move(storeContext)),
+          query(*context->connection, context->account.id),
+          writer(*context),
+          failedOperations(*context),
+          undoWriter(*context, writer)
     {
     }
 
-    std::unique_ptr<AccountTables> tables;
-    EntryList list;
-    IntentWriter writer;
-    HeldChanges held;
+    std::unique_ptr<StoreContext> context;
+    EntryQuery query;
+    MutationWriter writer;
+    FailedOperations failedOperations;
     UndoWriter undoWriter;
     UndoHistory history;
-    std::function<bool()> goesOn;
-    QString latestCategory; ///< of the entry made last, whatever its date
+    std::function<bool()> shouldContinue;
+    QString lastUsedCategory; ///< of the entry made last, whatever its date
 };
 
-Result<std::unique_ptr<AccountStore>> AccountStore::open(const QString &databasePath, AccountId account,
-                                                         Clock &clock, Random &random)
+Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
+                                                     Clock &clock, Random &random)
 {
-    auto tables = AccountTables::open(databasePath, account, clock, random);
-    if (!tables)
-        return tables.error();
+    auto context = StoreContext::open(databasePath, account, clock, random);
+    if (!context)
+        return context.error();
     // A full disk or a busy database must not prevent reading. The next start checks again.
-    if (const auto rechecked = HeldChanges(**tables).recheckBlocked(); !rechecked)
+    if (const auto rechecked = FailedOperations(**context).recheckBlocked(); !rechecked)
         qCWarning(lcStore) << "cannot recheck blocked operations:" << rechecked.error().detail;
-    return std::unique_ptr<AccountStore>(new AccountStore(std::make_unique<Private>(*std::move(tables))));
+    return std::unique_ptr<EntryStore>(new EntryStore(std::make_unique<Private>(*std::move(context))));
 }
 
-AccountStore::AccountStore(std::unique_ptr<Private> opened) : d(std::move(opened)) {}
+EntryStore::EntryStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
 
-AccountStore::~AccountStore() = default;
+EntryStore::~EntryStore() = default;
 
-const Account &AccountStore::account() const { return d->tables->account; }
+const Account &EntryStore::account() const { return d->context->account; }
 
 // --- Intents ---------------------------------------------------------------------------------------------
 
-Result<ClientEntryId> AccountStore::addEntry(const EntryFields &fields)
+Result<ClientEntryId> EntryStore::addEntry(const EntryFields &fields)
 {
     if (const auto checked = checkFields(fields); !checked)
         return checked.error();
-    const auto id = ClientEntryId::random(d->tables->random);
-    const auto saved = inTransaction(*d->tables->connection, [&](Transaction &transaction) {
+    const auto id = ClientEntryId::random(d->context->random);
+    const auto saved = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
         return d->writer.add(transaction, id, fields);
     });
     if (!saved)
         return saved.error();
-    d->latestCategory = fields.category;
-    record(IntentKind::Add, {{id, std::nullopt, fields}});
-    announce({id});
+    d->lastUsedCategory = fields.category;
+    recordUndo(MutationKind::Add, {{id, std::nullopt, fields}});
+    notifyChanged({id});
     return id;
 }
 
-Result<void> AccountStore::editEntry(const EntryEdit &edit)
+Result<void> EntryStore::editEntry(const EntryEdit &edit)
 {
     if (const auto checked = checkFields(edit.fields); !checked)
         return checked;
-    const auto saved = inTransaction(
-        *d->tables->connection, [&](Transaction &transaction) { return d->writer.edit(transaction, edit); });
+    const auto saved = runInTransaction(
+        *d->context->connection, [&](Transaction &transaction) { return d->writer.edit(transaction, edit); });
     if (!saved)
         return saved.error();
     if (*saved)
-        record(IntentKind::Edit, {**saved});
-    announce({edit.id});
+        recordUndo(MutationKind::Edit, {**saved});
+    notifyChanged({edit.id});
     return {};
 }
 
-Result<void> AccountStore::deleteEntries(const QList<ClientEntryId> &ids)
+Result<void> EntryStore::deleteEntries(const QList<ClientEntryId> &ids)
 {
     using Changes = QList<EntryChange>;
-    const auto removeAll = [&](Transaction &transaction,
-                               const QList<ClientEntryId> &some) -> Result<Changes> {
+    const auto removeBatch = [&](Transaction &transaction,
+                                 const QList<ClientEntryId> &batch) -> Result<Changes> {
         Changes changes;
-        for (const ClientEntryId &id : some) {
+        for (const ClientEntryId &id : batch) {
             const auto removed = d->writer.remove(transaction, id);
-            const bool isGone = !removed && removed.error().kind == ErrorKind::NotFound;
-            if (!removed && !(isGone && ids.size() > 1))
+            const bool isMissing = !removed && removed.error().kind == ErrorKind::NotFound;
+            if (!removed && !(isMissing && ids.size() > 1))
                 return removed.error();
             if (removed && *removed)
                 changes.append(**removed);
@@ -117,93 +117,93 @@ Result<void> AccountStore::deleteEntries(const QList<ClientEntryId> &ids)
     };
     QList<ClientEntryId> deleted;
     Changes undoable;
-    const auto done = inPieces(
-        *d->tables->connection, ids, removeAll,
-        [&](const QList<ClientEntryId> &some, const Changes &changes) {
-            deleted += some;
+    const auto result = inBatches(
+        *d->context->connection, ids, removeBatch,
+        [&](const QList<ClientEntryId> &batch, const Changes &changes) {
+            deleted += batch;
             undoable += changes;
         },
-        d->goesOn);
+        d->shouldContinue);
     if (!undoable.isEmpty())
-        record(IntentKind::Delete, undoable);
+        recordUndo(MutationKind::Delete, undoable);
     if (!deleted.isEmpty())
-        announce(deleted);
-    return done;
+        notifyChanged(deleted);
+    return result;
 }
 
-Result<void> AccountStore::decideConflict(const ConflictDecision &decision)
+Result<void> EntryStore::resolveConflict(const ConflictResolution &resolution)
 {
-    for (const auto &fields : {decision.fields, decision.apart})
+    for (const auto &fields : {resolution.fields, resolution.duplicate})
         if (const auto checked = fields ? checkFields(*fields) : Result<void>(); !checked)
             return checked;
-    const auto apart = ClientEntryId::random(d->tables->random);
-    const auto decided = inTransaction(*d->tables->connection, [&](Transaction &transaction) {
-        return d->writer.decide(transaction, decision, apart);
+    const auto copyId = ClientEntryId::random(d->context->random);
+    const auto resolved = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+        return d->writer.resolveConflict(transaction, resolution, copyId);
     });
-    if (!decided)
-        return decided;
-    takeHistory(); // it cannot be taken back, and nobody means what was done before it
-    announce(decision.apart ? QList{decision.id, apart} : QList{decision.id});
+    if (!resolved)
+        return resolved;
+    takeUndoHistory(); // it cannot be taken back, and nobody means what was done before it
+    notifyChanged(resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id});
     return {};
 }
 
-Result<void> AccountStore::retryChange(const ClientEntryId &id)
+Result<void> EntryStore::retryChange(const ClientEntryId &id)
 {
-    return save(id, [&](Transaction &transaction) { return d->held.retry(transaction, id); });
+    return save(id, [&](Transaction &transaction) { return d->failedOperations.retry(transaction, id); });
 }
 
-Result<void> AccountStore::discardChange(const ClientEntryId &id)
+Result<void> EntryStore::discardChange(const ClientEntryId &id)
 {
     const auto discarded =
-        save(id, [&](Transaction &transaction) { return d->held.discard(transaction, id); });
+        save(id, [&](Transaction &transaction) { return d->failedOperations.discard(transaction, id); });
     if (discarded)
-        takeHistory(); // as after a decision
+        takeUndoHistory(); // as after a decision
     return discarded;
 }
 
-Result<void> AccountStore::sendAsNew(const ClientEntryId &id)
+Result<void> EntryStore::sendAsNew(const ClientEntryId &id)
 {
-    return save(id, [&](Transaction &transaction) { return d->held.sendAsNew(transaction, id); });
+    return save(id, [&](Transaction &transaction) { return d->failedOperations.sendAsNew(transaction, id); });
 }
 
-Result<qint64> AccountStore::retryRefused(const QString &errorCode)
+Result<qint64> EntryStore::retryRejected(const QString &errorCode)
 {
     using Ids = QList<ClientEntryId>;
-    const auto refused = d->tables->entries.refusedWith(errorCode);
-    if (!refused)
-        return refused.error();
-    const auto retryAll = [&](Transaction &transaction, const Ids &some) -> Result<Ids> {
+    const auto rejected = d->context->entries.rejectedWith(errorCode);
+    if (!rejected)
+        return rejected.error();
+    const auto retryBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
         Ids retried;
-        for (const ClientEntryId &id : some) {
-            const auto again = d->held.retryRefused(transaction, id, errorCode);
-            if (!again)
-                return again.error();
-            if (*again)
+        for (const ClientEntryId &id : batch) {
+            const auto wasRetried = d->failedOperations.retryRejected(transaction, id, errorCode);
+            if (!wasRetried)
+                return wasRetried.error();
+            if (*wasRetried)
                 retried.append(id);
         }
         return retried;
     };
     Ids retried;
-    const auto done = inPieces(
-        *d->tables->connection, *refused, retryAll,
-        [&retried](const Ids &, const Ids &some) { retried += some; }, d->goesOn);
+    const auto result = inBatches(
+        *d->context->connection, *rejected, retryBatch,
+        [&retried](const Ids &, const Ids &batch) { retried += batch; }, d->shouldContinue);
     if (!retried.isEmpty())
-        announce(retried);
-    return done ? Result<qint64>(retried.size()) : Result<qint64>(done.error());
+        notifyChanged(retried);
+    return result ? Result<qint64>(retried.size()) : Result<qint64>(result.error());
 }
 
 template<typename Work>
-Result<void> AccountStore::save(const ClientEntryId &id, const Work &work)
+Result<void> EntryStore::save(const ClientEntryId &id, const Work &work)
 {
-    const Result<void> saved = inTransaction(*d->tables->connection, work);
+    const Result<void> saved = runInTransaction(*d->context->connection, work);
     if (saved)
-        announce({id});
+        notifyChanged({id});
     return saved;
 }
 
-void AccountStore::announce(const QList<ClientEntryId> &ids)
+void EntryStore::notifyChanged(const QList<ClientEntryId> &ids)
 {
-    crashPoint(CrashPoint::SaveCommitted);
+    failpoint(Failpoint::SaveCommitted);
     Q_EMIT entriesChanged(ids);
     if (!account().isLocalOnly())
         Q_EMIT operationQueued();
@@ -211,153 +211,154 @@ void AccountStore::announce(const QList<ClientEntryId> &ids)
 
 // --- Undo ------------------------------------------------------------------------------------------------
 
-Result<void> AccountStore::undo() { return takeBack(UndoHistory::Way::Undo); }
+Result<void> EntryStore::undo() { return revert(UndoHistory::Direction::Undo); }
 
-Result<void> AccountStore::redo() { return takeBack(UndoHistory::Way::Redo); }
+Result<void> EntryStore::redo() { return revert(UndoHistory::Direction::Redo); }
 
-const UndoState &AccountStore::undoState() const { return d->history.state(); }
+const UndoState &EntryStore::undoState() const { return d->history.state(); }
 
-Result<void> AccountStore::undoDeletion(const ClientEntryId &id)
+Result<void> EntryStore::undoDeletion(const ClientEntryId &id)
 {
-    const auto undone = inTransaction(*d->tables->connection, [&](Transaction &transaction) {
+    const auto undone = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
         return d->undoWriter.undoDeletion(transaction, id);
     });
     if (!undone)
         return undone.error();
-    if (const auto outcome = undone->outcome(1); !outcome)
+    if (const auto outcome = undone->toResult(1); !outcome)
         return outcome;
-    record(IntentKind::Add, undone->made);
-    announce({id});
+    recordUndo(MutationKind::Add, undone->changes);
+    notifyChanged({id});
     return {};
 }
 
-Result<void> AccountStore::takeBack(UndoHistory::Way way)
+Result<void> EntryStore::revert(UndoHistory::Direction direction)
 {
-    const QList<EntryChange> wanted = d->history.next(way);
-    if (wanted.isEmpty())
+    const QList<EntryChange> changes = d->history.next(direction);
+    if (changes.isEmpty())
         return Error{ErrorKind::Stale, QStringLiteral("there is nothing to take back")};
-    TakenBack all;
-    qsizetype seen = 0;
-    const auto done = inPieces(
-        *d->tables->connection, wanted,
-        [this](Transaction &transaction, const QList<EntryChange> &some) {
-            return d->undoWriter.takeBack(transaction, some);
+    UndoResult total;
+    qsizetype processed = 0;
+    const auto result = inBatches(
+        *d->context->connection, changes,
+        [this](Transaction &transaction, const QList<EntryChange> &batch) {
+            return d->undoWriter.revert(transaction, batch);
         },
-        [&](const QList<EntryChange> &some, const TakenBack &taken) {
-            all += taken;
-            seen += some.size();
+        [&](const QList<EntryChange> &batch, const UndoResult &batchResult) {
+            total += batchResult;
+            processed += batch.size();
         },
-        d->goesOn);
+        d->shouldContinue);
 
     QList<ClientEntryId> changed;
-    for (const EntryChange &made : std::as_const(all.made))
-        changed.append(made.id);
-    changeHistory(*this, [&] {
-        for (const auto &[from, to] : std::as_const(all.renamed))
+    for (const EntryChange &change : std::as_const(total.changes))
+        changed.append(change.id);
+    modifyUndoHistory(*this, [&] {
+        for (const auto &[from, to] : std::as_const(total.renamed))
             d->history.rename(from, to);
-        d->history.tookBack(way, all.made, wanted.mid(seen));
+        d->history.markReverted(direction, total.changes, changes.mid(processed));
     });
     if (!changed.isEmpty())
-        announce(changed);
-    return done ? all.outcome(wanted.size()) : done;
+        notifyChanged(changed);
+    return result ? total.toResult(changes.size()) : result;
 }
 
-void AccountStore::record(IntentKind kind, const QList<EntryChange> &changes)
+void EntryStore::recordUndo(MutationKind kind, const QList<EntryChange> &changes)
 {
-    changeHistory(*this, [&] { d->history.record(kind, changes); });
+    modifyUndoHistory(*this, [&] { d->history.record(kind, changes); });
 }
 
-UndoHistory AccountStore::takeHistory()
+UndoHistory EntryStore::takeUndoHistory()
 {
-    UndoHistory taken;
-    changeHistory(*this, [&] { taken = std::exchange(d->history, {}); });
-    return taken;
+    UndoHistory history;
+    modifyUndoHistory(*this, [&] { history = std::exchange(d->history, {}); });
+    return history;
 }
 
-void AccountStore::giveHistory(UndoHistory history)
+void EntryStore::restoreUndoHistory(UndoHistory history)
 {
     history.append(d->history);
-    changeHistory(*this, [&] { d->history = std::move(history); });
+    modifyUndoHistory(*this, [&] { d->history = std::move(history); });
 }
 
-void AccountStore::setPace(std::function<bool()> goesOn) { d->goesOn = std::move(goesOn); }
+void EntryStore::setBatchCallback(std::function<bool()> shouldContinue)
+{
+    d->shouldContinue = std::move(shouldContinue);
+}
 
 // --- Reading ---------------------------------------------------------------------------------------------
 
-Result<Entry> AccountStore::entry(const ClientEntryId &id) const
+Result<Entry> EntryStore::entry(const ClientEntryId &id) const
 {
-    const auto found = d->tables->entries.find(id);
-    if (!found)
-        return found.error();
-    if (!*found)
+    const auto stored = d->context->entries.find(id);
+    if (!stored)
+        return stored.error();
+    if (!*stored)
         return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
-    return **found;
+    return **stored;
 }
 
-Result<QList<Entry>> AccountStore::entriesAfter(const EntryFilter &filter,
-                                                const std::optional<EntryKey> &after, int limit,
-                                                qint64 skip) const
+Result<QList<Entry>> EntryStore::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                              int limit, qint64 skip) const
 {
-    return d->list.entriesAfter(filter, after, limit, skip);
+    return d->query.entriesAfter(filter, after, limit, skip);
 }
 
-Result<EntryStretch> AccountStore::measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                           qint64 limit, const std::optional<EntryKey> &until) const
+Result<EntryRange> EntryStore::countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                          qint64 limit, const std::optional<EntryKey> &until) const
 {
-    return d->list.measure(filter, after, limit, until);
+    return d->query.countRange(filter, after, limit, until);
 }
 
-Result<QList<Entry>> AccountStore::entriesById(const EntryFilter &filter,
-                                               const QList<ClientEntryId> &ids) const
+Result<QList<Entry>> EntryStore::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
 {
-    return d->list.entriesById(filter, ids);
+    return d->query.entriesById(filter, ids);
 }
 
-Result<QStringList> AccountStore::categories(int limit) const
+Result<QStringList> EntryStore::categories(int limit) const
 {
-    auto categories = d->list.categories(limit, d->tables->clock.now());
-    if (const auto place = categories ? categories->indexOf(d->latestCategory) : -1; place > 0)
-        categories->move(place, 0);
+    auto categories = d->query.categories(limit, d->context->clock.now());
+    if (const auto index = categories ? categories->indexOf(d->lastUsedCategory) : -1; index > 0)
+        categories->move(index, 0);
     return categories;
 }
 
-Result<QList<Operation>> AccountStore::operations(const ClientEntryId &id) const
+Result<QList<Operation>> EntryStore::operations(const ClientEntryId &id) const
 {
-    return d->tables->queue.ofEntry(id);
+    return d->context->queue.operationsOf(id);
 }
 
-Result<QList<Attempt>> AccountStore::attempts(const OperationId &id) const
+Result<QList<Attempt>> EntryStore::attempts(const OperationId &id) const
 {
-    return d->tables->attempts.of(id);
+    return d->context->attempts.attemptsOf(id);
 }
 
-Result<EntryDetails> AccountStore::details(const ClientEntryId &id) const { return d->tables->details(id); }
+Result<EntryDetails> EntryStore::details(const ClientEntryId &id) const { return d->context->details(id); }
 
-Result<EntryCounts> AccountStore::entryCounts() const { return d->list.counts(); }
+Result<EntryCounts> EntryStore::entryCounts() const { return d->query.counts(); }
 
-Result<bool> AccountStore::hasReadServer() const
+Result<bool> EntryStore::hasPulled() const
 {
-    return selectOnly(
-        *d->tables->connection,
+    return selectOne(
+        *d->context->connection,
         QStringLiteral("SELECT change_cursor <> '' FROM accounts WHERE account_id = ?"),
         [](const Statement &row) -> Result<bool> { return row.flag(0); }, account().id);
 }
 
-Result<QList<AttentionCause>> AccountStore::attentionCauses() const { return d->list.attentionCauses(); }
+Result<QList<FailureGroup>> EntryStore::attentionCauses() const { return d->query.attentionCauses(); }
 
-Result<QueueSummary> AccountStore::queueSummary() const
+Result<QueueSummary> EntryStore::queueSummary() const
 {
-    return daybook::queueSummary(*d->tables->connection, account().id, d->tables->clock.now());
+    return daybook::queueSummary(*d->context->connection, account().id, d->context->clock.now());
 }
 
-Result<qint64> AccountStore::unansweredCount() const
+Result<qint64> EntryStore::awaitingResponseCount() const
 {
-    return daybook::unansweredCount(*d->tables->connection, account().id);
+    return daybook::awaitingResponseCount(*d->context->connection, account().id);
 }
 
-Result<QueueMetrics> AccountStore::metrics() const
+Result<QueueMetrics> EntryStore::metrics() const
 {
-    return queueMetrics(*d->tables->connection, account().id, d->tables->clock.now());
+    return queueMetrics(*d->context->connection, account().id, d->context->clock.now());
 }
 
 } // namespace daybook

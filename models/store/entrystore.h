@@ -21,16 +21,16 @@ namespace daybook {
 /// The store of one account as the window and the CLI use it: every intent becomes an entry change and an
 /// operation in one durable transaction. In the local-only account there are entries but no operations.
 /// **Thread:** the one that made it (one SQLite connection of its own). **Owner:** AccountSession or the CLI.
-class AccountStore final : public QObject, public EntrySource
+class EntryStore final : public QObject, public EntrySource
 {
     Q_OBJECT
 
 public:
     /// Opens the store in \p databasePath (made and migrated when needed) for \p account, which must exist in
     /// it. \p clock and \p random must outlive the store.
-    static Result<std::unique_ptr<AccountStore>> open(const QString &databasePath, AccountId account,
-                                                      Clock &clock, Random &random);
-    ~AccountStore() override;
+    static Result<std::unique_ptr<EntryStore>> open(const QString &databasePath, AccountId account,
+                                                    Clock &clock, Random &random);
+    ~EntryStore() override;
 
     const Account &account() const;
 
@@ -49,7 +49,7 @@ public:
     /// were unfinished, or none where the server has just that. Both sides stay in the entry's past. Stale
     /// where it is not in conflict any more, or has changed on the server since that was shown. Neither this
     /// nor what was done before it can be taken back any more, as after discardChange().
-    Result<void> decideConflict(const ConflictDecision &decision);
+    Result<void> resolveConflict(const ConflictResolution &resolution);
 
     /// The entry's refused operation goes out again as it is: permanent_failed -> pending, same operation id
     /// (the server does not remember refusals). One that waits for its time does not wait any longer:
@@ -66,7 +66,7 @@ public:
     Result<void> sendAsNew(const ClientEntryId &id);
     /// retryChange() for every entry refused with this code, piece by piece, so that no other writer waits
     /// long; gives how many. After an error some may be retried.
-    Result<qint64> retryRefused(const QString &errorCode);
+    Result<qint64> retryRejected(const QString &errorCode);
 
     /// Takes the last intent (add, edit, delete) of this store object back: an operation that never left, or
     /// certainly never arrived, is cancelled and nothing is sent; any other is followed by a new one. What
@@ -85,20 +85,20 @@ public:
     Result<void> undoDeletion(const ClientEntryId &id);
 
     /// Another object of this account has done that, and this one can take it back.
-    void record(IntentKind kind, const QList<EntryChange> &changes);
+    void recordUndo(MutationKind kind, const QList<EntryChange> &changes);
     /// Takes the history away, for another object of this account to go on with; until it is given back here,
     /// only what is done meanwhile can be taken back.
-    UndoHistory takeHistory();
-    void giveHistory(UndoHistory history);
+    UndoHistory takeUndoHistory();
+    void restoreUndoHistory(UndoHistory history);
     /// \p goesOn is asked before each piece of many entries; it may take its time, so that others can write.
-    void setPace(std::function<bool()> goesOn);
+    void setBatchCallback(std::function<bool()> shouldContinue);
 
     Result<Entry>
     entry(const ClientEntryId &id) const; ///< also a deleted one that still has unfinished operations
     Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                       int limit, qint64 skip = 0) const override;
-    Result<EntryStretch> measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                 qint64 limit, const std::optional<EntryKey> &until = {}) const override;
+    Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                  qint64 limit, const std::optional<EntryKey> &until = {}) const override;
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override;
 
@@ -108,11 +108,11 @@ public:
     Result<QList<Attempt>> attempts(const OperationId &id) const;       ///< in their order
     Result<EntryDetails> details(const ClientEntryId &id) const;
     Result<EntryCounts> entryCounts() const;
-    Result<bool> hasReadServer() const; ///< its entries, or that it has none, on this computer
-    Result<QList<AttentionCause>> attentionCauses() const; ///< the most frequent first
+    Result<bool> hasPulled() const; ///< its entries, or that it has none, on this computer
+    Result<QList<FailureGroup>> attentionCauses() const; ///< the most frequent first
     Result<QueueSummary> queueSummary() const;
-    Result<qint64> unansweredCount() const; ///< see there
-    Result<QueueMetrics> metrics() const;   ///< reads every operation and attempt
+    Result<qint64> awaitingResponseCount() const; ///< see there
+    Result<QueueMetrics> metrics() const;         ///< reads every operation and attempt
 
 Q_SIGNALS:
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
@@ -121,11 +121,11 @@ Q_SIGNALS:
 
 private:
     struct Private;
-    explicit AccountStore(std::unique_ptr<Private> opened);
+    explicit EntryStore(std::unique_ptr<Private> data);
     template<typename Work>
     Result<void> save(const ClientEntryId &id, const Work &work);
-    void announce(const QList<ClientEntryId> &ids);
-    Result<void> takeBack(UndoHistory::Way way);
+    void notifyChanged(const QList<ClientEntryId> &ids);
+    Result<void> revert(UndoHistory::Direction direction);
 
     std::unique_ptr<Private> d;
 };

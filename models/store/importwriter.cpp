@@ -24,98 +24,102 @@ size_t importedContentHash(const EntryFields &fields)
 } // namespace
 
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
-                                                         bool skipsKnown, Clock &clock, Random &random)
+                                                         bool skipDuplicates, Clock &clock, Random &random)
 {
-    auto tables = AccountTables::open(databasePath, account, clock, random);
-    if (!tables)
-        return tables.error();
+    auto context = StoreContext::open(databasePath, account, clock, random);
+    if (!context)
+        return context.error();
     // Waiting for the disk after every few entries would take far longer than all else, also for others.
-    if (const auto set = execute(*(*tables)->connection, QStringLiteral("PRAGMA synchronous = NORMAL")); !set)
+    if (const auto set = execute(*(*context)->connection, QStringLiteral("PRAGMA synchronous = NORMAL"));
+        !set)
         return set.error();
-    return std::unique_ptr<ImportWriter>(new ImportWriter(*std::move(tables), skipsKnown));
+    return std::unique_ptr<ImportWriter>(new ImportWriter(*std::move(context), skipDuplicates));
 }
 
-ImportWriter::ImportWriter(std::unique_ptr<AccountTables> opened, bool skipsKnown)
-    : m_tables(std::move(opened)),
-      m_skipsKnown(skipsKnown)
+ImportWriter::ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates)
+    : m_context(std::move(context)),
+      m_skipDuplicates(skipDuplicates)
 {
 }
 
 ImportWriter::~ImportWriter() = default;
 
-Result<qint64> ImportWriter::add(QList<ImportedEntry> some)
+Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
 {
     // The search index begins anew at each step back, and many files tell the newest first.
-    std::stable_sort(some.begin(), some.end(), [](const ImportedEntry &a, const ImportedEntry &b) {
+    std::stable_sort(entries.begin(), entries.end(), [](const ImportedEntry &a, const ImportedEntry &b) {
         return a.fields.recordedAt.instant < b.fields.recordedAt.instant;
     });
-    IntentWriter writer(*m_tables);
-    QList<EntryChange> made;
-    const auto added = inTransaction(*m_tables->connection, [&](Transaction &transaction) -> Result<qint64> {
-        qint64 notUndoable = 0;
-        for (const ImportedEntry &entry : std::as_const(some)) {
-            const auto former = entryToChange(entry);
-            if (!former)
-                return former.error();
-            if (*former) {
-                const EntryFields &before = (*former)->fields;
-                const auto edited =
-                    writer.edit(transaction, {(*former)->id, before, entry.changedVersion, entry.fields});
-                if (!edited)
-                    return edited.error();
-                made.append({(*former)->id, before, entry.fields});
-                continue;
+    MutationWriter writer(*m_context);
+    QList<EntryChange> changes;
+    const auto added =
+        runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
+            qint64 notUndoable = 0;
+            for (const ImportedEntry &entry : std::as_const(entries)) {
+                const auto existing = entryToEdit(entry);
+                if (!existing)
+                    return existing.error();
+                if (*existing) {
+                    const EntryFields &before = (*existing)->fields;
+                    const auto edited =
+                        writer.edit(transaction, {(*existing)->id, before, entry.baseVersion, entry.fields});
+                    if (!edited)
+                        return edited.error();
+                    changes.append({(*existing)->id, before, entry.fields});
+                    continue;
+                }
+                const auto id = idToAdd(entry);
+                if (!id)
+                    return id.error();
+                if (!*id)
+                    continue;
+                const bool isNewId = (*id)->isNull();
+                const ClientEntryId target = isNewId ? ClientEntryId::random(m_context->random) : **id;
+                const auto restored =
+                    isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields);
+                if (!restored)
+                    return restored.error();
+                if (!*restored)
+                    if (const auto done = writer.add(transaction, target, entry.fields, !isNewId); !done)
+                        return done.error();
+                // If the server already has this id, undoing the import would delete an entry that predates
+                // it.
+                if (isNewId || *restored || m_context->account.isLocalOnly())
+                    changes.append({target, std::nullopt, entry.fields});
+                else
+                    ++notUndoable;
             }
-            const auto id = idToAdd(entry);
-            if (!id)
-                return id.error();
-            if (!*id)
-                continue;
-            const bool isNewId = (*id)->isNull();
-            const ClientEntryId target = isNewId ? ClientEntryId::random(m_tables->random) : **id;
-            const auto restored = isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields);
-            if (!restored)
-                return restored.error();
-            if (!*restored)
-                if (const auto done = writer.add(transaction, target, entry.fields, !isNewId); !done)
-                    return done.error();
-            // If the server already has this id, undoing the import would delete an entry that predates it.
-            if (isNewId || *restored || m_tables->account.isLocalOnly())
-                made.append({target, std::nullopt, entry.fields});
-            else
-                ++notUndoable;
-        }
-        return made.size() + notUndoable;
-    });
+            return changes.size() + notUndoable;
+        });
     if (!added)
         return added;
-    m_changed += std::count_if(made.begin(), made.end(),
-                               [](const EntryChange &change) { return change.before.has_value(); });
-    if (m_made.size() <= UndoHistory::maximumChanges)
-        m_made += made;
+    m_editCount += std::count_if(changes.begin(), changes.end(),
+                                 [](const EntryChange &change) { return change.before.has_value(); });
+    if (m_undoableChanges.size() <= UndoHistory::maxChanges)
+        m_undoableChanges += changes;
     return added;
 }
 
-Result<void> ImportWriter::sync()
+Result<void> ImportWriter::flush()
 {
     // SQLite waits for all of its log where something is written, if only what is there already.
     for (const QString &statement : {QStringLiteral("PRAGMA synchronous = FULL"),
                                      QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId),
                                      QStringLiteral("PRAGMA synchronous = NORMAL")})
-        if (const auto done = execute(*m_tables->connection, statement); !done)
+        if (const auto done = execute(*m_context->connection, statement); !done)
             return done;
     return {};
 }
 
-Result<qint64> ImportWriter::count(const QList<ImportedEntry> &some)
+Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
     qint64 added = 0;
-    for (const ImportedEntry &entry : some) {
-        const auto former = entryToChange(entry);
-        if (!former)
-            return former.error();
-        if (*former) {
-            ++m_changed;
+    for (const ImportedEntry &entry : entries) {
+        const auto existing = entryToEdit(entry);
+        if (!existing)
+            return existing.error();
+        if (*existing) {
+            ++m_editCount;
             ++added;
             continue;
         }
@@ -128,45 +132,49 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &some)
 }
 
 /// Empty where it is none, or its entry is not what it was made to any more.
-Result<std::optional<Entry>> ImportWriter::entryToChange(const ImportedEntry &entry)
+Result<std::optional<Entry>> ImportWriter::entryToEdit(const ImportedEntry &entry)
 {
-    if (!m_skipsKnown || !entry.id || !entry.changedVersion)
+    if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
         return std::optional<Entry>();
-    auto found = m_tables->entries.find(*entry.id);
-    if (!found || !*found)
-        return found;
-    const Entry &now = **found;
-    const bool isAsThen = !now.deleted && now.server && now.server->version == *entry.changedVersion &&
-                          now.server->fields == now.fields && now.fields != entry.fields;
-    if (!isAsThen)
+    auto stored = m_context->entries.find(*entry.id);
+    if (!stored || !*stored)
+        return stored;
+    const Entry &current = **stored;
+    const bool isUnchanged = !current.deleted && current.server &&
+                             current.server->version == *entry.baseVersion &&
+                             current.server->fields == current.fields && current.fields != entry.fields;
+    if (!isUnchanged)
         return std::optional<Entry>();
-    meet(entry.fields); // it takes the place of one that is here, then
-    return found;
+    countOccurrence(entry.fields); // it takes the place of one that is here, then
+    return stored;
 }
 
-qint64 ImportWriter::meet(const EntryFields &fields) { return ++m_met[importedContentHash(fields)]; }
+qint64 ImportWriter::countOccurrence(const EntryFields &fields)
+{
+    return ++m_occurrences[importedContentHash(fields)];
+}
 
 /// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
 /// skipped.
 Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &entry)
 {
     const std::optional<ClientEntryId> skipped;
-    const auto found =
-        entry.id ? m_tables->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt);
-    if (!found)
-        return found.error();
-    const bool isInUse = *found && (!(*found)->deleted || (*found)->sync.state == SyncState::Conflict);
+    const auto stored =
+        entry.id ? m_context->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt);
+    if (!stored)
+        return stored.error();
+    const bool isInUse = *stored && (!(*stored)->deleted || (*stored)->sync.state == SyncState::Conflict);
     const ClientEntryId id = entry.id && !isInUse ? *entry.id : ClientEntryId();
-    if (!m_skipsKnown)
+    if (!m_skipDuplicates)
         return std::optional(id);
-    const bool isPresent = isInUse && !entry.changedVersion;
-    if (isPresent && ((*found)->deleted || (*found)->fields != entry.fields))
+    const bool isPresent = isInUse && !entry.baseVersion;
+    if (isPresent && ((*stored)->deleted || (*stored)->fields != entry.fields))
         return skipped;
-    const auto known = isKnown(entry);
-    if (!known)
-        return known.error();
+    const auto duplicate = isDuplicate(entry);
+    if (!duplicate)
+        return duplicate.error();
     const size_t hash = importedContentHash(entry.fields);
-    if (*known) {
+    if (*duplicate) {
         if (!id.isNull())
             m_skippedIds.insert(hash, id);
         return skipped;
@@ -182,43 +190,43 @@ Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &
 Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId &id,
                                    const EntryFields &fields)
 {
-    const auto found = m_tables->entries.find(id);
-    if (!found)
-        return found.error();
-    std::optional<Entry> deleted = *found;
+    const auto stored = m_context->entries.find(id);
+    if (!stored)
+        return stored.error();
+    std::optional<Entry> deleted = *stored;
     if (!deleted) {
-        const auto operations = m_tables->queue.ofEntry(id);
+        const auto operations = m_context->queue.operationsOf(id);
         if (!operations)
             return operations.error();
         const auto tombstone = tombstoneOf(*operations);
         if (!tombstone)
             return false;
         deleted = Entry{id, tombstone->fields, true, tombstone, {}};
-        if (const auto inserted = m_tables->entries.insert(transaction, *deleted); !inserted)
+        if (const auto inserted = m_context->entries.insert(transaction, *deleted); !inserted)
             return inserted.error();
     }
-    IntentWriter writer(*m_tables);
-    const auto unfinished = writer.unfinished(id);
-    if (!unfinished)
-        return unfinished.error();
-    Intent intent{fields, deleted->fields, serverVersion(*deleted)};
-    intent.takesBack = true;
-    const auto written = writer.write(transaction, *deleted, intent, *unfinished);
+    MutationWriter writer(*m_context);
+    const auto pending = writer.pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    Mutation mutation{fields, deleted->fields, serverVersion(*deleted)};
+    mutation.isUndo = true;
+    const auto written = writer.write(transaction, *deleted, mutation, *pending);
     return written ? Result<bool>(true) : Result<bool>(written.error());
 }
 
 /// Counts \p entry as read and returns true if it is a duplicate. The nth row with the same content is a
 /// duplicate if the account has at least n entries with that content.
-Result<bool> ImportWriter::isKnown(const ImportedEntry &entry)
+Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
 {
     const EntryFields &fields = entry.fields;
     const Instant at = fields.recordedAt.instant;
-    const qint64 met = meet(fields);
+    const qint64 occurrence = countOccurrence(fields);
     // Many entries of one millisecond stand among those of the next ones. An entry that was edited counts as
     // what it was, too; but not as the change that was given up and shall come back.
-    const auto givenUp = entry.changedVersion ? std::optional(HistoryReason::Discarded) : std::nullopt;
-    const auto here = selectOnly(
-        *m_tables->connection,
+    const auto excludedReason = entry.baseVersion ? std::optional(RevisionReason::Discarded) : std::nullopt;
+    const auto matches = selectOne(
+        *m_context->connection,
         QStringLiteral(
             "SELECT (SELECT count(*) FROM entries WHERE position BETWEEN @at * 32768 "
             "AND (@at + 32) * 32768 AND recorded_at = @at AND account_id = @account AND deleted = 0 "
@@ -229,8 +237,8 @@ Result<bool> ImportWriter::isKnown(const ImportedEntry &entry)
             "AND past.category = @category AND past.note = @note AND now.deleted = 0 "
             "AND past.reason IS NOT @givenUp "
             "AND (now.recorded_at, now.value, now.category, now.note) <> (@at, @value, @category, @note))"),
-        readNumber, at, m_tables->account.id, fields.value, fields.category, fields.note, givenUp);
-    return here ? Result<bool>(*here >= met) : Result<bool>(here.error());
+        readNumber, at, m_context->account.id, fields.value, fields.category, fields.note, excludedReason);
+    return matches ? Result<bool>(*matches >= occurrence) : Result<bool>(matches.error());
 }
 
 } // namespace daybook

@@ -4,18 +4,19 @@
 
 namespace daybook {
 
-using Kind = Verdict::Kind;
+using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
-Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operation, bool isInBatch,
-                               int probeStep, const SyncJournal &journal, Random &random)
+Result<Milliseconds> backoffAfterAttempt(const ClassifiedResponse &response, const OperationId &operation,
+                                         bool isInBatch, int probeStep, const SyncStore &store,
+                                         Random &random)
 {
-    switch (verdict.kind) {
-    case Kind::AccountBlocked: return blockedWait(verdict, probeStep, random);
+    switch (response.kind) {
+    case Kind::Throttled: return throttleBackoff(response, probeStep, random);
     case Kind::InProgress:
-        if (verdict.retryAfter)
-            return blockedWait(*verdict.retryAfter, random);
+        if (response.retryAfter)
+            return retryAfterWithJitter(*response.retryAfter, random);
         break;
     case Kind::Unexpected:
         if (isInBatch) // Another operation may be the cause. The next attempt is a single request.
@@ -25,74 +26,75 @@ Result<Milliseconds> waitAfter(const Verdict &verdict, const OperationId &operat
     case Kind::Unknown: break;
     default: return Milliseconds(0);
     }
-    const auto charged = journal.chargedAttempts(operation);
-    if (!charged)
-        return charged.error();
-    const int step = *charged + 1; // This attempt is not recorded yet.
+    const auto backoffAttempts = store.backoffAttemptCount(operation);
+    if (!backoffAttempts)
+        return backoffAttempts.error();
+    const int step = *backoffAttempts + 1; // This attempt is not recorded yet.
     // An unexpected response often means an outage. Use the probe backoff (at most 5 minutes) instead of
     // the operation backoff (at most 1 hour), so that syncing resumes soon after the outage ends.
-    return verdict.kind == Kind::Unexpected ? probeWait(step, random) : operationWait(step, random);
+    return response.kind == Kind::Unexpected ? probeBackoff(step, random) : operationBackoff(step, random);
 }
 
-bool isConfirmed(const Verdict &verdict)
+bool isAcknowledged(const ClassifiedResponse &response)
 {
-    return verdict.kind == Kind::Confirmed || verdict.kind == Kind::DoneOnServer;
+    return response.kind == Kind::Acknowledged || response.kind == Kind::AlreadyDeleted;
 }
 
-Result<ChangedEntries> record(const Lease &lease, const Verdict &verdict, Milliseconds wait,
-                              SyncJournal &journal)
+Result<ChangedEntries> recordFailedAttempt(const Lease &lease, const ClassifiedResponse &response,
+                                           Milliseconds backoff, SyncStore &store)
 {
-    switch (verdict.kind) {
-    case Kind::Conflict: return journal.recordConflict(lease, verdict.end, verdict.server);
-    case Kind::Refused: return journal.recordRefused(lease, verdict.end);
-    case Kind::AccountBlocked:
+    switch (response.kind) {
+    case Kind::Conflict: return store.recordConflict(lease, response.outcome, response.serverState);
+    case Kind::Rejected: return store.recordRejected(lease, response.outcome);
+    case Kind::Throttled:
     case Kind::InProgress:
     case Kind::ServerError:
     case Kind::Unknown:
-    case Kind::Unexpected: return journal.recordRetry(lease, verdict.end, wait);
-    case Kind::Confirmed:
-    case Kind::DoneOnServer:
-    case Kind::AskReceipt:
-    case Kind::NotExecuted:
-    case Kind::NotJudged:
+    case Kind::Unexpected: return store.recordRetry(lease, response.outcome, backoff);
+    case Kind::Acknowledged:
+    case Kind::AlreadyDeleted:
+    case Kind::ReceiptRequired:
+    case Kind::DependencyFailed:
+    case Kind::BatchRejected:
     case Kind::SessionExpired:
     case Kind::AccountMismatch:
     case Kind::NotReachable:
     case Kind::Aborted: break;
     }
-    return journal.recordUncharged(lease, verdict.end);
+    return store.recordImmediateRetry(lease, response.outcome);
 }
 
 } // namespace
 
-Milliseconds blockedWait(const Verdict &verdict, int probeStep, Random &random)
+Milliseconds throttleBackoff(const ClassifiedResponse &response, int probeStep, Random &random)
 {
-    return verdict.retryAfter ? blockedWait(*verdict.retryAfter, random) : probeWait(probeStep + 1, random);
+    return response.retryAfter ? retryAfterWithJitter(*response.retryAfter, random)
+                               : probeBackoff(probeStep + 1, random);
 }
 
-Result<ChangedEntries> record(QList<EndedAttempt> &attempts, int probeStep, SyncJournal &journal,
-                              Random &random)
+Result<ChangedEntries> recordAttempts(QList<FinishedAttempt> &attempts, int probeStep, SyncStore &store,
+                                      Random &random)
 {
-    return journal.together([&]() -> Result<ChangedEntries> {
-        ChangedEntries all;
-        QList<Confirmation> confirmations;
-        for (auto &[lease, verdict, wait] : attempts) {
-            if (isConfirmed(verdict)) {
-                confirmations.append({lease, verdict.end, *verdict.server});
+    return store.inTransaction([&]() -> Result<ChangedEntries> {
+        ChangedEntries allChanged;
+        QList<Acknowledgment> acknowledgments;
+        for (auto &[lease, response, backoff] : attempts) {
+            if (isAcknowledged(response)) {
+                acknowledgments.append({lease, response.outcome, *response.serverState});
                 continue;
             }
-            const auto found =
-                waitAfter(verdict, lease.operation.id, attempts.size() > 1, probeStep, journal, random);
-            if (!found)
-                return found.error();
-            wait = *found;
-            const auto changed = record(lease, verdict, wait, journal);
+            const auto delay = backoffAfterAttempt(response, lease.operation.id, attempts.size() > 1,
+                                                   probeStep, store, random);
+            if (!delay)
+                return delay.error();
+            backoff = *delay;
+            const auto changed = recordFailedAttempt(lease, response, backoff, store);
             if (!changed)
                 return changed;
-            all += *changed;
+            allChanged += *changed;
         }
-        const auto confirmed = journal.recordConfirmed(confirmations);
-        return confirmed ? all + *confirmed : confirmed;
+        const auto acknowledged = store.recordAcknowledged(acknowledgments);
+        return acknowledged ? allChanged + *acknowledged : acknowledged;
     });
 }
 

@@ -7,20 +7,20 @@
 namespace daybook {
 
 /// What came of an attempt.
-struct EndedAttempt
+struct FinishedAttempt
 {
     Lease lease;
-    Verdict verdict;
+    ClassifiedResponse response;
     /// How long the operation (and where the account is blocked, all of it) waits; zero where it does not.
-    Milliseconds wait = {};
+    Milliseconds backoff = {};
 };
 
 /// How long the account waits after it was told to.
-Milliseconds blockedWait(const Verdict &verdict, int probeStep, Random &random);
+Milliseconds throttleBackoff(const ClassifiedResponse &response, int probeStep, Random &random);
 
 /// Decides how long each waits and writes down all of them, in one transaction. \p probeStep is that of the
 /// account, which paces a block without a time.
-Result<ChangedEntries> record(QList<EndedAttempt> &attempts, int probeStep, SyncJournal &journal,
-                              Random &random);
+Result<ChangedEntries> recordAttempts(QList<FinishedAttempt> &attempts, int probeStep, SyncStore &store,
+                                      Random &random);
 
 } // namespace daybook

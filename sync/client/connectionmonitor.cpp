@@ -9,64 +9,70 @@ namespace daybook {
 namespace {
 
 /// What a measurement may be off is no news.
-constexpr Milliseconds clockPrecision = std::chrono::seconds(1);
+constexpr Milliseconds clockOffsetTolerance = std::chrono::seconds(1);
 
 } // namespace
 
-bool ServerContact::note(const Verdict &verdict, const TransportReply &reply, Instant sentAt, Instant now,
-                         About about)
+bool ConnectionMonitor::recordResponse(const ClassifiedResponse &response, const TransportReply &reply,
+                                       Instant sentAt, Instant now, Direction direction)
 {
-    const bool isAnswer = speaksProtocol(reply) && verdict.kind != Verdict::Kind::Unexpected;
-    m_answeredSinceEmpty |= isAnswer;
-    m_facts.connection = isAnswer                                      ? SyncFacts::Connection::Online
-                         : verdict.kind == Verdict::Kind::NotReachable ? SyncFacts::Connection::NotReachable
-                                                                       : SyncFacts::Connection::NotResponding;
-    m_facts.untrusted = reply.untrusted;
-    const bool isError = !verdict.end.errorCode.isEmpty();
-    if (isError || about == About::Operations || !m_isOperationsError) {
-        m_facts.lastErrorCode = verdict.end.errorCode;
-        m_facts.lastErrorDetail = verdict.end.errorDetail;
-        m_isOperationsError = isError && about == About::Operations;
+    const bool isServerResponse =
+        hasProtocolHeader(reply) && response.kind != ClassifiedResponse::Kind::Unexpected;
+    m_hasResponseSinceEmptyQueue |= isServerResponse;
+    m_status.connection = isServerResponse ? ServiceStatus::Connection::Online
+                          : response.kind == ClassifiedResponse::Kind::NotReachable
+                              ? ServiceStatus::Connection::NotReachable
+                              : ServiceStatus::Connection::NotResponding;
+    m_status.untrustedCertificate = reply.untrustedCertificate;
+    const bool isError = !response.outcome.errorCode.isEmpty();
+    if (isError || direction == Direction::Push || !m_isPushError) {
+        m_status.lastErrorCode = response.outcome.errorCode;
+        m_status.lastErrorDetail = response.outcome.errorDetail;
+        m_isPushError = isError && direction == Direction::Push;
     }
-    const auto difference = isAnswer ? clockDifference(reply, sentAt, now) : std::nullopt;
-    const auto &known = m_facts.clockDifference;
-    if (difference && (!known || std::chrono::abs(*difference - *known) > clockPrecision))
-        m_facts.clockDifference = difference;
-    return isAnswer;
+    const auto offset = isServerResponse ? clockOffset(reply, sentAt, now) : std::nullopt;
+    const auto &previous = m_status.clockOffset;
+    if (offset && (!previous || std::chrono::abs(*offset - *previous) > clockOffsetTolerance))
+        m_status.clockOffset = offset;
+    return isServerResponse;
 }
 
-void ServerContact::note(const SessionAnswer &answer)
+void ConnectionMonitor::recordTokenResult(const TokenResult &result)
 {
-    switch (answer.kind) {
-    case SessionAnswer::Kind::NotReachable: m_facts.connection = SyncFacts::Connection::NotReachable; break;
-    case SessionAnswer::Kind::Unavailable: m_facts.connection = SyncFacts::Connection::NotResponding; break;
+    switch (result.kind) {
+    case TokenResult::Kind::NotReachable:
+        m_status.connection = ServiceStatus::Connection::NotReachable;
+        break;
+    case TokenResult::Kind::Unavailable:
+        m_status.connection = ServiceStatus::Connection::NotResponding;
+        break;
     default: return;
     }
-    m_facts.untrusted = answer.untrusted;
-    m_facts.lastErrorCode = answer.error.code;
-    m_facts.lastErrorDetail = answer.error.detail;
+    m_status.untrustedCertificate = result.untrustedCertificate;
+    m_status.lastErrorCode = result.error.code;
+    m_status.lastErrorDetail = result.error.detail;
 }
 
-void ServerContact::noteEmptyQueue(Instant now)
+void ConnectionMonitor::recordEmptyQueue(Instant now)
 {
-    if (std::exchange(m_answeredSinceEmpty, false))
-        m_facts.lastSyncedAt = now;
+    if (std::exchange(m_hasResponseSinceEmptyQueue, false))
+        m_status.lastSyncedAt = now;
 }
 
-SyncFacts ServerContact::facts(SyncPhase phase) const
+ServiceStatus ConnectionMonitor::status(SyncPhase phase) const
 {
-    SyncFacts facts = m_facts;
+    ServiceStatus status = m_status;
     switch (phase) {
-    case SyncPhase::SignInNeeded: facts.connection = SyncFacts::Connection::SignInNeeded; break;
+    case SyncPhase::SignInNeeded: status.connection = ServiceStatus::Connection::SignInNeeded; break;
     case SyncPhase::Paused: // what was under way then may have ended well
-        facts.lastErrorCode = info(ProblemCode::AccountMismatch).name;
-        facts.connection = SyncFacts::Connection::Paused;
+        status.lastErrorCode = problemInfo(ProblemCode::AccountMismatch).name;
+        status.connection = ServiceStatus::Connection::Paused;
         break;
-    case SyncPhase::StoreFailed: facts.connection = SyncFacts::Connection::Paused; break;
-    case SyncPhase::WorkingOffline: facts.connection = SyncFacts::Connection::WorkingOffline; break;
+    case SyncPhase::StoreFailed: status.connection = ServiceStatus::Connection::Paused; break;
+    case SyncPhase::WorkingOffline: status.connection = ServiceStatus::Connection::WorkingOffline; break;
     default: break;
     }
-    return facts;
+    return status;
 }
 
 } // namespace daybook

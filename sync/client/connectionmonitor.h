@@ -9,26 +9,26 @@ namespace daybook {
 
 /// How it stands with the server, as the latest exchanges showed it. Knows no clock; what time it is, is
 /// handed in.
-class ServerContact
+class ConnectionMonitor
 {
 public:
-    enum class About { Operations, Changes };
+    enum class Direction { Push, Pull };
 
     /// An exchange ended. Whether this server answered it. What was wrong with an operation is told until the
     /// next one goes well, however well reading does.
-    bool note(const Verdict &verdict, const TransportReply &reply, Instant sentAt, Instant now,
-              About about = About::Operations);
-    void note(const SessionAnswer &answer);
+    bool recordResponse(const ClassifiedResponse &response, const TransportReply &reply, Instant sentAt,
+                        Instant now, Direction direction = Direction::Push);
+    void recordTokenResult(const TokenResult &result);
     /// Nothing waits or is under way any more: all is synced, provided the server has answered since.
-    void noteEmptyQueue(Instant now);
+    void recordEmptyQueue(Instant now);
 
     /// Without what the worker itself is about to do.
-    SyncFacts facts(SyncPhase phase) const;
+    ServiceStatus status(SyncPhase phase) const;
 
 private:
-    SyncFacts m_facts;
-    bool m_answeredSinceEmpty = false;
-    bool m_isOperationsError = false; ///< what m_facts tells of an error
+    ServiceStatus m_status;
+    bool m_hasResponseSinceEmptyQueue = false;
+    bool m_isPushError = false; ///< what m_facts tells of an error
 };
 
 } // namespace daybook

@@ -17,7 +17,7 @@ public:
     /// Creates the lock file and removes the lock files of dead processes.
     explicit LeaseOwner(const QString &databasePath);
 
-    /// Returns the unique name to pass to SyncJournal::open().
+    /// Returns the unique name to pass to SyncStore::open().
     QString name() const { return m_name; }
 
     /// Returns true if \p owner, as stored in a lease, held a lock file and no longer does.

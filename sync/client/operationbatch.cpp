@@ -9,76 +9,83 @@
 
 namespace daybook {
 
-using Kind = Verdict::Kind;
+using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
 // The longest note and category, each character of them escaped, and what stands around them.
-constexpr qint64 largestOperation = 16 * 1024;
-static_assert(operationsPerRequest <= maximumBatchOperations);
-static_assert(operationsPerRequest * largestOperation <= maximumBatchBytes);
+constexpr qint64 maxEncodedOperationBytes = 16 * 1024;
+static_assert(maxOperationsPerRequest <= maximumBatchOperations);
+static_assert(maxOperationsPerRequest * maxEncodedOperationBytes <= maximumBatchBytes);
 
-BatchOperation elementOf(const Lease &lease, const TransportRequest &alone)
+BatchOperation toBatchOperation(const Lease &lease, const TransportRequest &singleRequest)
 {
-    return {lease.operation.id.toString(), alone.method, alone.url.path(QUrl::FullyEncoded).toLatin1(),
-            alone.header("If-Match"), alone.body};
+    return {lease.operation.id.toString(), singleRequest.method,
+            singleRequest.url.path(QUrl::FullyEncoded).toLatin1(), singleRequest.header("If-Match"),
+            singleRequest.body};
 }
 
 /// What the frame says about all of them belongs to each.
-TransportReply replyOf(const BatchResult &result, const TransportReply &frame)
+TransportReply toTransportReply(const BatchResult &result, const TransportReply &batchReply)
 {
     TransportReply reply;
-    reply.end = TransportReply::End::Complete;
+    reply.completion = TransportReply::Completion::Complete;
     reply.status = result.status;
     reply.headers = result.headers;
     reply.body = result.body;
     for (const char *name : {header::protocol, "Date"})
-        if (const auto value = frame.header(name); value && !reply.header(name))
+        if (const auto value = batchReply.header(name); value && !reply.header(name))
             reply.headers.emplaceBack(name, *value);
     return reply;
 }
 
 /// What needs another question is asked alone as well.
-Verdict notJudged(Verdict verdict)
+ClassifiedResponse asBatchRejected(ClassifiedResponse response)
 {
-    verdict.kind = Kind::NotJudged;
-    verdict.end.result = AttemptResult::NotNow;
-    verdict.end.charged = false;
-    return verdict;
+    response.kind = Kind::BatchRejected;
+    response.outcome.result = AttemptResult::Deferred;
+    response.outcome.countsTowardBackoff = false;
+    return response;
 }
 
 } // namespace
 
-TransportRequest requestFor(const Account &account, const QList<Lease> &leases, const QString &accessToken)
+TransportRequest buildPushRequest(const Account &account, const QList<Lease> &leases,
+                                  const QString &accessToken)
 {
     if (leases.size() == 1)
         return operationRequest(account, leases.first().operation, accessToken);
     std::vector<BatchOperation> operations;
     for (const Lease &lease : leases)
-        operations.push_back(elementOf(lease, operationRequest(account, lease.operation, accessToken)));
+        operations.push_back(
+            toBatchOperation(lease, operationRequest(account, lease.operation, accessToken)));
     return batchRequest(account, encodeBatch(operations), accessToken);
 }
 
-QList<Verdict> classify(const QList<Lease> &leases, const TransportReply &reply, Instant now)
+QList<ClassifiedResponse> classifyPushResponse(const QList<Lease> &leases, const TransportReply &reply,
+                                               Instant now)
 {
     if (leases.size() == 1)
-        return {classify(leases.first().operation, reply, now)};
-    const bool isAnswer =
-        reply.end == TransportReply::End::Complete && reply.status == 200 && speaksProtocol(reply);
-    const auto results = isAnswer ? decodeBatchResults(reply.body) : std::nullopt;
+        return {classifyResponse(leases.first().operation, reply, now)};
+    const bool isServerResponse = reply.completion == TransportReply::Completion::Complete &&
+                                  reply.status == 200 && hasProtocolHeader(reply);
+    const auto results = isServerResponse ? decodeBatchResults(reply.body) : std::nullopt;
     if (!results) {
-        const Verdict whole = classifyFailure(reply, now);
-        return QList<Verdict>(leases.size(), whole.kind == Kind::Refused ? notJudged(whole) : whole);
+        const ClassifiedResponse batchResponse = classifyFailure(reply, now);
+        return QList<ClassifiedResponse>(leases.size(), batchResponse.kind == Kind::Rejected
+                                                            ? asBatchRejected(batchResponse)
+                                                            : batchResponse);
     }
     QHash<QString, TransportReply> replies;
     for (const BatchResult &result : *results)
-        replies.insert(result.operationId, replyOf(result, reply));
-    QList<Verdict> verdicts;
+        replies.insert(result.operationId, toTransportReply(result, reply));
+    QList<ClassifiedResponse> responses;
     for (const Lease &lease : leases) {
-        const Verdict verdict = classify(lease.operation, replies.value(lease.operation.id.toString()), now);
-        verdicts.append(verdict.kind == Kind::AskReceipt ? notJudged(verdict) : verdict);
+        const ClassifiedResponse response =
+            classifyResponse(lease.operation, replies.value(lease.operation.id.toString()), now);
+        responses.append(response.kind == Kind::ReceiptRequired ? asBatchRejected(response) : response);
     }
-    return verdicts;
+    return responses;
 }
 
 } // namespace daybook

@@ -10,21 +10,21 @@ namespace daybook {
 
 namespace {
 
-using Kind = Verdict::Kind;
+using Kind = ClassifiedResponse::Kind;
 
 /// A page was overtaken by an answer, or by another program, and the next one may be as well.
-constexpr Milliseconds outdatedRest = std::chrono::seconds(1);
+constexpr Milliseconds stalePageRetryDelay = std::chrono::seconds(1);
 
-std::optional<ChangePage> pageIn(const TransportReply &reply)
+std::optional<ChangePage> parseChangePage(const TransportReply &reply)
 {
-    const bool isSuccess = reply.end == TransportReply::End::Complete && reply.status == 200;
-    auto page = isSuccess && speaksProtocol(reply) ? decodeChangePage(reply.body) : std::nullopt;
-    const bool leadsNowhere =
+    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
+    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(reply.body) : std::nullopt;
+    const bool makesNoProgress =
         page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
-    return leadsNowhere ? std::nullopt : page;
+    return makesNoProgress ? std::nullopt : page;
 }
 
-QList<RemoteEntry> entriesIn(const ChangePage &page)
+QList<RemoteEntry> toRemoteEntries(const ChangePage &page)
 {
     QList<RemoteEntry> entries;
     for (const auto &[entry, deleted] : page.changes)
@@ -33,129 +33,135 @@ QList<RemoteEntry> entriesIn(const ChangePage &page)
 }
 
 /// A gateway that tires of waiting speaks as one whose server is away, but does not say for how long.
-bool isUnanswered(const Verdict &verdict, const TransportReply &reply)
+bool isDroppedLongPoll(const ClassifiedResponse &response, const TransportReply &reply)
 {
-    const Kind kind = verdict.kind;
+    const Kind kind = response.kind;
     return kind == Kind::Unknown || kind == Kind::Unexpected || kind == Kind::ServerError ||
-           (kind == Kind::AccountBlocked && !speaksProtocol(reply) && !verdict.retryAfter);
+           (kind == Kind::Throttled && !hasProtocolHeader(reply) && !response.retryAfter);
 }
 
 } // namespace
 
-Pull::Pull(SyncJournal &journal, Transport &transport, const Clock &clock, std::chrono::seconds hold,
-           Handler handler)
-    : m_journal(journal),
+Puller::Puller(SyncStore &store, Transport &transport, const Clock &clock,
+               std::chrono::seconds longPollTimeout, Handler handler)
+    : m_store(store),
       m_transport(transport),
       m_clock(clock),
-      m_hold(hold),
+      m_longPollTimeout(longPollTimeout),
       m_handler(std::move(handler)),
-      m_waitsSince(clock.steady())
+      m_caughtUpAt(clock.steady())
 {
 }
 
-Result<void> Pull::ask(const QString &accessToken)
+Result<void> Puller::fetch(const QString &accessToken)
 {
-    if (dueIn() != Milliseconds(0))
+    if (timeUntilDue() != Milliseconds(0))
         return {};
-    const auto place = m_journal.pullPlace();
-    if (!place)
-        return place.error();
-    m_isHeld = !m_isBehind && m_hold.count() > 0;
-    m_askedAt = m_clock.steady();
-    const PullEnd asked{{}, {}, m_clock.now(), accessToken, ChangedEntries()};
-    const auto wait = m_isHeld ? m_hold : std::chrono::seconds(0);
+    const auto checkpoint = m_store.pullCheckpoint();
+    if (!checkpoint)
+        return checkpoint.error();
+    m_isLongPoll = !m_isCatchingUp && m_longPollTimeout.count() > 0;
+    m_requestStartedAt = m_clock.steady();
+    const PullOutcome pending{{}, {}, m_clock.now(), accessToken, ChangedEntries()};
+    const auto timeout = m_isLongPoll ? m_longPollTimeout : std::chrono::seconds(0);
     m_call = m_transport.sendForAccount(
-        changesRequest(m_journal.account(), place->cursor, wait, accessToken),
-        [this, place = *place, asked](const TransportReply &reply) { answered(place, asked, reply); });
+        changesRequest(m_store.account(), checkpoint->cursor, timeout, accessToken),
+        [this, checkpoint = *checkpoint, pending](const TransportReply &reply) {
+            handleReply(checkpoint, pending, reply);
+        });
     return {};
 }
 
-void Pull::startAnew()
+void Puller::restart()
 {
     abort();
-    m_isBehind = true;
+    m_isCatchingUp = true;
     m_dueAt = {};
 }
 
-bool Pull::isOverdue() const { return !m_waitsSince || m_clock.steady() - *m_waitsSince >= interval; }
+bool Puller::isOverdue() const { return !m_caughtUpAt || m_clock.steady() - *m_caughtUpAt >= pollInterval; }
 
-std::optional<Milliseconds> Pull::dueIn() const
+std::optional<Milliseconds> Puller::timeUntilDue() const
 {
     if (m_call)
         return std::nullopt;
     return std::max(m_dueAt - m_clock.steady(), Milliseconds(0));
 }
 
-void Pull::answered(const PullPlace &place, const PullEnd &asked, const TransportReply &reply)
+void Puller::handleReply(const PullCheckpoint &checkpoint, const PullOutcome &pending,
+                         const TransportReply &reply)
 {
-    const auto ended = std::move(m_call); // destroying it may destroy what called this
-    PullEnd end = asked;
-    end.reply = reply;
-    end.changed = take(place, reply, end.verdict);
-    if (m_isHeld)
-        end.sentAt = m_clock.now();
+    const auto finishedCall = std::move(m_call); // destroying it may destroy what called this
+    PullOutcome outcome = pending;
+    outcome.reply = reply;
+    outcome.changed = processReply(checkpoint, reply, outcome.response);
+    if (m_isLongPoll)
+        outcome.sentAt = m_clock.now();
     // A connection on which nothing happens may be cut by anybody: that says nothing about the server.
-    if (m_isHeld && isUnanswered(end.verdict, reply)) {
-        m_mayHoldAt = m_askedAt + m_hold;
-        startAnew();
-        if (ask(asked.accessToken))
+    if (m_isLongPoll && isDroppedLongPoll(outcome.response, reply)) {
+        m_nextLongPollAt = m_requestStartedAt + m_longPollTimeout;
+        restart();
+        if (fetch(pending.accessToken))
             return;
     }
-    m_handler(end);
+    m_handler(outcome);
 }
 
-Result<ChangedEntries> Pull::take(const PullPlace &place, const TransportReply &reply, Verdict &verdict)
+Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
+                                            ClassifiedResponse &response)
 {
-    const std::optional<ChangePage> page = pageIn(reply);
+    const std::optional<ChangePage> page = parseChangePage(reply);
     if (!page) {
-        verdict = classifyFailure(reply, m_clock.now());
-        return verdict.kind == Kind::Refused ? refused(place, verdict) : ChangedEntries();
+        response = classifyFailure(reply, m_clock.now());
+        return response.kind == Kind::Rejected ? handleRejection(checkpoint, response) : ChangedEntries();
     }
-    verdict.kind = Kind::Confirmed;
-    const QList<RemoteEntry> entries = entriesIn(*page);
-    if (!m_isBehind && entries.isEmpty()) {
-        caughtUp(false);
+    response.kind = Kind::Acknowledged;
+    const QList<RemoteEntry> entries = toRemoteEntries(*page);
+    if (!m_isCatchingUp && entries.isEmpty()) {
+        markCaughtUp(false);
         return ChangedEntries();
     }
-    m_isBehind = true;
-    const auto pulled = m_journal.takeChanges(place, entries, page->nextCursor, !page->hasMore);
+    m_isCatchingUp = true;
+    const auto pulled = m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore);
     if (!pulled)
         return pulled.error();
-    if (!pulled->isTaken && m_hold.count() > 0) // else somebody waits until all is here
-        m_dueAt = m_clock.steady() + outdatedRest;
-    m_received += entries.size();
+    if (!pulled->isApplied && m_longPollTimeout.count() > 0) // else somebody waits until all is here
+        m_dueAt = m_clock.steady() + stalePageRetryDelay;
+    m_receivedCount += entries.size();
     if (pulled->isUpToDate)
-        caughtUp(true);
+        markCaughtUp(true);
     return pulled->changed;
 }
 
 /// A server that does not know where the account stands was restored; any other refusal is not about that.
-Result<ChangedEntries> Pull::refused(const PullPlace &place, const Verdict &verdict)
+Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
+                                               const ClassifiedResponse &response)
 {
-    const QString &code = verdict.end.errorCode;
-    const bool isLost =
-        code == info(ProblemCode::CursorExpired).name || code == info(ProblemCode::InvalidCursor).name;
-    if (!isLost || place.cursor.isEmpty()) {
-        m_dueAt = m_clock.steady() + interval;
+    const QString &code = response.outcome.errorCode;
+    const bool isCursorInvalid = code == problemInfo(ProblemCode::CursorExpired).name ||
+                                 code == problemInfo(ProblemCode::InvalidCursor).name;
+    if (!isCursorInvalid || checkpoint.cursor.isEmpty()) {
+        m_dueAt = m_clock.steady() + pollInterval;
         return ChangedEntries();
     }
     qCWarning(lcSync) << "the server's database is another one: all is read again";
-    startAnew();
-    const auto started = m_journal.startOver(place);
+    restart();
+    const auto started = m_store.beginFullResync(checkpoint);
     return started ? Result<ChangedEntries>(ChangedEntries()) : Result<ChangedEntries>(started.error());
 }
 
 /// An answer that came early and empty, as from a server about to end, or was cut is not asked for again
 /// before its time.
-void Pull::caughtUp(bool isNews)
+void Puller::markCaughtUp(bool hadChanges)
 {
-    m_isBehind = false;
-    m_received = 0;
-    m_waitsSince = m_clock.steady();
-    if (m_hold.count() == 0)
-        m_dueAt = *m_waitsSince + interval;
+    m_isCatchingUp = false;
+    m_receivedCount = 0;
+    m_caughtUpAt = m_clock.steady();
+    if (m_longPollTimeout.count() == 0)
+        m_dueAt = *m_caughtUpAt + pollInterval;
     else
-        m_dueAt = isNews ? std::max(*m_waitsSince, m_mayHoldAt) : m_askedAt + m_hold;
+        m_dueAt =
+            hadChanges ? std::max(*m_caughtUpAt, m_nextLongPollAt) : m_requestStartedAt + m_longPollTimeout;
 }
 
 } // namespace daybook

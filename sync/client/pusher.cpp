@@ -11,142 +11,146 @@ namespace {
 
 /// Returns \p verdict as Unexpected if it is a gateway's 5xx response without Retry-After. The content of the
 /// request may have caused such a response, so it must not block the account.
-Verdict withoutGatewayBlock(Verdict verdict)
+ClassifiedResponse withoutGatewayThrottling(ClassifiedResponse response)
 {
-    if (verdict.kind == Verdict::Kind::AccountBlocked && !verdict.retryAfter &&
-        verdict.end.httpStatus >= 500 && verdict.end.errorCode == clientcode::unexpectedReply)
-        verdict.kind = Verdict::Kind::Unexpected;
-    return verdict;
+    if (response.kind == ClassifiedResponse::Kind::Throttled && !response.retryAfter &&
+        response.outcome.httpStatus >= 500 && response.outcome.errorCode == clientcode::unexpectedReply)
+        response.kind = ClassifiedResponse::Kind::Unexpected;
+    return response;
 }
 
 } // namespace
 
 // One attempt is at most two exchanges, the operation and its receipt; its lease outlives both.
-static_assert(leaseLength > 2 * exchangeDeadline);
+static_assert(leaseDuration > 2 * requestTimeout);
 
-Push::Push(SyncJournal &journal, Transport &transport, const SyncPass &pass, const Clock &clock,
-           Random &random, Handler handler)
-    : m_journal(journal),
+Pusher::Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &stateMachine,
+               const Clock &clock, Random &random, Handler handler)
+    : m_store(store),
       m_transport(transport),
-      m_pass(pass),
+      m_stateMachine(stateMachine),
       m_clock(clock),
       m_random(random),
       m_handler(std::move(handler)),
-      m_dispatcher(transport)
+      m_requestPool(transport)
 {
 }
 
-PushStart Push::start(const QString &accessToken, AttemptTrigger trigger)
+PushStartResult Pusher::start(const QString &accessToken, AttemptTrigger trigger)
 {
     m_trigger = trigger;
-    PushStart started;
-    bool asksForMany = isLong();
-    for (int lanes = freeLanes(); lanes > 0;) {
+    PushStartResult result;
+    bool leaseAsBatch = isBatchingEnabled();
+    for (int slotCount = freeSlots(); slotCount > 0;) {
         const auto leased =
-            asksForMany ? m_journal.leaseBatch(m_batchSize, m_trigger) : m_journal.lease(lanes, m_trigger);
+            leaseAsBatch ? m_store.leaseBatch(m_batchSize, m_trigger) : m_store.lease(slotCount, m_trigger);
         if (!leased) {
-            started.error = leased.error();
+            result.error = leased.error();
             break;
         }
-        started.changed += leased->changed;
-        started.hasLeased |= !leased->leases.isEmpty();
-        const bool isAll = leased->leases.size() <= lanes;
-        lanes -= sendOver(lanes, leased->leases, accessToken);
-        if (isAll && !std::exchange(asksForMany, false))
+        result.changed += leased->changed;
+        result.hasLeased |= !leased->leases.isEmpty();
+        const bool fitsInSlots = leased->leases.size() <= slotCount;
+        slotCount -= distribute(slotCount, leased->leases, accessToken);
+        if (fitsInSlots && !std::exchange(leaseAsBatch, false))
             break;
     }
-    return started;
+    return result;
 }
 
 /// Few operations go side by side, each in a request of its own; what would have to wait for them goes
 /// together. How many lanes that takes.
-int Push::sendOver(int lanes, const QList<Lease> &leases, const QString &accessToken)
+int Pusher::distribute(int slotCount, const QList<Lease> &leases, const QString &accessToken)
 {
-    if (leases.size() > lanes) {
-        send(leases, accessToken);
+    if (leases.size() > slotCount) {
+        sendRequest(leases, accessToken);
         return 1;
     }
     for (const Lease &lease : leases)
-        send({lease}, accessToken);
+        sendRequest({lease}, accessToken);
     return static_cast<int>(leases.size());
 }
 
-void Push::send(const QList<Lease> &leases, const QString &accessToken)
+void Pusher::sendRequest(const QList<Lease> &leases, const QString &accessToken)
 {
     QList<OperationId> operations;
     for (const Lease &lease : leases)
         operations.append(lease.operation.id);
-    m_dispatcher.send(operations, requestFor(m_journal.account(), leases, accessToken),
-                      [this, flight = Flight{leases, accessToken, m_clock.now()}](
-                          const TransportReply &reply) { answered(flight, reply); });
+    m_requestPool.send(operations, buildPushRequest(m_store.account(), leases, accessToken),
+                       [this, request = InFlightRequest{leases, accessToken, m_clock.now()}](
+                           const TransportReply &reply) { handleReply(request, reply); });
 }
 
-void Push::answered(const Flight &flight, const TransportReply &reply)
+void Pusher::handleReply(const InFlightRequest &request, const TransportReply &reply)
 {
-    crashPoint(CrashPoint::ReplyReceived);
-    const QList<Verdict> verdicts = classify(flight.leases, reply, m_clock.now());
-    if (verdicts.first().kind != Verdict::Kind::AskReceipt)
-        return settle(flight, verdicts, reply);
-    const OperationId &operation = flight.leases.first().operation.id;
-    m_dispatcher.send({operation}, receiptRequest(m_journal.account(), operation, flight.accessToken),
-                      [this, asking = Flight{flight.leases, flight.accessToken, m_clock.now()}](
-                          const TransportReply &answer) { receiptRead(asking, answer); });
+    failpoint(Failpoint::ReplyReceived);
+    const QList<ClassifiedResponse> responses = classifyPushResponse(request.leases, reply, m_clock.now());
+    if (responses.first().kind != ClassifiedResponse::Kind::ReceiptRequired)
+        return commitResults(request, responses, reply);
+    const OperationId &operation = request.leases.first().operation.id;
+    m_requestPool.send(
+        {operation}, receiptRequest(m_store.account(), operation, request.accessToken),
+        [this, receipt = InFlightRequest{request.leases, request.accessToken, m_clock.now()}](
+            const TransportReply &receiptReply) { handleReceiptReply(receipt, receiptReply); });
 }
 
-void Push::receiptRead(const Flight &flight, const TransportReply &reply)
+void Pusher::handleReceiptReply(const InFlightRequest &request, const TransportReply &reply)
 {
-    Verdict verdict = classifyReceipt(flight.leases.first().operation, reply, m_clock.now());
+    ClassifiedResponse response = classifyReceipt(request.leases.first().operation, reply, m_clock.now());
     // The operation was executed; that its receipt is gone is no verdict on it.
-    if (verdict.kind == Verdict::Kind::Refused)
-        verdict.kind = Verdict::Kind::ServerError;
-    settle(flight, {verdict}, reply);
+    if (response.kind == ClassifiedResponse::Kind::Rejected)
+        response.kind = ClassifiedResponse::Kind::ServerError;
+    commitResults(request, {response}, reply);
 }
 
 /// A long queue that the server takes as it comes.
-bool Push::isFlowing(const QList<Verdict> &verdicts) const
+bool Pusher::isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses) const
 {
-    return isLong() && verdicts.size() > 1 &&
-           std::all_of(verdicts.begin(), verdicts.end(),
-                       [](const Verdict &verdict) { return verdict.kind == Verdict::Kind::Confirmed; });
+    return isBatchingEnabled() && responses.size() > 1 &&
+           std::all_of(responses.begin(), responses.end(), [](const ClassifiedResponse &response) {
+               return response.kind == ClassifiedResponse::Kind::Acknowledged;
+           });
 }
 
 /// Where writing fails nothing is lost: the rows stay `sending`, their leases end, and the server replays.
 /// While the queue flows, what goes next is leased in the same transaction: half as often waits the disk.
-void Push::settle(const Flight &flight, const QList<Verdict> &verdicts, const TransportReply &reply)
+void Pusher::commitResults(const InFlightRequest &request, const QList<ClassifiedResponse> &responses,
+                           const TransportReply &reply)
 {
-    QList<EndedAttempt> attempts;
-    for (qsizetype i = 0; i < verdicts.size(); ++i)
-        attempts.append({flight.leases[i], withoutGatewayBlock(verdicts[i])});
-    QList<Lease> next;
-    const auto changed = m_journal.together([&]() -> Result<ChangedEntries> {
-        const auto ended = record(attempts, m_pass.waits().probeStep, m_journal, m_random);
-        if (!ended || !isFlowing(verdicts))
-            return ended;
-        const auto leased = m_journal.leaseBatch(m_batchSize, m_trigger);
+    QList<FinishedAttempt> attempts;
+    for (qsizetype i = 0; i < responses.size(); ++i)
+        attempts.append({request.leases[i], withoutGatewayThrottling(responses[i])});
+    QList<Lease> nextLeases;
+    const auto changed = m_store.inTransaction([&]() -> Result<ChangedEntries> {
+        const auto recorded =
+            recordAttempts(attempts, m_stateMachine.backoffState().probeStep, m_store, m_random);
+        if (!recorded || !isBatchFullyAcknowledged(responses))
+            return recorded;
+        const auto leased = m_store.leaseBatch(m_batchSize, m_trigger);
         if (!leased)
             return leased.error();
-        next = leased->leases;
-        return *ended + leased->changed;
+        nextLeases = leased->leases;
+        return *recorded + leased->changed;
     });
     if (changed) {
-        sendOver(freeLanes(), next, flight.accessToken);
-        fitBatches(verdicts, reply);
+        distribute(freeSlots(), nextLeases, request.accessToken);
+        adjustBatchSize(responses, reply);
     } else {
         attempts.clear();
     }
-    m_handler({attempts, reply, flight.sentAt, flight.accessToken, changed});
+    m_handler({attempts, reply, request.sentAt, request.accessToken, changed});
 }
 
 /// Only a request of its own judges an operation, so a batch that was refused as such is halved; so is one
 /// that may have taken a slow line longer than a request has. More go again once as many have got through.
-void Push::fitBatches(const QList<Verdict> &verdicts, const TransportReply &reply)
+void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply)
 {
-    const int size = static_cast<int>(verdicts.size());
-    const bool isTooSlow = reply.status == 408 || reply.end == TransportReply::End::NoReply;
-    if (verdicts.first().kind == Verdict::Kind::NotJudged || (isTooSlow && size > 1))
+    const int size = static_cast<int>(responses.size());
+    const bool timedOut = reply.status == 408 || reply.completion == TransportReply::Completion::NoReply;
+    if (responses.first().kind == ClassifiedResponse::Kind::BatchRejected || (timedOut && size > 1))
         m_batchSize = std::clamp(size / 2, 1, m_batchSize);
     else if (reply.status / 100 == 2 && size >= m_batchSize)
-        m_batchSize = std::min(2 * m_batchSize, operationsPerRequest);
+        m_batchSize = std::min(2 * m_batchSize, maxOperationsPerRequest);
 }
 
 } // namespace daybook

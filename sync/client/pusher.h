@@ -8,7 +8,7 @@
 namespace daybook {
 
 /// What could leave at once.
-struct PushStart
+struct PushStartResult
 {
     bool hasLeased = false;
     ChangedEntries changed;
@@ -16,9 +16,9 @@ struct PushStart
 };
 
 /// What one exchange came to.
-struct PushEnd
+struct PushOutcome
 {
-    QList<EndedAttempt> attempts; ///< as far as they could be written down
+    QList<FinishedAttempt> attempts; ///< as far as they could be written down
     TransportReply reply;
     Instant sentAt;
     QString accessToken;
@@ -27,50 +27,54 @@ struct PushEnd
 
 /// Sends operations: leases what is ready, has the answers classified and writes down what came of them.
 /// Whether it may is up to the pass. **Thread:** that of its transport. **Ends:** as its dispatcher.
-class Push
+class Pusher
 {
 public:
-    using Handler = std::function<void(const PushEnd &)>;
+    using Handler = std::function<void(const PushOutcome &)>;
 
-    Push(SyncJournal &journal, Transport &transport, const SyncPass &pass, const Clock &clock, Random &random,
-         Handler handler);
-    Q_DISABLE_COPY_MOVE(Push)
+    Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &stateMachine, const Clock &clock,
+           Random &random, Handler handler);
+    Q_DISABLE_COPY_MOVE(Pusher)
 
     /// As much as lanes are free.
-    PushStart start(const QString &accessToken, AttemptTrigger trigger);
-    bool hasFreeLane() const { return freeLanes() > 0; }
-    bool isEmpty() const { return m_dispatcher.isEmpty(); }
-    void abortAll() { m_dispatcher.abortAll(); }
+    PushStartResult start(const QString &accessToken, AttemptTrigger trigger);
+    bool hasFreeSlot() const { return freeSlots() > 0; }
+    bool isIdle() const { return m_requestPool.isEmpty(); }
+    void abortAll() { m_requestPool.abortAll(); }
 
 private:
     /// Operations under way in one request, the token they were sent with, and when.
-    struct Flight
+    struct InFlightRequest
     {
         QList<Lease> leases;
         QString accessToken;
         Instant sentAt;
     };
 
-    int freeLanes() const { return m_dispatcher.freeLanes(openLanes(m_pass.phase())); }
-    bool isLong() const { return m_pass.phase() == SyncPhase::Sending && m_transport.takesBatches(); }
-    int sendOver(int lanes, const QList<Lease> &leases, const QString &accessToken);
-    void send(const QList<Lease> &leases, const QString &accessToken);
-    void answered(const Flight &flight, const TransportReply &reply);
-    void receiptRead(const Flight &flight, const TransportReply &reply);
-    bool isFlowing(const QList<Verdict> &verdicts) const;
-    void settle(const Flight &flight, const QList<Verdict> &verdicts, const TransportReply &reply);
-    void fitBatches(const QList<Verdict> &verdicts, const TransportReply &reply);
+    int freeSlots() const { return m_requestPool.freeSlots(maxRequestsInFlight(m_stateMachine.phase())); }
+    bool isBatchingEnabled() const
+    {
+        return m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
+    }
+    int distribute(int slotCount, const QList<Lease> &leases, const QString &accessToken);
+    void sendRequest(const QList<Lease> &leases, const QString &accessToken);
+    void handleReply(const InFlightRequest &request, const TransportReply &reply);
+    void handleReceiptReply(const InFlightRequest &request, const TransportReply &reply);
+    bool isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses) const;
+    void commitResults(const InFlightRequest &request, const QList<ClassifiedResponse> &responses,
+                       const TransportReply &reply);
+    void adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply);
 
-    SyncJournal &m_journal;
+    SyncStore &m_store;
     Transport &m_transport;
-    const SyncPass &m_pass;
+    const SyncStateMachine &m_stateMachine;
     const Clock &m_clock;
     Random &m_random;
     Handler m_handler;
 
-    Dispatcher m_dispatcher;
+    RequestPool m_requestPool;
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< of what is leased next
-    int m_batchSize = operationsPerRequest;           ///< less after a batch was refused or took too long
+    int m_batchSize = maxOperationsPerRequest;        ///< less after a batch was refused or took too long
 };
 
 } // namespace daybook

@@ -4,24 +4,27 @@
 
 namespace daybook {
 
-void Dispatcher::send(const QList<OperationId> &operations, const TransportRequest &request,
-                      Transport::Handler handler)
+void RequestPool::send(const QList<OperationId> &operations, const TransportRequest &request,
+                       Transport::Handler handler)
 {
-    std::erase_if(m_lanes, [&](const auto &lane) {
-        const QList<OperationId> &known = lane.second.operations;
-        return std::find_first_of(known.begin(), known.end(), operations.begin(), operations.end()) !=
-               known.end();
+    std::erase_if(m_slots, [&](const auto &slot) {
+        const QList<OperationId> &inFlight = slot.second.operations;
+        return std::find_first_of(inFlight.begin(), inFlight.end(), operations.begin(), operations.end()) !=
+               inFlight.end();
     });
-    const quint64 number = ++m_sent;
-    m_lanes[number] = {
+    const quint64 slotId = ++m_lastSlotId;
+    m_slots[slotId] = {
         operations, m_transport.sendForAccount(
-                        request, [this, number, handler = std::move(handler)](const TransportReply &reply) {
+                        request, [this, slotId, handler = std::move(handler)](const TransportReply &reply) {
                             // The call outlives its handler: destroying it may destroy this very function.
-                            const auto ended = m_lanes.extract(number);
+                            const auto finished = m_slots.extract(slotId);
                             handler(reply);
                         })};
 }
 
-int Dispatcher::freeLanes(int open) const { return std::max(0, open - static_cast<int>(m_lanes.size())); }
+int RequestPool::freeSlots(int maxInFlight) const
+{
+    return std::max(0, maxInFlight - static_cast<int>(m_slots.size()));
+}
 
 } // namespace daybook

@@ -9,31 +9,31 @@ namespace daybook {
 
 /// The lanes to the server: each carries one exchange at a time, from the hand-over to its one end.
 /// **Thread:** that of its transport. **Ends:** what is still under way is aborted without a word.
-class Dispatcher
+class RequestPool
 {
 public:
-    explicit Dispatcher(Transport &transport) : m_transport(transport) {}
-    Q_DISABLE_COPY_MOVE(Dispatcher)
+    explicit RequestPool(Transport &transport) : m_transport(transport) {}
+    Q_DISABLE_COPY_MOVE(RequestPool)
 
     /// \p handler is called once, its lane already free, unless the exchange is aborted before. An earlier
     /// exchange of one of the operations that is still under way (its lease ran out, as in a long sleep) is.
     void send(const QList<OperationId> &operations, const TransportRequest &request,
               Transport::Handler handler);
     /// How many more exchanges may start where \p open lanes are open.
-    int freeLanes(int open) const;
-    bool isEmpty() const { return m_lanes.empty(); }
-    void abortAll() { m_lanes.clear(); }
+    int freeSlots(int maxInFlight) const;
+    bool isEmpty() const { return m_slots.empty(); }
+    void abortAll() { m_slots.clear(); }
 
 private:
-    struct Lane
+    struct Slot
     {
         QList<OperationId> operations;
         std::unique_ptr<TransportCall> call;
     };
 
     Transport &m_transport;
-    std::map<quint64, Lane> m_lanes;
-    quint64 m_sent = 0; ///< names the lanes
+    std::map<quint64, Slot> m_slots;
+    quint64 m_lastSlotId = 0; ///< names the lanes
 };
 
 } // namespace daybook

@@ -11,7 +11,7 @@
 namespace daybook {
 
 /// What the service is doing, as separate facts for the status bar and the CLI.
-struct SyncFacts
+struct ServiceStatus
 {
     enum class Connection {
         Unknown,       ///< nothing was tried yet
@@ -24,21 +24,23 @@ struct SyncFacts
     };
 
     Connection connection = Connection::Unknown;
-    bool busy = false;   ///< requests are under way
-    qint64 received = 0; ///< entries that came from the server since it began to catch up; 0 where it has
+    bool isBusy = false; ///< requests are under way
+    qint64 receivedCount =
+        0; ///< entries that came from the server since it began to catch up; 0 where it has
     std::optional<Instant>
         lastSyncedAt; ///< when the queue was last found empty after an answer of the server
     std::optional<Instant> nextAttemptAt;
     QString lastErrorCode; ///< of the last exchange; empty after a success
     QString lastErrorDetail;
-    std::optional<ServerCertificate> untrusted; ///< of the last exchange: nothing is sent to this server
+    std::optional<ServerCertificate>
+        untrustedCertificate; ///< of the last exchange: nothing is sent to this server
     std::optional<Milliseconds>
-        clockDifference; ///< how far the server's clock is ahead of the one here; see clockDifference()
+        clockOffset; ///< how far the server's clock is ahead of the one here; see clockDifference()
     bool isPullComplete = false; ///< the change feed has been read to its end
 
-    bool operator==(const SyncFacts &) const = default;
+    bool operator==(const ServiceStatus &) const = default;
 };
 
 } // namespace daybook
 
-Q_DECLARE_METATYPE(daybook::SyncFacts)
+Q_DECLARE_METATYPE(daybook::ServiceStatus)

@@ -5,11 +5,11 @@ namespace daybook {
 namespace {
 
 /// Would send if it could: nobody has to do anything before it goes on.
-bool goesOnByItself(SyncPhase phase)
+bool resumesAutomatically(SyncPhase phase)
 {
     using enum SyncPhase;
     return phase == Idle || phase == Sending || phase == Unreachable || phase == Probing ||
-           phase == Blocked || phase == RefreshingSession || phase == StoreFailed;
+           phase == Throttled || phase == RefreshingSession || phase == StoreFailed;
 }
 
 } // namespace
@@ -35,37 +35,37 @@ bool goesOnByItself(SyncPhase phase)
 ///     all but stopping          -> working offline (went offline)
 ///     working offline           -> probing (went online)
 ///     all                       -> stopping (stopped), and never out of it
-SyncPhase next(SyncPhase phase, SyncEvent event)
+SyncPhase nextPhase(SyncPhase phase, SyncEvent event)
 {
     using enum SyncPhase;
     const auto isOneOf = [phase](auto... phases) { return ((phase == phases) || ...); };
     switch (event) {
     case SyncEvent::Leased: return phase == Idle ? Sending : phase;
     case SyncEvent::Drained: return phase == Sending ? Idle : phase;
-    case SyncEvent::Answered: return isOneOf(Unreachable, Probing) ? Sending : phase;
-    case SyncEvent::Unanswered:
+    case SyncEvent::Responded: return isOneOf(Unreachable, Probing) ? Sending : phase;
+    case SyncEvent::Unreachable:
         return isOneOf(Idle, Sending, Probing, RefreshingSession) ? Unreachable : phase;
     case SyncEvent::Throttled:
-        return isOneOf(Idle, Sending, Unreachable, Probing, RefreshingSession) ? Blocked : phase;
-    case SyncEvent::WaitOver:
-        return isOneOf(Unreachable, Blocked) ? Probing : phase == SyncPhase::StoreFailed ? Idle : phase;
-    case SyncEvent::Woken: return phase == SyncPhase::StoreFailed ? Idle : phase;
+        return isOneOf(Idle, Sending, Unreachable, Probing, RefreshingSession) ? Throttled : phase;
+    case SyncEvent::BackoffElapsed:
+        return isOneOf(Unreachable, Throttled) ? Probing : phase == SyncPhase::StoreFailed ? Idle : phase;
+    case SyncEvent::WorkAdded: return phase == SyncPhase::StoreFailed ? Idle : phase;
     case SyncEvent::Reconnected:
         return phase == Unreachable ? Probing : phase == SyncPhase::StoreFailed ? Idle : phase;
     case SyncEvent::SyncRequested:
-        return isOneOf(Unreachable, Blocked, Paused) ? Probing
-               : phase == SyncPhase::StoreFailed     ? Idle
-                                                     : phase;
+        return isOneOf(Unreachable, Throttled, Paused) ? Probing
+               : phase == SyncPhase::StoreFailed       ? Idle
+                                                       : phase;
     case SyncEvent::SessionExpired:
         return isOneOf(Idle, Sending, Unreachable, Probing) ? RefreshingSession : phase;
     case SyncEvent::SessionRefreshed: return isOneOf(RefreshingSession, Unreachable) ? Probing : phase;
-    case SyncEvent::SessionLost: return goesOnByItself(phase) ? SignInNeeded : phase;
-    case SyncEvent::SessionRenewed:
+    case SyncEvent::SessionLost: return resumesAutomatically(phase) ? SignInNeeded : phase;
+    case SyncEvent::SignedIn:
         return isOneOf(Unreachable, SignInNeeded, Paused) ? Probing
                : phase == SyncPhase::StoreFailed          ? Idle
                                                           : phase;
-    case SyncEvent::AccountRefused: return goesOnByItself(phase) ? Paused : phase;
-    case SyncEvent::StoreFailed: return goesOnByItself(phase) ? SyncPhase::StoreFailed : phase;
+    case SyncEvent::AccountMismatch: return resumesAutomatically(phase) ? Paused : phase;
+    case SyncEvent::StoreFailed: return resumesAutomatically(phase) ? SyncPhase::StoreFailed : phase;
     case SyncEvent::WentOffline: return phase == Stopping ? Stopping : WorkingOffline;
     case SyncEvent::WentOnline: return phase == WorkingOffline ? Probing : phase;
     case SyncEvent::Stopped: return Stopping;
@@ -73,15 +73,15 @@ SyncPhase next(SyncPhase phase, SyncEvent event)
     return phase;
 }
 
-int openLanes(SyncPhase phase)
+int maxRequestsInFlight(SyncPhase phase)
 {
     using enum SyncPhase;
     switch (phase) {
     case Idle:
-    case Sending: return laneCount;
+    case Sending: return maxConcurrentRequests;
     case Probing: return 1;
     case Unreachable:
-    case Blocked:
+    case Throttled:
     case RefreshingSession:
     case SignInNeeded:
     case Paused:
@@ -100,7 +100,7 @@ QLatin1StringView name(SyncPhase phase)
     case Sending: return QLatin1StringView("sending");
     case Unreachable: return QLatin1StringView("unreachable");
     case Probing: return QLatin1StringView("probing");
-    case Blocked: return QLatin1StringView("blocked");
+    case Throttled: return QLatin1StringView("blocked");
     case RefreshingSession: return QLatin1StringView("refreshing session");
     case SignInNeeded: return QLatin1StringView("sign-in needed");
     case Paused: return QLatin1StringView("paused");

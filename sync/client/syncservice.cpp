@@ -14,131 +14,133 @@
 namespace daybook {
 
 /// What lives in the service's thread: the worker and all it works with are made, used and closed there.
-class SyncService::Room final : public QObject
+class SyncService::WorkerHost final : public QObject
 {
 public:
-    Room(const Configuration &configuration, SyncService &service)
+    WorkerHost(const Configuration &configuration, SyncService &service)
         : m_configuration(configuration),
           m_service(service)
     {
-        m_reopening.setSingleShot(true);
-        connect(&m_reopening, &QTimer::timeout, this, &Room::open);
+        m_reopenTimer.setSingleShot(true);
+        connect(&m_reopenTimer, &QTimer::timeout, this, &WorkerHost::open);
     }
 
     void open();
     void close();
     /// Opens first where that failed before.
-    void take(const std::function<void(SyncWorker &)> &step);
+    void withWorker(const std::function<void(SyncWorker &)> &task);
     void setWorkingOffline(bool offline);
-    void setFaults(const QList<Fault> &faults, int number);
+    void setFaults(const QList<Fault> &faults, int generation);
 
 private:
-    std::unique_ptr<SyncWorker> makeWorker(std::unique_ptr<SyncJournal> journal);
-    void tell();
-    void tellFailure(const Error &error);
-    void tellHit(const FaultHit &hit, const QList<Fault> &left);
+    std::unique_ptr<SyncWorker> createWorker(std::unique_ptr<SyncStore> store);
+    void connectSignals();
+    void reportOpenFailure(const Error &error);
+    void reportFaultHit(const FaultHit &hit, const QList<Fault> &remaining);
 
     Configuration m_configuration;
     SyncService &m_service; ///< outlives the thread; only posted to
     SystemClock m_clock;
     SystemRandom m_random;
-    QTimer m_reopening{this}; ///< a child, so that it moves to the thread too
-    bool m_workingOffline = false;
-    int m_faultsNumber = 0;
+    QTimer m_reopenTimer{this}; ///< a child, so that it moves to the thread too
+    bool m_isWorkingOffline = false;
+    int m_faultGeneration = 0;
     std::optional<LeaseOwner> m_leaseOwner;
-    FaultyTransport *m_transport = nullptr; ///< the worker's
-    std::unique_ptr<SyncWorker> m_worker;   ///< null while the store cannot be opened
+    FaultInjectingTransport *m_transport = nullptr; ///< the worker's
+    std::unique_ptr<SyncWorker> m_worker;           ///< null while the store cannot be opened
 };
 
-void SyncService::Room::open()
+void SyncService::WorkerHost::open()
 {
     Q_ASSERT(QThread::currentThread() == thread());
     if (m_worker)
         return;
     m_leaseOwner.emplace(m_configuration.databasePath);
-    auto journal = SyncJournal::open(m_configuration.databasePath, m_configuration.account,
-                                     m_leaseOwner->name(), m_clock, m_random,
-                                     [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
-    if (!journal) {
-        m_reopening.start(m_configuration.reopenAfter);
-        return tellFailure(journal.error());
+    auto store =
+        SyncStore::open(m_configuration.databasePath, m_configuration.account, m_leaseOwner->name(), m_clock,
+                        m_random, [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
+    if (!store) {
+        m_reopenTimer.start(m_configuration.reopenDelay);
+        return reportOpenFailure(store.error());
     }
-    m_worker = makeWorker(std::move(*journal));
-    tell();
-    if (m_workingOffline)
+    m_worker = createWorker(std::move(*store));
+    connectSignals();
+    if (m_isWorkingOffline)
         m_worker->setWorkingOffline(true);
     m_worker->start();
 }
 
-std::unique_ptr<SyncWorker> SyncService::Room::makeWorker(std::unique_ptr<SyncJournal> journal)
+std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_ptr<SyncStore> store)
 {
-    auto transport = std::make_unique<FaultyTransport>(
-        std::make_unique<NetworkTransport>(m_configuration.trusted), m_configuration.faults, m_clock,
-        [this](const FaultHit &hit, const QList<Fault> &left) { tellHit(hit, left); });
+    auto transport = std::make_unique<FaultInjectingTransport>(
+        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates), m_configuration.faults,
+        m_clock,
+        [this](const FaultHit &hit, const QList<Fault> &remaining) { reportFaultHit(hit, remaining); });
     m_transport = transport.get();
-    return std::make_unique<SyncWorker>(SyncWorker::Parts{
-        std::move(journal), std::move(transport), std::make_unique<NetworkTransport>(m_configuration.trusted),
-        std::make_unique<NetworkTransport>(m_configuration.trusted), m_configuration.tokenStore(),
-        std::make_unique<TimerWakeup>(), std::make_unique<TimerWakeup>(), m_clock, m_random,
-        m_configuration.hold});
+    return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
+        std::move(store), std::move(transport),
+        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates),
+        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates),
+        m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
+        std::make_unique<EventLoopTimer>(), m_clock, m_random, m_configuration.longPollTimeout});
 }
 
 /// All of these cross the threads: the service gets them queued.
-void SyncService::Room::tell()
+void SyncService::WorkerHost::connectSignals()
 {
     connect(m_worker.get(), &SyncWorker::entriesChanged, &m_service, &SyncService::entriesChanged);
-    connect(m_worker.get(), &SyncWorker::factsChanged, &m_service, &SyncService::takeFacts);
+    connect(m_worker.get(), &SyncWorker::statusChanged, &m_service, &SyncService::setStatus);
     connect(m_worker.get(), &SyncWorker::idle, &m_service, &SyncService::idle);
     connect(m_worker.get(), &SyncWorker::storeFailed, &m_service, &SyncService::storeFailed);
 }
 
-void SyncService::Room::tellFailure(const Error &error)
+void SyncService::WorkerHost::reportOpenFailure(const Error &error)
 {
     qCWarning(lcSync) << "local store:" << error.detail;
-    const auto inItsThread = [service = &m_service, error] {
-        SyncFacts facts = service->m_facts;
-        facts.connection = SyncFacts::Connection::Paused;
-        service->takeFacts(facts);
+    const auto notify = [service = &m_service, error] {
+        ServiceStatus status = service->m_status;
+        status.connection = ServiceStatus::Connection::Paused;
+        service->setStatus(status);
         Q_EMIT service->storeFailed(error);
         Q_EMIT service->idle();
     };
-    QMetaObject::invokeMethod(&m_service, inItsThread, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(&m_service, notify, Qt::QueuedConnection);
 }
 
-void SyncService::Room::tellHit(const FaultHit &hit, const QList<Fault> &left)
+void SyncService::WorkerHost::reportFaultHit(const FaultHit &hit, const QList<Fault> &remaining)
 {
-    const auto inItsThread = [service = &m_service, hit, left, number = m_faultsNumber] {
-        service->takeHit(hit, left, number);
+    const auto notify = [service = &m_service, hit, remaining, generation = m_faultGeneration] {
+        service->handleFaultHit(hit, remaining, generation);
     };
-    QMetaObject::invokeMethod(&m_service, inItsThread, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(&m_service, notify, Qt::QueuedConnection);
 }
 
-void SyncService::Room::close()
+void SyncService::WorkerHost::close()
 {
     Q_ASSERT(QThread::currentThread() == thread());
-    m_reopening.stop();
+    m_reopenTimer.stop();
     m_worker.reset();
     m_leaseOwner.reset();
     thread()->quit();
 }
 
-void SyncService::Room::take(const std::function<void(SyncWorker &)> &step)
+void SyncService::WorkerHost::withWorker(const std::function<void(SyncWorker &)> &task)
 {
     open();
     if (m_worker)
-        step(*m_worker);
+        task(*m_worker);
 }
 
-void SyncService::Room::setWorkingOffline(bool offline)
+void SyncService::WorkerHost::setWorkingOffline(bool offline)
 {
-    m_workingOffline = offline;
-    take([offline](SyncWorker &worker) { worker.setWorkingOffline(offline); });
+    m_isWorkingOffline = offline;
+    withWorker([offline](SyncWorker &worker) { worker.setWorkingOffline(offline); });
 }
 
-void SyncService::Room::setFaults(const QList<Fault> &faults, int number)
+void SyncService::WorkerHost::setFaults(const QList<Fault> &faults, int generation)
 {
     m_configuration.faults = faults;
-    m_faultsNumber = number;
+    m_faultGeneration = generation;
     if (m_worker)
         m_transport->setFaults(faults);
 }
@@ -146,10 +148,10 @@ void SyncService::Room::setFaults(const QList<Fault> &faults, int number)
 SyncService::SyncService(const Configuration &configuration, QObject *parent)
     : QObject(parent),
       m_faults(configuration.faults),
-      m_room(std::make_unique<Room>(configuration, *this))
+      m_host(std::make_unique<WorkerHost>(configuration, *this))
 {
     m_thread.setObjectName(QStringLiteral("sync"));
-    m_room->moveToThread(&m_thread);
+    m_host->moveToThread(&m_thread);
     connect(&m_thread, &QThread::finished, this, &SyncService::stopped);
 }
 
@@ -161,68 +163,71 @@ SyncService::~SyncService()
 
 void SyncService::start()
 {
-    post([](Room &room) { room.open(); });
+    post([](WorkerHost &host) { host.open(); });
     m_thread.start();
 }
 
 void SyncService::stop()
 {
-    if (m_stopping)
+    if (m_isStopping)
         return;
     const bool isRunning = m_thread.isRunning(); // afterwards it may have ended already, and said so
-    post([](Room &room) { room.close(); });
+    post([](WorkerHost &host) { host.close(); });
     m_thread.requestInterruption(); // what it does is not to wait long for another program
-    m_stopping = true;
+    m_isStopping = true;
     if (!isRunning)
         QMetaObject::invokeMethod(this, &SyncService::stopped, Qt::QueuedConnection);
 }
 
 void SyncService::wake(AttemptTrigger trigger)
 {
-    post([trigger](Room &room) { room.take([trigger](SyncWorker &worker) { worker.wake(trigger); }); });
+    post([trigger](WorkerHost &host) {
+        host.withWorker([trigger](SyncWorker &worker) { worker.wake(trigger); });
+    });
 }
 
 void SyncService::syncNow()
 {
-    post([](Room &room) { room.take([](SyncWorker &worker) { worker.syncNow(); }); });
+    post([](WorkerHost &host) { host.withWorker([](SyncWorker &worker) { worker.syncNow(); }); });
 }
 
 void SyncService::setWorkingOffline(bool offline)
 {
-    post([offline](Room &room) { room.setWorkingOffline(offline); });
+    post([offline](WorkerHost &host) { host.setWorkingOffline(offline); });
 }
 
 void SyncService::setFaults(const QList<Fault> &faults)
 {
     m_faults = faults;
-    post([faults, number = ++m_faultsNumber](Room &room) { room.setFaults(faults, number); });
+    post(
+        [faults, generation = ++m_faultGeneration](WorkerHost &host) { host.setFaults(faults, generation); });
 }
 
-void SyncService::sessionRenewed()
+void SyncService::resumeAfterSignIn()
 {
-    post([](Room &room) { room.take([](SyncWorker &worker) { worker.sessionRenewed(); }); });
+    post([](WorkerHost &host) { host.withWorker([](SyncWorker &worker) { worker.resumeAfterSignIn(); }); });
 }
 
 /// What is posted before start() is done after it, and nothing after stop().
 template<typename Step>
-void SyncService::post(Step step)
+void SyncService::post(Step task)
 {
-    if (!m_stopping)
+    if (!m_isStopping)
         QMetaObject::invokeMethod(
-            m_room.get(), [room = m_room.get(), step] { step(*room); }, Qt::QueuedConnection);
+            m_host.get(), [host = m_host.get(), task] { task(*host); }, Qt::QueuedConnection);
 }
 
-void SyncService::takeFacts(const SyncFacts &facts)
+void SyncService::setStatus(const ServiceStatus &status)
 {
-    m_facts = facts;
-    Q_EMIT factsChanged(m_facts);
+    m_status = status;
+    Q_EMIT statusChanged(m_status);
 }
 
 /// One that was on its way while all were replaced says nothing about what is on now.
-void SyncService::takeHit(const FaultHit &hit, const QList<Fault> &left, int faultsNumber)
+void SyncService::handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration)
 {
-    if (faultsNumber == m_faultsNumber)
-        m_faults = left;
+    if (faultGeneration == m_faultGeneration)
+        m_faults = remaining;
     Q_EMIT faultHit(hit, m_faults);
 }
 

@@ -29,11 +29,12 @@ public:
     {
         QString databasePath;
         AccountId account;
-        TokenStoreFactory tokenStore;
-        QList<Fault> faults;                  ///< active from the start
-        Milliseconds reopenAfter = storeWait; ///< a store that could not be opened
-        std::chrono::seconds hold{}; ///< how long the server may wait for changes; zero where nobody watches
-        TrustedCertificates trusted{};
+        TokenStoreFactory tokenStoreFactory;
+        QList<Fault> faults;                           ///< active from the start
+        Milliseconds reopenDelay = storeRetryInterval; ///< a store that could not be opened
+        std::chrono::seconds
+            longPollTimeout{}; ///< how long the server may wait for changes; zero where nobody watches
+        TrustedCertificates trustedCertificates{};
     };
 
     explicit SyncService(const Configuration &configuration, QObject *parent = nullptr);
@@ -48,36 +49,36 @@ public:
     void setWorkingOffline(bool offline);
     void setFaults(const QList<Fault> &faults); ///< replaces all; empty for none
     /// A new session after signing in again.
-    void sessionRenewed();
+    void resumeAfterSignIn();
 
-    const SyncFacts &facts() const { return m_facts; }
+    const ServiceStatus &status() const { return m_status; }
     const QList<Fault> &faults() const { return m_faults; } ///< that are still on
 
 Q_SIGNALS:
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    void factsChanged(const daybook::SyncFacts &facts);
+    void statusChanged(const daybook::ServiceStatus &status);
     /// Nothing is ready or under way any more (the CLI's `sync` ends here). What is left waits for a time, a
     /// person or a session.
     void idle();
     void storeFailed(const daybook::Error &error);
     /// A request met a fault; \p left are those that are still on, with what is left of their times.
-    void faultHit(const daybook::FaultHit &hit, const QList<daybook::Fault> &left);
+    void faultHit(const daybook::FaultHit &hit, const QList<daybook::Fault> &remaining);
     void stopped();
 
 private:
-    class Room;
+    class WorkerHost;
 
     template<typename Step>
-    void post(Step step);
-    void takeFacts(const SyncFacts &facts);
-    void takeHit(const FaultHit &hit, const QList<Fault> &left, int faultsNumber);
+    void post(Step task);
+    void setStatus(const ServiceStatus &status);
+    void handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration);
 
-    SyncFacts m_facts;
+    ServiceStatus m_status;
     QList<Fault> m_faults;
-    int m_faultsNumber = 0; ///< counts setFaults()
+    int m_faultGeneration = 0; ///< counts setFaults()
     QThread m_thread;
-    std::unique_ptr<Room> m_room; ///< lives in the thread; empty of all but settings when that ends
-    bool m_stopping = false;
+    std::unique_ptr<WorkerHost> m_host; ///< lives in the thread; empty of all but settings when that ends
+    bool m_isStopping = false;
 };
 
 } // namespace daybook

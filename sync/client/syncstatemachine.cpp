@@ -11,133 +11,136 @@ namespace daybook {
 namespace {
 
 /// So many different entries in a row that got no answer worth the name: the server's fault, not theirs.
-constexpr int failuresThatEndAPass = 5;
+constexpr int maxConsecutiveEntryFailures = 5;
 
 } // namespace
 
-bool SyncPass::enter(SyncEvent event)
+bool SyncStateMachine::handleEvent(SyncEvent event)
 {
-    const SyncPhase before = std::exchange(m_phase, next(m_phase, event));
-    if (m_phase != before)
-        qCDebug(lcSync) << name(before) << "->" << name(m_phase);
-    return m_phase != before;
+    const SyncPhase previous = std::exchange(m_phase, nextPhase(m_phase, event));
+    if (m_phase != previous)
+        qCDebug(lcSync) << name(previous) << "->" << name(m_phase);
+    return m_phase != previous;
 }
 
-void SyncPass::adopt(const AccountWaits &stored, Instant now)
+void SyncStateMachine::restoreBackoff(const BackoffState &stored, Instant now)
 {
-    m_waits = stored;
+    m_backoffState = stored;
     if (!stored.isBlocked(now))
-        endBlock();
-    else if (enter(SyncEvent::Throttled) || m_phase == SyncPhase::Blocked)
-        m_wait = *stored.block;
+        clearThrottle();
+    else if (handleEvent(SyncEvent::Throttled) || m_phase == SyncPhase::Throttled)
+        m_backoff = *stored.block;
 }
 
-std::optional<Instant> SyncPass::nextLookAt(Instant now) const
+std::optional<Instant> SyncStateMachine::nextRunAt(Instant now) const
 {
     switch (m_phase) {
     case SyncPhase::Unreachable:
-    case SyncPhase::Blocked:
-    case SyncPhase::StoreFailed: return waitEndsAt();
-    case SyncPhase::RefreshingSession: return now + longestSleep;
+    case SyncPhase::Throttled:
+    case SyncPhase::StoreFailed: return backoffEndsAt();
+    case SyncPhase::RefreshingSession: return now + maxTimerInterval;
     default: return std::nullopt;
     }
 }
 
-void SyncPass::ended(const EndedAttempt &attempt, Instant now)
+void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now)
 {
-    switch (attempt.verdict.kind) {
-    case Verdict::Kind::Confirmed:
-    case Verdict::Kind::DoneOnServer:
-    case Verdict::Kind::Conflict:
-    case Verdict::Kind::Refused:
-    case Verdict::Kind::NotJudged:
-    case Verdict::Kind::InProgress: return answered();
-    case Verdict::Kind::ServerError:
-    case Verdict::Kind::Unknown: return failed(attempt.lease.operation.entryId, now);
-    case Verdict::Kind::NotReachable:
-    case Verdict::Kind::NotExecuted: // sent alone it depends on no other: nonsense, and ready again at once
-    case Verdict::Kind::Unexpected: return unanswered(now);
-    case Verdict::Kind::AccountBlocked: return throttled(attempt.wait, attempt.verdict.end.errorCode, now);
-    case Verdict::Kind::SessionExpired: enter(SyncEvent::SessionExpired); return;
-    case Verdict::Kind::AccountMismatch: enter(SyncEvent::AccountRefused); return;
-    case Verdict::Kind::Aborted:
-    case Verdict::Kind::AskReceipt: return;
+    switch (attempt.response.kind) {
+    case ClassifiedResponse::Kind::Acknowledged:
+    case ClassifiedResponse::Kind::AlreadyDeleted:
+    case ClassifiedResponse::Kind::Conflict:
+    case ClassifiedResponse::Kind::Rejected:
+    case ClassifiedResponse::Kind::BatchRejected:
+    case ClassifiedResponse::Kind::InProgress: return handleSuccess();
+    case ClassifiedResponse::Kind::ServerError:
+    case ClassifiedResponse::Kind::Unknown: return handleEntryFailure(attempt.lease.operation.entryId, now);
+    case ClassifiedResponse::Kind::NotReachable:
+    case ClassifiedResponse::Kind::DependencyFailed: // sent alone it depends on no other: nonsense, and ready
+                                                     // again at once
+    case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
+    case ClassifiedResponse::Kind::Throttled:
+        return handleThrottled(attempt.backoff, attempt.response.outcome.errorCode, now);
+    case ClassifiedResponse::Kind::SessionExpired: handleEvent(SyncEvent::SessionExpired); return;
+    case ClassifiedResponse::Kind::AccountMismatch: handleEvent(SyncEvent::AccountMismatch); return;
+    case ClassifiedResponse::Kind::Aborted:
+    case ClassifiedResponse::Kind::ReceiptRequired: return;
     }
 }
 
-void SyncPass::answered()
+void SyncStateMachine::handleSuccess()
 {
-    m_failing.clear();
-    enter(SyncEvent::Answered);
-    if (m_phase != SyncPhase::Blocked)
-        m_waits = {};
+    m_failingEntries.clear();
+    handleEvent(SyncEvent::Responded);
+    if (m_phase != SyncPhase::Throttled)
+        m_backoffState = {};
 }
 
-void SyncPass::failed(const ClientEntryId &entry, Instant now)
+void SyncStateMachine::handleEntryFailure(const ClientEntryId &entry, Instant now)
 {
-    m_failing.insert(entry);
-    const bool isProbeOfDeadServer = m_phase == SyncPhase::Probing && m_waits.probeStep > 0;
-    if (isProbeOfDeadServer || m_failing.size() >= failuresThatEndAPass)
-        unanswered(now);
+    m_failingEntries.insert(entry);
+    const bool isRetryProbe = m_phase == SyncPhase::Probing && m_backoffState.probeStep > 0;
+    if (isRetryProbe || m_failingEntries.size() >= maxConsecutiveEntryFailures)
+        handleUnreachable(now);
 }
 
-void SyncPass::unanswered(Instant now)
+void SyncStateMachine::handleUnreachable(Instant now)
 {
-    m_failing.clear();
-    if (!enter(SyncEvent::Unanswered))
+    m_failingEntries.clear();
+    if (!handleEvent(SyncEvent::Unreachable))
         return;
-    ++m_waits.probeStep;
-    m_wait = {now, probeWait(m_waits.probeStep, m_random)};
+    ++m_backoffState.probeStep;
+    m_backoff = {now, probeBackoff(m_backoffState.probeStep, m_random)};
 }
 
-void SyncPass::resetBackoff()
+void SyncStateMachine::resetBackoff()
 {
     if (m_phase != SyncPhase::Unreachable)
         return;
-    m_waits.probeStep = 0;
-    enter(SyncEvent::WaitOver);
+    m_backoffState.probeStep = 0;
+    handleEvent(SyncEvent::BackoffElapsed);
 }
 
-void SyncPass::throttled(Milliseconds wait, const QString &reason, Instant now)
+void SyncStateMachine::handleThrottled(Milliseconds duration, const QString &reason, Instant now)
 {
-    const Wait asked{now, wait};
-    if (enter(SyncEvent::Throttled))
-        ++m_waits.probeStep;
-    else if (m_phase != SyncPhase::Blocked || (!m_wait.isOver(now) && asked.endsAt() <= m_wait.endsAt()))
+    const BackoffPeriod requested{now, duration};
+    if (handleEvent(SyncEvent::Throttled))
+        ++m_backoffState.probeStep;
+    else if (m_phase != SyncPhase::Throttled ||
+             (!m_backoff.hasExpired(now) && requested.endsAt() <= m_backoff.endsAt()))
         return;
-    m_wait = asked;
-    m_waits.block = asked;
-    m_waits.blockedReason = reason;
+    m_backoff = requested;
+    m_backoffState.block = requested;
+    m_backoffState.blockedReason = reason;
 }
 
-bool SyncPass::storeFailed(Instant now)
+bool SyncStateMachine::handleStoreFailure(Instant now)
 {
-    if (!enter(SyncEvent::StoreFailed))
+    if (!handleEvent(SyncEvent::StoreFailed))
         return false;
-    m_wait = {now, storeWait};
+    m_backoff = {now, storeRetryInterval};
     return true;
 }
 
-void SyncPass::syncRequested()
+void SyncStateMachine::handleSyncRequest()
 {
-    m_waits = {};
-    m_failing.clear();
-    enter(SyncEvent::SyncRequested);
+    m_backoffState = {};
+    m_failingEntries.clear();
+    handleEvent(SyncEvent::SyncRequested);
 }
 
-void SyncPass::timeCame(Instant now)
+void SyncStateMachine::handleTimeout(Instant now)
 {
-    if (!m_wait.isOver(now))
+    if (!m_backoff.hasExpired(now))
         return;
-    if (m_phase == SyncPhase::Blocked)
-        endBlock();
-    enter(SyncEvent::WaitOver);
+    if (m_phase == SyncPhase::Throttled)
+        clearThrottle();
+    handleEvent(SyncEvent::BackoffElapsed);
 }
 
-void SyncPass::endBlock()
+void SyncStateMachine::clearThrottle()
 {
-    m_waits.block.reset();
-    m_waits.blockedReason.clear();
+    m_backoffState.block.reset();
+    m_backoffState.blockedReason.clear();
 }
 
 } // namespace daybook

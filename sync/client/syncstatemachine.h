@@ -9,51 +9,51 @@ namespace daybook {
 
 /// Where the work on one account's queue stands: its phase, the wait it is in, and what failed in a row.
 /// Knows no store, network or clock; what time it is, is handed in.
-class SyncPass
+class SyncStateMachine
 {
 public:
-    explicit SyncPass(Random &random) : m_random(random) {}
+    explicit SyncStateMachine(Random &random) : m_random(random) {}
 
     SyncPhase phase() const { return m_phase; }
     /// Over a restart these are kept.
-    const AccountWaits &waits() const { return m_waits; }
+    const BackoffState &backoffState() const { return m_backoffState; }
     /// Of a phase that waits for a time: Unreachable, Blocked or StoreFailed.
-    Instant waitEndsAt() const { return m_wait.endsAt(); }
+    Instant backoffEndsAt() const { return m_backoff.endsAt(); }
     /// When to go on where no lane is open; empty where only a person can help.
-    std::optional<Instant> nextLookAt(Instant now) const;
+    std::optional<Instant> nextRunAt(Instant now) const;
 
     /// Whether the phase became another one.
-    bool enter(SyncEvent event);
+    bool handleEvent(SyncEvent event);
 
     /// What an earlier run left or another process of this account was told. A block that is over is dropped.
-    void adopt(const AccountWaits &stored, Instant now);
+    void restoreBackoff(const BackoffState &stored, Instant now);
     /// What the end of one attempt says about all the others.
-    void ended(const EndedAttempt &attempt, Instant now);
+    void handleAttempt(const FinishedAttempt &attempt, Instant now);
     /// The server can be worked with: the next failure is the first one again.
-    void answered();
+    void handleSuccess();
     /// One attempt came to nothing. Too many on different entries in a row are unanswered(), and so is the
     /// probe of a server that did not answer before.
-    void failed(const ClientEntryId &entry, Instant now);
+    void handleEntryFailure(const ClientEntryId &entry, Instant now);
     /// The pass is over until a probe is due. Of those that were under way together only the first counts.
-    void unanswered(Instant now);
+    void handleUnreachable(Instant now);
     /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
     void resetBackoff();
     /// The account waits that long at least.
-    void throttled(Milliseconds wait, const QString &reason, Instant now);
-    bool storeFailed(Instant now);
+    void handleThrottled(Milliseconds duration, const QString &reason, Instant now);
+    bool handleStoreFailure(Instant now);
     /// The person wants every wait to end.
-    void syncRequested();
+    void handleSyncRequest();
     /// A look at the clock: ends the wait whose time has come.
-    void timeCame(Instant now);
+    void handleTimeout(Instant now);
 
 private:
-    void endBlock();
+    void clearThrottle();
 
     Random &m_random;
     SyncPhase m_phase = SyncPhase::Idle;
-    Wait m_wait;
-    AccountWaits m_waits;
-    QSet<ClientEntryId> m_failing; ///< entries whose attempts failed since the server last answered
+    BackoffPeriod m_backoff;
+    BackoffState m_backoffState;
+    QSet<ClientEntryId> m_failingEntries; ///< entries whose attempts failed since the server last answered
 };
 
 } // namespace daybook

@@ -10,314 +10,323 @@ namespace daybook {
 namespace {
 
 /// Where the queue says "ready" and yet gave nothing, another process was faster.
-constexpr Milliseconds raceSleep = std::chrono::seconds(1);
+constexpr Milliseconds leaseRaceDelay = std::chrono::seconds(1);
 
 } // namespace
 
 /// Journal, session and requests are of one account by construction: no operation can go out with the token
 /// of another. The Daybook-Account header lets the server check the same.
-SyncWorker::SyncWorker(Parts parts)
-    : m_parts(std::move(parts)),
-      m_journal(*m_parts.journal),
-      m_session(m_journal.account(), *m_parts.sessionTransport, *m_parts.tokens,
-                std::move(m_parts.sessionWakeup), m_parts.clock),
-      m_pass(m_parts.random),
-      m_waits(m_journal, m_pass, m_parts.clock),
-      m_push(m_journal, *m_parts.transport, m_pass, m_parts.clock, m_parts.random,
-             [this](const PushEnd &end) { pushed(end); }),
-      m_pull(m_journal, *m_parts.pullTransport, m_parts.clock, m_parts.hold,
-             [this](const PullEnd &end) { pulled(end); })
+SyncWorker::SyncWorker(Dependencies dependencies)
+    : m_dependencies(std::move(dependencies)),
+      m_store(*m_dependencies.store),
+      m_tokenProvider(m_store.account(), *m_dependencies.authTransport, *m_dependencies.tokenStore,
+                      std::move(m_dependencies.authTimer), m_dependencies.clock),
+      m_stateMachine(m_dependencies.random),
+      m_backoffStore(m_store, m_stateMachine, m_dependencies.clock),
+      m_pusher(m_store, *m_dependencies.pushTransport, m_stateMachine, m_dependencies.clock,
+               m_dependencies.random, [this](const PushOutcome &outcome) { handlePushOutcome(outcome); }),
+      m_puller(m_store, *m_dependencies.pullTransport, m_dependencies.clock, m_dependencies.longPollTimeout,
+               [this](const PullOutcome &outcome) { handlePullOutcome(outcome); })
 {
-    m_parts.wakeup->onWake([this] { timeCame(); });
+    m_dependencies.timer->setCallback([this] { handleTimeout(); });
 }
 
 SyncWorker::~SyncWorker() { stop(); }
 
 void SyncWorker::start()
 {
-    check(m_waits.adopt());
+    checkStoreResult(m_backoffStore.load());
     wake(AttemptTrigger::Start);
 }
 
 void SyncWorker::stop()
 {
-    if (m_pass.phase() == SyncPhase::Stopping)
+    if (m_stateMachine.phase() == SyncPhase::Stopping)
         return;
-    m_pass.enter(SyncEvent::Stopped);
+    m_stateMachine.handleEvent(SyncEvent::Stopped);
     abortAll();
-    m_parts.wakeup->cancel();
+    m_dependencies.timer->stop();
 }
 
 void SyncWorker::wake(AttemptTrigger trigger)
 {
     m_trigger = trigger;
-    m_idleToAnnounce = true;
+    m_isIdleSignalPending = true;
     // New work by the hundred must not become probes by the hundred.
-    const bool isNewWork = trigger == AttemptTrigger::NewOperation || trigger == AttemptTrigger::Nudge;
+    const bool isNewWork =
+        trigger == AttemptTrigger::NewOperation || trigger == AttemptTrigger::ExternalChange;
     if (!isNewWork)
-        m_pull.startAnew();
-    m_pass.enter(isNewWork ? SyncEvent::Woken : SyncEvent::Reconnected);
-    advance();
+        m_puller.restart();
+    m_stateMachine.handleEvent(isNewWork ? SyncEvent::WorkAdded : SyncEvent::Reconnected);
+    run();
 }
 
 void SyncWorker::syncNow()
 {
     m_trigger = AttemptTrigger::Manual;
-    m_idleToAnnounce = true;
-    m_pull.startAnew();
-    m_outage = {};
-    m_pass.syncRequested();
-    announce(m_waits.clear());
-    advance();
+    m_isIdleSignalPending = true;
+    m_puller.restart();
+    m_outageDetector = {};
+    m_stateMachine.handleSyncRequest();
+    emitChanges(m_backoffStore.clear());
+    run();
 }
 
 void SyncWorker::setWorkingOffline(bool offline)
 {
-    m_idleToAnnounce = true;
+    m_isIdleSignalPending = true;
     m_trigger = AttemptTrigger::Reconnected;
-    if (m_pass.enter(offline ? SyncEvent::WentOffline : SyncEvent::WentOnline) && offline)
+    if (m_stateMachine.handleEvent(offline ? SyncEvent::WentOffline : SyncEvent::WentOnline) && offline)
         abortAll();
-    advance();
+    run();
 }
 
-void SyncWorker::sessionRenewed()
+void SyncWorker::resumeAfterSignIn()
 {
     m_trigger = AttemptTrigger::SignIn;
-    m_idleToAnnounce = true;
+    m_isIdleSignalPending = true;
     m_accessToken.clear();
-    m_refusedToken.clear();
-    m_session.renewed();
-    m_pass.enter(SyncEvent::SessionRenewed);
-    advance();
+    m_rejectedToken.clear();
+    m_tokenProvider.reset();
+    m_stateMachine.handleEvent(SyncEvent::SignedIn);
+    run();
 }
 
-void SyncWorker::timeCame()
+void SyncWorker::handleTimeout()
 {
     m_trigger = AttemptTrigger::Scheduled;
-    m_pass.timeCame(now());
-    advance();
+    m_stateMachine.handleTimeout(now());
+    run();
 }
 
 /// One step. Everything that can change what may be done next ends here.
-void SyncWorker::advance()
+void SyncWorker::run()
 {
-    check(m_waits.save());
-    if (m_accessToken.isEmpty() && openLanes(m_pass.phase()) > 0)
-        m_pass.enter(SyncEvent::SessionExpired);
-    if (m_pass.phase() == SyncPhase::RefreshingSession)
-        askSession();
-    if (m_push.hasFreeLane())
+    checkStoreResult(m_backoffStore.save());
+    if (m_accessToken.isEmpty() && maxRequestsInFlight(m_stateMachine.phase()) > 0)
+        m_stateMachine.handleEvent(SyncEvent::SessionExpired);
+    if (m_stateMachine.phase() == SyncPhase::RefreshingSession)
+        requestAccessToken();
+    if (m_pusher.hasFreeSlot())
         push();
-    if (m_pass.phase() != SyncPhase::Unreachable || m_accessToken.isEmpty())
+    if (m_stateMachine.phase() != SyncPhase::Unreachable || m_accessToken.isEmpty())
         m_pullsDuringBackoff = false;
-    if (openLanes(m_pass.phase()) == 0 && !m_pullsDuringBackoff)
-        m_pull.abort();
-    else if (mayPull())
-        check(m_pull.ask(m_accessToken));
-    rest();
+    if (maxRequestsInFlight(m_stateMachine.phase()) == 0 && !m_pullsDuringBackoff)
+        m_puller.abort();
+    else if (canPull())
+        checkStoreResult(m_puller.fetch(m_accessToken));
+    scheduleNextRun();
 }
 
 void SyncWorker::push()
 {
-    if (m_push.isEmpty() && std::exchange(m_hasUnwritten, false))
-        announce(m_journal.releaseLeases());
-    const PushStart started = m_push.start(m_accessToken, m_trigger);
-    announce(started.changed);
+    if (m_pusher.isIdle() && std::exchange(m_mayHaveOrphanedLeases, false))
+        emitChanges(m_store.releaseLeases());
+    const PushStartResult started = m_pusher.start(m_accessToken, m_trigger);
+    emitChanges(started.changed);
     if (started.error)
-        return failStore(*started.error);
+        return handleStoreError(*started.error);
     if (started.hasLeased) {
-        m_idleToAnnounce = true;
-        m_pass.enter(SyncEvent::Leased);
-    } else if (m_push.isEmpty()) {
-        check(m_waits.adopt());
-        m_pass.enter(SyncEvent::Drained);
+        m_isIdleSignalPending = true;
+        m_stateMachine.handleEvent(SyncEvent::Leased);
+    } else if (m_pusher.isIdle()) {
+        checkStoreResult(m_backoffStore.load());
+        m_stateMachine.handleEvent(SyncEvent::Drained);
     }
 }
 
-void SyncWorker::pushed(const PushEnd &end)
+void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
 {
-    announce(end.changed);
-    for (const EndedAttempt &attempt : end.attempts) {
-        const bool isAnswer = m_contact.note(attempt.verdict, end.reply, end.sentAt, now());
-        judge(attempt, end.accessToken, isAnswer);
+    emitChanges(outcome.changed);
+    for (const FinishedAttempt &attempt : outcome.attempts) {
+        const bool isServerResponse =
+            m_connectionMonitor.recordResponse(attempt.response, outcome.reply, outcome.sentAt, now());
+        processAttempt(attempt, outcome.accessToken, isServerResponse);
     }
     // A pull contains no entry, so its result shows whether the server or an entry caused the failure.
-    const bool isAmbiguous = m_outage.recordPush(end.attempts);
-    if (isAmbiguous && m_pass.phase() == SyncPhase::Unreachable &&
-        (!m_outage.isPullFailing() || m_pull.isOverdue())) {
+    const bool isAmbiguous = m_outageDetector.recordPush(outcome.attempts);
+    if (isAmbiguous && m_stateMachine.phase() == SyncPhase::Unreachable &&
+        (!m_outageDetector.isPullFailing() || m_puller.isOverdue())) {
         m_pullsDuringBackoff = true;
-        if (!m_pull.isReading())
-            m_pull.startAnew();
+        if (!m_puller.isFetching())
+            m_puller.restart();
     }
-    advance();
+    run();
 }
 
 /// What the end of one exchange says about all the others.
-void SyncWorker::judge(const EndedAttempt &attempt, const QString &accessToken, bool isAnswer)
+void SyncWorker::processAttempt(const FinishedAttempt &attempt, const QString &accessToken,
+                                bool isServerResponse)
 {
-    if (attempt.verdict.kind == Verdict::Kind::SessionExpired) {
+    if (attempt.response.kind == ClassifiedResponse::Kind::SessionExpired) {
         if (accessToken != m_accessToken)
             return; // somebody asked for another token already
-        m_refusedToken = std::exchange(m_accessToken, {});
-    } else if (isAnswer) {
-        m_session.accepted(accessToken);
+        m_rejectedToken = std::exchange(m_accessToken, {});
+    } else if (isServerResponse) {
+        m_tokenProvider.markAccepted(accessToken);
     }
-    if (attempt.verdict.kind == Verdict::Kind::Conflict)
-        m_pull.hurry();
-    m_pass.ended(attempt, now());
+    if (attempt.response.kind == ClassifiedResponse::Kind::Conflict)
+        m_puller.scheduleNow();
+    m_stateMachine.handleAttempt(attempt, now());
 }
 
 /// What others changed is read when nothing is ready. A server that may be away gets one question at a time.
-bool SyncWorker::mayPull() const
+bool SyncWorker::canPull() const
 {
-    const SyncPhase phase = m_pass.phase();
-    const bool isBusy = phase == SyncPhase::Probing ? !m_push.isEmpty() : phase == SyncPhase::Sending;
-    return m_pullsDuringBackoff || (openLanes(phase) > 0 && (!isBusy || m_pull.isOverdue()));
+    const SyncPhase phase = m_stateMachine.phase();
+    const bool isBusy = phase == SyncPhase::Probing ? !m_pusher.isIdle() : phase == SyncPhase::Sending;
+    return m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue()));
 }
 
-void SyncWorker::pulled(const PullEnd &end)
+void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
 {
-    const bool isServerUp = m_outage.recordPull(end.verdict);
+    const bool isServerUp = m_outageDetector.recordPull(outcome.response);
     if (m_pullsDuringBackoff && isServerUp) {
-        m_session.accepted(end.accessToken);
+        m_tokenProvider.markAccepted(outcome.accessToken);
         // If all pushes fail, a working pull changes neither their backoff nor the reported status.
-        if (!m_outage.isPushFailing()) {
-            m_contact.note(end.verdict, end.reply, end.sentAt, now(), ServerContact::About::Changes);
-            m_pass.resetBackoff();
+        if (!m_outageDetector.isPushFailing()) {
+            m_connectionMonitor.recordResponse(outcome.response, outcome.reply, outcome.sentAt, now(),
+                                               ConnectionMonitor::Direction::Pull);
+            m_stateMachine.resetBackoff();
         }
-        announce(end.changed);
-        return advance();
+        emitChanges(outcome.changed);
+        return run();
     }
     m_pullsDuringBackoff = false;
-    EndedAttempt attempt{{}, end.verdict, blockedWait(end.verdict, m_pass.waits().probeStep, m_parts.random)};
-    const bool isAnswer =
-        m_contact.note(end.verdict, end.reply, end.sentAt, now(), ServerContact::About::Changes);
-    if (attempt.verdict.kind == Verdict::Kind::Unknown || attempt.verdict.kind == Verdict::Kind::ServerError)
-        attempt.verdict.kind = Verdict::Kind::Unexpected; // no operation waits in its place
-    judge(attempt, end.accessToken, isAnswer);
-    announce(end.changed);
-    advance();
+    FinishedAttempt attempt{
+        {},
+        outcome.response,
+        throttleBackoff(outcome.response, m_stateMachine.backoffState().probeStep, m_dependencies.random)};
+    const bool isServerResponse = m_connectionMonitor.recordResponse(
+        outcome.response, outcome.reply, outcome.sentAt, now(), ConnectionMonitor::Direction::Pull);
+    if (attempt.response.kind == ClassifiedResponse::Kind::Unknown ||
+        attempt.response.kind == ClassifiedResponse::Kind::ServerError)
+        attempt.response.kind = ClassifiedResponse::Kind::Unexpected; // no operation waits in its place
+    processAttempt(attempt, outcome.accessToken, isServerResponse);
+    emitChanges(outcome.changed);
+    run();
 }
 
-void SyncWorker::askSession()
+void SyncWorker::requestAccessToken()
 {
-    if (std::exchange(m_asking, true))
+    if (std::exchange(m_isAwaitingToken, true))
         return;
-    const auto handler = [this](const SessionAnswer &answer) { sessionAnswered(answer); };
-    if (m_refusedToken.isEmpty())
-        m_session.withToken(handler);
+    const auto handler = [this](const TokenResult &result) { handleTokenResult(result); };
+    if (m_rejectedToken.isEmpty())
+        m_tokenProvider.requestToken(handler);
     else
-        m_session.withTokenAfterRefusal(m_refusedToken, handler);
+        m_tokenProvider.requestTokenAfterRejection(m_rejectedToken, handler);
 }
 
-void SyncWorker::sessionAnswered(const SessionAnswer &answer)
+void SyncWorker::handleTokenResult(const TokenResult &result)
 {
-    m_asking = false;
-    m_contact.note(answer);
-    switch (answer.kind) {
-    case SessionAnswer::Kind::Token:
-        m_accessToken = answer.accessToken;
-        m_refusedToken.clear();
-        m_pass.enter(SyncEvent::SessionRefreshed);
+    m_isAwaitingToken = false;
+    m_connectionMonitor.recordTokenResult(result);
+    switch (result.kind) {
+    case TokenResult::Kind::Token:
+        m_accessToken = result.accessToken;
+        m_rejectedToken.clear();
+        m_stateMachine.handleEvent(SyncEvent::SessionRefreshed);
         break;
-    case SessionAnswer::Kind::Ended: m_pass.enter(SyncEvent::SessionLost); break;
-    case SessionAnswer::Kind::NotReachable:
-    case SessionAnswer::Kind::Unavailable:
-        if (answer.retryAfter)
-            m_pass.throttled(blockedWait(*answer.retryAfter, m_parts.random), {}, now());
+    case TokenResult::Kind::SessionEnded: m_stateMachine.handleEvent(SyncEvent::SessionLost); break;
+    case TokenResult::Kind::NotReachable:
+    case TokenResult::Kind::Unavailable:
+        if (result.retryAfter)
+            m_stateMachine.handleThrottled(retryAfterWithJitter(*result.retryAfter, m_dependencies.random),
+                                           {}, now());
         else
-            m_pass.unanswered(now());
+            m_stateMachine.handleUnreachable(now());
         break;
-    case SessionAnswer::Kind::StoreFailed: failStore(answer.error); break;
+    case TokenResult::Kind::StoreFailed: handleStoreError(result.error); break;
     }
-    advance();
+    run();
 }
 
 void SyncWorker::abortAll()
 {
-    m_push.abortAll();
-    m_pull.abort();
-    if (const auto changed = m_journal.releaseLeases())
-        announce(changed);
+    m_pusher.abortAll();
+    m_puller.abort();
+    if (const auto changed = m_store.releaseLeases())
+        emitChanges(changed);
     else // they end by themselves
         qCWarning(lcSync) << "leases not given back:" << changed.error().detail;
 }
 
 /// A queue that is not empty always owns a wake-up, unless only a person can help.
-void SyncWorker::rest()
+void SyncWorker::scheduleNextRun()
 {
-    const std::optional<Instant> lookAt = nextLookAt();
-    const std::optional<Milliseconds> pullIn = mayPull() ? m_pull.dueIn() : std::nullopt;
-    if (const auto pause = hasNothingToDo() ? m_purge.step() : std::nullopt)
-        m_parts.wakeup->schedule(*pause);
-    else if (lookAt || pullIn)
-        m_parts.wakeup->schedule(
-            std::clamp(std::min(lookAt ? *lookAt - now() : longestSleep, pullIn.value_or(longestSleep)),
-                       Milliseconds(0), longestSleep));
+    const std::optional<Instant> runAt = computeNextRunTime();
+    const std::optional<Milliseconds> pullDelay = canPull() ? m_puller.timeUntilDue() : std::nullopt;
+    if (const auto pause = canPurge() ? m_purge.step() : std::nullopt)
+        m_dependencies.timer->start(*pause);
+    else if (runAt || pullDelay)
+        m_dependencies.timer->start(std::clamp(
+            std::min(runAt ? *runAt - now() : maxTimerInterval, pullDelay.value_or(maxTimerInterval)),
+            Milliseconds(0), maxTimerInterval));
     else
-        m_parts.wakeup->cancel();
-    publishFacts(lookAt);
+        m_dependencies.timer->stop();
+    publishStatus(runAt);
     // Later: who woke the worker twice in a row hears once, when both are done.
     if (isIdle())
-        QMetaObject::invokeMethod(this, &SyncWorker::announceIdle, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &SyncWorker::emitIdle, Qt::QueuedConnection);
 }
 
-void SyncWorker::announceIdle()
+void SyncWorker::emitIdle()
 {
     if (!isIdle())
         return;
-    m_idleToAnnounce = false;
+    m_isIdleSignalPending = false;
     Q_EMIT idle();
 }
 
-std::optional<Instant> SyncWorker::nextLookAt()
+std::optional<Instant> SyncWorker::computeNextRunTime()
 {
-    if (openLanes(m_pass.phase()) == 0)
-        return m_pass.nextLookAt(now());
-    if (!m_push.hasFreeLane())
-        return now() + longestSleep;
-    const auto readyAt = m_journal.nextReadyAt();
+    if (maxRequestsInFlight(m_stateMachine.phase()) == 0)
+        return m_stateMachine.nextRunAt(now());
+    if (!m_pusher.hasFreeSlot())
+        return now() + maxTimerInterval;
+    const auto readyAt = m_store.nextReadyAt();
     if (!readyAt) {
-        failStore(readyAt.error());
-        return m_pass.waitEndsAt();
+        handleStoreError(readyAt.error());
+        return m_stateMachine.backoffEndsAt();
     }
-    if (!*readyAt && m_push.isEmpty())
-        m_contact.noteEmptyQueue(now());
-    return *readyAt && **readyAt <= now() ? now() + raceSleep : *readyAt;
+    if (!*readyAt && m_pusher.isIdle())
+        m_connectionMonitor.recordEmptyQueue(now());
+    return *readyAt && **readyAt <= now() ? now() + leaseRaceDelay : *readyAt;
 }
 
-void SyncWorker::publishFacts(std::optional<Instant> lookAt)
+void SyncWorker::publishStatus(std::optional<Instant> runAt)
 {
-    SyncFacts facts = m_contact.facts(m_pass.phase());
-    facts.busy = !m_push.isEmpty() || m_pull.isReading();
-    facts.isPullComplete = m_pull.isComplete();
-    facts.received = m_pull.received();
-    if (!facts.busy && m_pass.phase() != SyncPhase::RefreshingSession)
-        facts.nextAttemptAt = lookAt;
-    if (facts == m_facts)
+    ServiceStatus status = m_connectionMonitor.status(m_stateMachine.phase());
+    status.isBusy = !m_pusher.isIdle() || m_puller.isFetching();
+    status.isPullComplete = m_puller.isComplete();
+    status.receivedCount = m_puller.receivedCount();
+    if (!status.isBusy && m_stateMachine.phase() != SyncPhase::RefreshingSession)
+        status.nextAttemptAt = runAt;
+    if (status == m_status)
         return;
-    m_facts = facts;
-    Q_EMIT factsChanged(m_facts);
+    m_status = status;
+    Q_EMIT statusChanged(m_status);
 }
 
-void SyncWorker::announce(const Result<ChangedEntries> &changed)
+void SyncWorker::emitChanges(const Result<ChangedEntries> &changed)
 {
     if (!changed)
-        failStore(changed.error());
+        handleStoreError(changed.error());
     else if (!changed->isEmpty())
         Q_EMIT entriesChanged(*changed);
 }
 
-void SyncWorker::check(const Result<void> &done)
+void SyncWorker::checkStoreResult(const Result<void> &result)
 {
-    if (!done)
-        failStore(done.error());
+    if (!result)
+        handleStoreError(result.error());
 }
 
-void SyncWorker::failStore(const Error &error)
+void SyncWorker::handleStoreError(const Error &error)
 {
-    m_hasUnwritten = true;
-    if (!m_pass.storeFailed(now()))
+    m_mayHaveOrphanedLeases = true;
+    if (!m_stateMachine.handleStoreFailure(now()))
         return;
     qCWarning(lcSync) << "local store:" << error.detail;
     Q_EMIT storeFailed(error);

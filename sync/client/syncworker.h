@@ -25,21 +25,22 @@ class SyncWorker final : public QObject
     Q_OBJECT
 
 public:
-    struct Parts
+    struct Dependencies
     {
-        std::unique_ptr<SyncJournal> journal;
-        std::unique_ptr<Transport> transport;
-        std::unique_ptr<Transport> sessionTransport; ///< apart, so that a refresh never queues behind entries
-        std::unique_ptr<Transport> pullTransport;    ///< apart, since an answer may be held back
-        std::unique_ptr<TokenStore> tokens;
-        std::unique_ptr<Wakeup> wakeup;
-        std::unique_ptr<Wakeup> sessionWakeup;
+        std::unique_ptr<SyncStore> store;
+        std::unique_ptr<Transport> pushTransport;
+        std::unique_ptr<Transport> authTransport; ///< apart, so that a refresh never queues behind entries
+        std::unique_ptr<Transport> pullTransport; ///< apart, since an answer may be held back
+        std::unique_ptr<TokenStore> tokenStore;
+        std::unique_ptr<AbstractTimer> timer;
+        std::unique_ptr<AbstractTimer> authTimer;
         Clock &clock;
         Random &random;
-        std::chrono::seconds hold{}; ///< how long the server may wait for changes before it answers
+        std::chrono::seconds
+            longPollTimeout{}; ///< how long the server may wait for changes before it answers
     };
 
-    explicit SyncWorker(Parts parts);
+    explicit SyncWorker(Dependencies dependencies);
     ~SyncWorker() override;
 
     void start();
@@ -48,60 +49,63 @@ public:
     void wake(AttemptTrigger trigger);
     void syncNow();
     void setWorkingOffline(bool offline);
-    void sessionRenewed();
+    void resumeAfterSignIn();
 
 Q_SIGNALS:
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    void factsChanged(const daybook::SyncFacts &facts);
+    void statusChanged(const daybook::ServiceStatus &status);
     void idle();
     void storeFailed(const daybook::Error &error);
 
 private:
-    Instant now() const { return m_parts.clock.now(); }
-    void timeCame();
-    void advance();
+    Instant now() const { return m_dependencies.clock.now(); }
+    void handleTimeout();
+    void run();
     void push();
-    void pushed(const PushEnd &end);
-    void judge(const EndedAttempt &attempt, const QString &accessToken, bool isAnswer);
-    bool mayPull() const;
-    void pulled(const PullEnd &end);
+    void handlePushOutcome(const PushOutcome &outcome);
+    void processAttempt(const FinishedAttempt &attempt, const QString &accessToken, bool isServerResponse);
+    bool canPull() const;
+    void handlePullOutcome(const PullOutcome &outcome);
 
-    void askSession();
-    void sessionAnswered(const SessionAnswer &answer);
+    void requestAccessToken();
+    void handleTokenResult(const TokenResult &result);
     void abortAll();
 
-    void rest();
+    void scheduleNextRun();
     /// Whatever may be sent would have been leased by now.
-    bool hasNothingToDo() const { return openLanes(m_pass.phase()) > 0 && m_push.isEmpty(); }
-    bool isIdle() const { return m_idleToAnnounce && m_push.isEmpty() && !m_asking && !m_pull.isReading(); }
-    void announceIdle();
-    std::optional<Instant> nextLookAt();
-    void publishFacts(std::optional<Instant> lookAt);
-    void announce(const Result<ChangedEntries> &changed);
-    void check(const Result<void> &done);
-    void failStore(const Error &error);
+    bool canPurge() const { return maxRequestsInFlight(m_stateMachine.phase()) > 0 && m_pusher.isIdle(); }
+    bool isIdle() const
+    {
+        return m_isIdleSignalPending && m_pusher.isIdle() && !m_isAwaitingToken && !m_puller.isFetching();
+    }
+    void emitIdle();
+    std::optional<Instant> computeNextRunTime();
+    void publishStatus(std::optional<Instant> runAt);
+    void emitChanges(const Result<ChangedEntries> &changed);
+    void checkStoreResult(const Result<void> &result);
+    void handleStoreError(const Error &error);
 
-    Parts m_parts;
-    SyncJournal &m_journal;
-    Session m_session;
-    SyncPass m_pass;
-    SharedWaits m_waits;
-    Push m_push;
-    Pull m_pull;
-    IdlePurge m_purge{m_journal, m_parts.clock};
-    OutageDetector m_outage;
+    Dependencies m_dependencies;
+    SyncStore &m_store;
+    TokenProvider m_tokenProvider;
+    SyncStateMachine m_stateMachine;
+    BackoffStore m_backoffStore;
+    Pusher m_pusher;
+    Puller m_puller;
+    IdlePurge m_purge{m_store, m_dependencies.clock};
+    OutageDetector m_outageDetector;
     bool m_pullsDuringBackoff = false; ///< the phase is Unreachable, but only pushes are known to fail
 
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< of what is leased next
 
-    QString m_accessToken;  ///< empty while there is none
-    QString m_refusedToken; ///< what the server said 401 to, until there is another
-    bool m_asking = false;
+    QString m_accessToken;   ///< empty while there is none
+    QString m_rejectedToken; ///< what the server said 401 to, until there is another
+    bool m_isAwaitingToken = false;
 
-    ServerContact m_contact;
-    SyncFacts m_facts; ///< as they were published
-    bool m_idleToAnnounce = false;
-    bool m_hasUnwritten = false; ///< the store failed: what ended meanwhile may still have its lease
+    ConnectionMonitor m_connectionMonitor;
+    ServiceStatus m_status; ///< as they were published
+    bool m_isIdleSignalPending = false;
+    bool m_mayHaveOrphanedLeases = false; ///< the store failed: what ended meanwhile may still have its lease
 };
 
 } // namespace daybook

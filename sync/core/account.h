@@ -30,14 +30,14 @@ struct Account
 };
 
 /// What an account that is not signed in left on this computer.
-struct KeptWork
+struct UnsyncedAccountSummary
 {
     Account account;
-    qint64 entries = 0;      ///< that the server does not have as they are
+    qint64 unsyncedCount = 0; ///< that the server does not have as they are
     bool isReplaced = false; ///< its server has another account of that name by now: nobody can sign in to it
     QString exportCommand{}; ///< for a terminal; writes all entries of the account to a file
 
-    bool operator==(const KeptWork &) const = default;
+    bool operator==(const UnsyncedAccountSummary &) const = default;
 };
 
 /// The queue of one account in numbers.
@@ -49,15 +49,15 @@ struct QueueSummary
     qint64 permanentFailed = 0;
     qint64 conflict = 0;
     qint64 quarantined = 0;
-    std::optional<Instant> oldestWaitingAt; ///< when the oldest operation that still has to be sent was made
+    std::optional<Instant> oldestQueuedAt; ///< when the oldest operation that still has to be sent was made
     std::optional<Instant>
         nextAttemptAt; ///< the earliest end of a wait; empty when something is ready or nothing waits
-    std::optional<Instant> blockedUntil;    ///< the server asked the whole account to wait
-    std::optional<Instant> lastConfirmedAt; ///< the latest confirmation still on record
+    std::optional<Instant> blockedUntil;       ///< the server asked the whole account to wait
+    std::optional<Instant> lastAcknowledgedAt; ///< the latest confirmation still on record
 
-    qint64 waiting() const { return pending + sending + retryWaiting; }
+    qint64 queued() const { return pending + sending + retryWaiting; }
     qint64 needAttention() const { return permanentFailed + quarantined; }
-    qint64 unfinished() const { return waiting() + needAttention() + conflict; }
+    qint64 unfinished() const { return queued() + needAttention() + conflict; }
     bool operator==(const QueueSummary &) const = default;
 };
 

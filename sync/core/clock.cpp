@@ -2,9 +2,9 @@
 
 namespace daybook {
 
-QDateTime toUtcDateTime(Instant at)
+QDateTime toUtcDateTime(Instant instant)
 {
-    return QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(at), utcZone);
+    return QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(instant), utcZone);
 }
 
 Instant SystemClock::now() const

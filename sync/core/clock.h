@@ -20,9 +20,9 @@ using Milliseconds = std::chrono::milliseconds;
 /// A point in time, UTC, to the millisecond.
 using Instant = std::chrono::sys_time<Milliseconds>;
 
-constexpr qint64 toEpochMilliseconds(Instant at) { return at.time_since_epoch().count(); }
+constexpr qint64 toEpochMilliseconds(Instant instant) { return instant.time_since_epoch().count(); }
 constexpr Instant fromEpochMilliseconds(qint64 milliseconds) { return Instant(Milliseconds(milliseconds)); }
-QDateTime toUtcDateTime(Instant at);
+QDateTime toUtcDateTime(Instant instant);
 
 /// Seam: what time it is. Wall-clock time may jump; steady time does not and says nothing about the date.
 class Clock

@@ -60,7 +60,7 @@ std::optional<int> takeExponent(std::string_view &text)
 
 /// The magnitude of 0.DIGITS times ten to the power of \p point, in thousandths. \p digits has neither
 /// leading nor trailing zeros and is not empty.
-Result<qint64> thousandthsOf(std::string_view digits, qint64 point)
+Result<qint64> toThousandths(std::string_view digits, qint64 point)
 {
     constexpr qint64 wholeDigits = 12;
     constexpr qint64 fractionDigits = 3;
@@ -93,28 +93,28 @@ constexpr std::array<std::pair<char32_t, char16_t>, 7> asciiSigns = {{{0x2212, u
                                                                       {0x2019, u'\''}}};
 
 /// With the digits, signs and spaces of ASCII, whatever script they were written in.
-QString inAscii(const QString &text)
+QString toAsciiNumber(const QString &text)
 {
-    QString plain;
+    QString ascii;
     for (const char32_t c : text.toUcs4()) { // some digits take two UTF-16 units
         const auto sign = std::find_if(asciiSigns.begin(), asciiSigns.end(),
-                                       [c](const auto &known) { return known.first == c; });
+                                       [c](const auto &mapping) { return mapping.first == c; });
         if (sign != asciiSigns.end())
-            plain += QChar(sign->second);
+            ascii += QChar(sign->second);
         else if (QChar::isDigit(c))
-            plain += QChar(u'0' + QChar::digitValue(c));
+            ascii += QChar(u'0' + QChar::digitValue(c));
         else if (QChar::isSpace(c))
-            plain += u' ';
+            ascii += u' ';
         else if (QChar::category(c) != QChar::Other_Format) // direction marks around signs
-            plain += QChar::fromUcs4(c);
+            ascii += QChar::fromUcs4(c);
     }
-    return plain;
+    return ascii;
 }
 
-Separators separatorsOf(const QLocale &locale)
+Separators localeSeparators(const QLocale &locale)
 {
     const auto first = [](const QString &sign) { return sign.isEmpty() ? QChar() : sign.front(); };
-    return {first(inAscii(locale.groupSeparator())), first(inAscii(locale.decimalPoint()))};
+    return {first(toAsciiNumber(locale.groupSeparator())), first(toAsciiNumber(locale.decimalPoint()))};
 }
 
 bool isGroupedByThree(const QStringList &groups)
@@ -127,11 +127,13 @@ bool isGroupedByThree(const QStringList &groups)
 /// Not all group by three: it is 1,00,000 in India.
 bool isGrouped(const QString &whole, const QStringList &groups, const QLocale &locale)
 {
-    return isGroupedByThree(groups) || whole == inAscii(locale.toString(groups.join(QString()).toLongLong()));
+    return isGroupedByThree(groups) ||
+           whole == toAsciiNumber(locale.toString(groups.join(QString()).toLongLong()));
 }
 
 /// What \p text, in ASCII, means where these separators are usual.
-std::optional<DecimalValue> read(const QString &text, const Separators &separators, const QLocale &locale)
+std::optional<Decimal> parseWithSeparators(const QString &text, const Separators &separators,
+                                           const QLocale &locale)
 {
     const bool negative = text.startsWith(u'-');
     const QStringList parts = text.mid(negative ? 1 : 0).split(separators.decimal);
@@ -147,20 +149,20 @@ std::optional<DecimalValue> read(const QString &text, const Separators &separato
     while (whole.startsWith('0'))
         whole.remove(0, 1);
     const QByteArray json = (negative ? "-" : "") + (whole.isEmpty() ? "0" : whole) + '.' + fraction + '0';
-    const auto value = DecimalValue::fromJsonNumber({json.constData(), static_cast<size_t>(json.size())});
+    const auto value = Decimal::fromJsonNumber({json.constData(), static_cast<size_t>(json.size())});
     return value ? std::optional(*value) : std::nullopt;
 }
 
 } // namespace
 
-Result<DecimalValue> DecimalValue::fromThousandths(qint64 thousandths)
+Result<Decimal> Decimal::fromThousandths(qint64 thousandths)
 {
     if (thousandths > maximumThousandths || thousandths < -maximumThousandths)
         return outOfRange();
-    return DecimalValue(thousandths);
+    return Decimal(thousandths);
 }
 
-Result<DecimalValue> DecimalValue::fromJsonNumber(std::string_view text)
+Result<Decimal> Decimal::fromJsonNumber(std::string_view text)
 {
     const bool negative = !text.empty() && text.front() == '-';
     if (negative)
@@ -183,49 +185,51 @@ Result<DecimalValue> DecimalValue::fromJsonNumber(std::string_view text)
     digits += fraction;
     const size_t last = digits.find_last_not_of('0');
     if (last == std::string::npos)
-        return DecimalValue(0);
+        return Decimal(0);
     const size_t first = digits.find_first_not_of('0');
     const qint64 point = static_cast<qint64>(whole.size()) - static_cast<qint64>(first) + *exponent;
-    const auto magnitude = thousandthsOf(std::string_view(digits).substr(first, last - first + 1), point);
+    const auto magnitude = toThousandths(std::string_view(digits).substr(first, last - first + 1), point);
     if (!magnitude)
         return magnitude.error();
     return fromThousandths(negative ? -*magnitude : *magnitude);
 }
 
-QList<DecimalValue> DecimalValue::readingsOf(const QString &text, const QLocale &locale)
+QList<Decimal> Decimal::parseCandidates(const QString &text, const QLocale &locale)
 {
-    const QString typed = inAscii(text.trimmed());
-    const Separators own = separatorsOf(locale);
+    const QString input = toAsciiNumber(text.trimmed());
+    const Separators localSeparators = localeSeparators(locale);
     // Where decimals begin with a comma people may group by points, whatever the locale says of it.
-    const bool mayPointGroup = own.decimal == u',' && typed.contains(u'.');
-    const auto asUsualHere = read(typed, mayPointGroup ? Separators{u'.', u','} : own, locale);
-    const auto withPoint = read(typed, {u',', u'.'}, locale);
-    if (!asUsualHere)
-        return withPoint ? QList{*withPoint} : QList<DecimalValue>();
-    return mayPointGroup && withPoint ? QList{*asUsualHere, *withPoint} : QList{*asUsualHere};
+    const bool pointMayBeGroupSeparator = localSeparators.decimal == u',' && input.contains(u'.');
+    const auto localValue = parseWithSeparators(
+        input, pointMayBeGroupSeparator ? Separators{u'.', u','} : localSeparators, locale);
+    const auto pointValue = parseWithSeparators(input, {u',', u'.'}, locale);
+    if (!localValue)
+        return pointValue ? QList{*pointValue} : QList<Decimal>();
+    return pointMayBeGroupSeparator && pointValue ? QList{*localValue, *pointValue} : QList{*localValue};
 }
 
-std::optional<DecimalValue> DecimalValue::readingWithComma(const QString &text)
+std::optional<Decimal> Decimal::parseWithDecimalComma(const QString &text)
 {
-    return read(inAscii(text.trimmed()), {u'.', u','}, QLocale::c());
+    return parseWithSeparators(toAsciiNumber(text.trimmed()), {u'.', u','}, QLocale::c());
 }
 
-Result<DecimalValue> DecimalValue::fromUserText(const QString &text, const QLocale &locale)
+Result<Decimal> Decimal::fromUserText(const QString &text, const QLocale &locale)
 {
-    const QList<DecimalValue> readings = readingsOf(text, locale);
-    if (readings.size() == 1)
-        return readings.first();
-    const auto refused = [](const QString &why) { return Error{ErrorKind::InvalidValue, why}; };
-    if (!readings.isEmpty())
-        return refused(QStringLiteral("the value can be read in two ways; leave out the group separators"));
-    if (const auto meant = readingWithComma(text))
-        return refused(QStringLiteral("decimals begin with a point, not with a comma: %1")
-                           .arg(meant->toUserText(locale)));
-    return refused(
+    const QList<Decimal> candidates = parseCandidates(text, locale);
+    if (candidates.size() == 1)
+        return candidates.first();
+    const auto invalidValue = [](const QString &detail) { return Error{ErrorKind::InvalidValue, detail}; };
+    if (!candidates.isEmpty())
+        return invalidValue(
+            QStringLiteral("the value can be read in two ways; leave out the group separators"));
+    if (const auto commaValue = parseWithDecimalComma(text))
+        return invalidValue(QStringLiteral("decimals begin with a point, not with a comma: %1")
+                                .arg(commaValue->toUserText(locale)));
+    return invalidValue(
         QStringLiteral("the value is not a number up to 999,999,999,999.999 with at most 3 decimals"));
 }
 
-QString DecimalValue::toString() const
+QString Decimal::toString() const
 {
     const qint64 magnitude = m_thousandths < 0 ? -m_thousandths : m_thousandths;
     QString text = m_thousandths < 0 ? QStringLiteral("-") : QString();
@@ -238,7 +242,7 @@ QString DecimalValue::toString() const
     return text;
 }
 
-QString DecimalValue::toUserText(const QLocale &locale) const
+QString Decimal::toUserText(const QLocale &locale) const
 {
     QString text;
     for (const QChar c : toString()) {

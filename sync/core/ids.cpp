@@ -14,7 +14,7 @@ constexpr qsizetype uuidTextLength = 36;
 
 QUuid randomUuid(Random &random)
 {
-    std::array<quint64, 2> bits = {random.bits(), random.bits()};
+    std::array<quint64, 2> bits = {random.next64(), random.next64()};
     std::array<uchar, 16> bytes{};
     qToBigEndian(bits[0], bytes.data());
     qToBigEndian(bits[1], bytes.data() + 8);

@@ -9,20 +9,20 @@ namespace {
 using namespace std::chrono;
 
 /// Reads fixed-width pieces off a text; once one does not fit, all is refused.
-class Reader
+class Rfc3339Reader
 {
 public:
-    explicit Reader(std::string_view text) : m_text(text) {}
+    explicit Rfc3339Reader(std::string_view text) : m_text(text) {}
 
-    int number(size_t width)
+    int readNumber(size_t width)
     {
         int value = 0;
         for (size_t i = 0; i < width; ++i)
-            value = value * 10 + digit();
+            value = value * 10 + readDigit();
         return value;
     }
 
-    bool take(char expected)
+    bool consume(char expected)
     {
         if (m_text.empty() || m_text.front() != expected)
             return false;
@@ -30,27 +30,27 @@ public:
         return true;
     }
 
-    void need(bool there) { m_good = m_good && there; }
+    void require(bool condition) { m_isValid = m_isValid && condition; }
 
     /// Milliseconds out of any number of fraction digits; further ones are cut off, not rounded.
-    int fraction()
+    int readFraction()
     {
-        int value = digit() * 100;
+        int value = readDigit() * 100;
         for (int unit = 10; !m_text.empty() && isDigit(m_text.front()); unit /= 10)
-            value += digit() * unit;
+            value += readDigit() * unit;
         return value;
     }
 
-    bool good() const { return m_good; }
+    bool isValid() const { return m_isValid; }
     bool atEnd() const { return m_text.empty(); }
 
 private:
     static bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
-    int digit()
+    int readDigit()
     {
         if (m_text.empty() || !isDigit(m_text.front())) {
-            m_good = false;
+            m_isValid = false;
             return 0;
         }
         const int value = m_text.front() - '0';
@@ -59,36 +59,36 @@ private:
     }
 
     std::string_view m_text;
-    bool m_good = true;
+    bool m_isValid = true;
 };
 
-minutes readOffset(Reader &reader)
+minutes readOffset(Rfc3339Reader &reader)
 {
-    if (reader.take('Z') || reader.take('z'))
+    if (reader.consume('Z') || reader.consume('z'))
         return {};
-    const bool negative = reader.take('-');
-    reader.need(negative || reader.take('+'));
-    const int hour = reader.number(2);
-    reader.need(reader.take(':'));
-    const int minute = reader.number(2);
-    reader.need(hour <= 23 && minute <= 59);
+    const bool negative = reader.consume('-');
+    reader.require(negative || reader.consume('+'));
+    const int hour = reader.readNumber(2);
+    reader.require(reader.consume(':'));
+    const int minute = reader.readNumber(2);
+    reader.require(hour <= 23 && minute <= 59);
     const minutes offset = hours(hour) + minutes(minute);
     return negative ? -offset : offset;
 }
 
-Error noSuchTime()
+Error invalidRfc3339Error()
 {
     return {
         ErrorKind::InvalidTime,
         QStringLiteral("the time is not an RFC 3339 time with an offset, such as 2026-01-13T09:10:00+09:00")};
 }
 
-constexpr qsizetype longestTime = std::string_view("2026-01-13T09:10:00.123+09:00").size();
+constexpr qsizetype maxRfc3339Length = std::string_view("2026-01-13T09:10:00.123+09:00").size();
 
 /// Appends \p before and the last \p digits of \p number.
-void append(QString &text, const char *before, qint64 number, int digits)
+void appendPadded(QString &text, const char *prefix, qint64 number, int digits)
 {
-    text += QLatin1StringView(before);
+    text += QLatin1StringView(prefix);
     text += QString(digits, QLatin1Char('0'));
     for (auto digit = text.end(); number > 0 && digits > 0; number /= 10, --digits)
         *--digit = QLatin1Char(static_cast<char>('0' + number % 10));
@@ -96,25 +96,25 @@ void append(QString &text, const char *before, qint64 number, int digits)
 
 } // namespace
 
-Result<RecordedAt> RecordedAt::fromRfc3339(std::string_view text)
+Result<OffsetDateTime> OffsetDateTime::fromRfc3339(std::string_view text)
 {
-    Reader reader(text);
-    const int y = reader.number(4);
-    reader.need(reader.take('-'));
-    const int m = reader.number(2);
-    reader.need(reader.take('-'));
-    const int d = reader.number(2);
-    reader.need(reader.take('T') || reader.take('t'));
-    const int hour = reader.number(2);
-    reader.need(reader.take(':'));
-    const int minute = reader.number(2);
-    reader.need(reader.take(':'));
-    const int second = reader.number(2);
-    const int millisecond = reader.take('.') ? reader.fraction() : 0;
+    Rfc3339Reader reader(text);
+    const int y = reader.readNumber(4);
+    reader.require(reader.consume('-'));
+    const int m = reader.readNumber(2);
+    reader.require(reader.consume('-'));
+    const int d = reader.readNumber(2);
+    reader.require(reader.consume('T') || reader.consume('t'));
+    const int hour = reader.readNumber(2);
+    reader.require(reader.consume(':'));
+    const int minute = reader.readNumber(2);
+    reader.require(reader.consume(':'));
+    const int second = reader.readNumber(2);
+    const int millisecond = reader.consume('.') ? reader.readFraction() : 0;
     const minutes offset = readOffset(reader);
     const year_month_day date{year(y), month(static_cast<unsigned>(m)), day(static_cast<unsigned>(d))};
-    if (!reader.good() || !reader.atEnd() || !date.ok() || hour > 23 || minute > 59 || second > 59)
-        return noSuchTime();
+    if (!reader.isValid() || !reader.atEnd() || !date.ok() || hour > 23 || minute > 59 || second > 59)
+        return invalidRfc3339Error();
 
     const Instant local =
         sys_days(date) + hours(hour) + minutes(minute) + seconds(second) + milliseconds(millisecond);
@@ -122,57 +122,57 @@ Result<RecordedAt> RecordedAt::fromRfc3339(std::string_view text)
     constexpr Instant first = sys_days(year(1) / January / 1);
     constexpr Instant end = sys_days(year(10000) / January / 1);
     if (instant < first || instant >= end)
-        return noSuchTime();
-    return RecordedAt{instant, offset};
+        return invalidRfc3339Error();
+    return OffsetDateTime{instant, offset};
 }
 
-QString RecordedAt::toRfc3339() const
+QString OffsetDateTime::toRfc3339() const
 {
     const auto local = instant + utcOffset;
     const auto days = floor<std::chrono::days>(local);
     const year_month_day date(days);
     const hh_mm_ss time(local - days);
     QString text;
-    text.reserve(longestTime);
-    append(text, "", static_cast<int>(date.year()), 4);
-    append(text, "-", static_cast<unsigned>(date.month()), 2);
-    append(text, "-", static_cast<unsigned>(date.day()), 2);
-    append(text, "T", time.hours().count(), 2);
-    append(text, ":", time.minutes().count(), 2);
-    append(text, ":", time.seconds().count(), 2);
+    text.reserve(maxRfc3339Length);
+    appendPadded(text, "", static_cast<int>(date.year()), 4);
+    appendPadded(text, "-", static_cast<unsigned>(date.month()), 2);
+    appendPadded(text, "-", static_cast<unsigned>(date.day()), 2);
+    appendPadded(text, "T", time.hours().count(), 2);
+    appendPadded(text, ":", time.minutes().count(), 2);
+    appendPadded(text, ":", time.seconds().count(), 2);
     if (time.subseconds().count() != 0)
-        append(text, ".", time.subseconds().count(), 3);
+        appendPadded(text, ".", time.subseconds().count(), 3);
     if (utcOffset == minutes(0))
         return text + QLatin1Char('Z');
     const minutes magnitude = abs(utcOffset);
-    append(text, utcOffset < minutes(0) ? "-" : "+", magnitude / hours(1), 2);
-    append(text, ":", (magnitude % hours(1)).count(), 2);
+    appendPadded(text, utcOffset < minutes(0) ? "-" : "+", magnitude / hours(1), 2);
+    appendPadded(text, ":", (magnitude % hours(1)).count(), 2);
     return text;
 }
 
-QDateTime RecordedAt::wallClock() const
+QDateTime OffsetDateTime::wallClock() const
 {
     return toUtcDateTime(instant).toOffsetFromUtc(static_cast<int>(seconds(utcOffset).count()));
 }
 
-RecordedAt recordedHere(Instant instant)
+OffsetDateTime withLocalOffset(Instant instant)
 {
     const int offset = toUtcDateTime(instant).toLocalTime().offsetFromUtc();
     return {instant, floor<minutes>(seconds(offset))};
 }
 
-QList<RecordedAt> momentsHere(const QDateTime &wallClock)
+QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock)
 {
-    const QDateTime plain(wallClock.date(), wallClock.time(), utcZone);
-    const Instant shown = fromEpochMilliseconds(plain.toMSecsSinceEpoch());
-    QList<RecordedAt> moments;
-    for (const hours around : {-24h, 24h}) { // before and after whatever change is near
-        const minutes offset = recordedHere(shown + around).utcOffset;
-        const RecordedAt moment{shown - offset, offset};
-        if (recordedHere(moment.instant) == moment && !moments.contains(moment))
-            moments.append(moment);
+    const QDateTime utc(wallClock.date(), wallClock.time(), utcZone);
+    const Instant wallClockAsUtc = fromEpochMilliseconds(utc.toMSecsSinceEpoch());
+    QList<OffsetDateTime> candidates;
+    for (const hours shift : {-24h, 24h}) { // before and after whatever change is near
+        const minutes offset = withLocalOffset(wallClockAsUtc + shift).utcOffset;
+        const OffsetDateTime candidate{wallClockAsUtc - offset, offset};
+        if (withLocalOffset(candidate.instant) == candidate && !candidates.contains(candidate))
+            candidates.append(candidate);
     }
-    return moments;
+    return candidates;
 }
 
 } // namespace daybook

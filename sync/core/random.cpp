@@ -4,11 +4,11 @@
 
 namespace daybook {
 
-double Random::unit()
+double Random::nextDouble()
 {
-    return static_cast<double>(bits() >> 11U) * 0x1p-53; // 53 bits are what a double holds exactly
+    return static_cast<double>(next64() >> 11U) * 0x1p-53; // 53 bits are what a double holds exactly
 }
 
-quint64 SystemRandom::bits() { return QRandomGenerator::system()->generate64(); }
+quint64 SystemRandom::next64() { return QRandomGenerator::system()->generate64(); }
 
 } // namespace daybook

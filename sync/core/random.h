@@ -12,17 +12,17 @@ class Random
 {
 public:
     virtual ~Random() = default;
-    virtual quint64 bits() = 0;
+    virtual quint64 next64() = 0;
 
     /// Uniform in [0, 1).
-    double unit();
+    double nextDouble();
 };
 
 /// The operating system's generator; fit for ids and tokens.
 class SystemRandom final : public Random
 {
 public:
-    quint64 bits() override;
+    quint64 next64() override;
 };
 
 /// A repeatable sequence, for tests and simulations. Never for ids that leave the machine.
@@ -30,7 +30,7 @@ class SeededRandom final : public Random
 {
 public:
     explicit SeededRandom(quint64 seed) : m_engine(seed) {}
-    quint64 bits() override { return m_engine(); }
+    quint64 next64() override { return m_engine(); }
 
 private:
     std::mt19937_64 m_engine;

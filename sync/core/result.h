@@ -24,7 +24,7 @@ enum class ErrorKind {
     StoreCorrupt,     ///< the file is damaged or no database
     StoreTooNew,      ///< written by a newer version of the program
     Network,          ///< no usable answer from the server
-    Refused,          ///< the server answered no; the detail says why
+    Rejected,         ///< the server answered no; the detail says why
     Credentials,      ///< user name, password or session not accepted, or no place to keep the session
     Internal,         ///< a fault of this program
 };
@@ -50,14 +50,17 @@ public:
     Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
     Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
 
-    bool ok() const { return m_state.index() == 0; }
-    explicit operator bool() const { return ok(); }
+    bool has_value() const { return m_state.index() == 0; }
+    explicit operator bool() const { return has_value(); }
 
     const T &value() const &
     {
-        return ok() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state));
+        return has_value() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state));
     }
-    T &value() & { return ok() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state)); }
+    T &value() &
+    {
+        return has_value() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state));
+    }
     T value() && { return std::move(value()); }
     const T &operator*() const & { return value(); }
     T &operator*() & { return value(); }
@@ -67,7 +70,7 @@ public:
 
     const Error &error() const
     {
-        return ok() ? (std::abort(), *std::get_if<1>(&m_state)) : *std::get_if<1>(&m_state);
+        return has_value() ? (std::abort(), *std::get_if<1>(&m_state)) : *std::get_if<1>(&m_state);
     }
 
 private:
@@ -80,15 +83,15 @@ class [[nodiscard]] Result<void>
 {
 public:
     Result() = default;
-    Result(Error error) : m_error(std::move(error)), m_ok(false) {}
+    Result(Error error) : m_error(std::move(error)), m_hasValue(false) {}
 
-    bool ok() const { return m_ok; }
-    explicit operator bool() const { return m_ok; }
-    const Error &error() const { return m_ok ? (std::abort(), m_error) : m_error; }
+    bool has_value() const { return m_hasValue; }
+    explicit operator bool() const { return m_hasValue; }
+    const Error &error() const { return m_hasValue ? (std::abort(), m_error) : m_error; }
 
 private:
     Error m_error;
-    bool m_ok = true;
+    bool m_hasValue = true;
 };
 
 } // namespace daybook

@@ -4,18 +4,18 @@ namespace daybook {
 
 namespace {
 
-enum class Unit { Plain, Pair, Unstorable };
+enum class CodeUnitKind { Single, SurrogatePair, Unstorable };
 
-Unit unitAt(const QString &text, qsizetype index)
+CodeUnitKind codeUnitKindAt(const QString &text, qsizetype index)
 {
     const QChar unit = text[index];
-    const bool isNoCharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF); // SQLite makes U+FFFD of them
-    if (unit.isNull() || isNoCharacter || unit.isLowSurrogate())
-        return Unit::Unstorable;
+    const bool isNoncharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF); // SQLite makes U+FFFD of them
+    if (unit.isNull() || isNoncharacter || unit.isLowSurrogate())
+        return CodeUnitKind::Unstorable;
     if (!unit.isHighSurrogate())
-        return Unit::Plain;
+        return CodeUnitKind::Single;
     const bool paired = index + 1 < text.size() && text[index + 1].isLowSurrogate();
-    return paired ? Unit::Pair : Unit::Unstorable;
+    return paired ? CodeUnitKind::SurrogatePair : CodeUnitKind::Unstorable;
 }
 
 } // namespace
@@ -24,13 +24,13 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
 {
     qsizetype codePoints = 0;
     for (qsizetype i = 0; i < text.size(); ++i, ++codePoints) {
-        const Unit unit = unitAt(text, i);
-        if (unit == Unit::Unstorable)
+        const CodeUnitKind kind = codeUnitKindAt(text, i);
+        if (kind == CodeUnitKind::Unstorable)
             return Error{ErrorKind::InvalidText,
                          QStringLiteral("the %1 holds a character that cannot be stored (U+%2)")
                              .arg(name)
                              .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
-        if (unit == Unit::Pair)
+        if (kind == CodeUnitKind::SurrogatePair)
             ++i;
     }
     if (codePoints > maximumCodePoints)
@@ -42,19 +42,19 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
     return {};
 }
 
-QString withoutUnstorable(const QString &text)
+QString removeUnstorableCharacters(const QString &text)
 {
-    QString kept;
-    kept.reserve(text.size());
+    QString result;
+    result.reserve(text.size());
     for (qsizetype i = 0; i < text.size(); ++i) {
-        const Unit unit = unitAt(text, i);
-        if (unit == Unit::Unstorable)
+        const CodeUnitKind kind = codeUnitKindAt(text, i);
+        if (kind == CodeUnitKind::Unstorable)
             continue;
-        kept += text[i];
-        if (unit == Unit::Pair)
-            kept += text[++i];
+        result += text[i];
+        if (kind == CodeUnitKind::SurrogatePair)
+            result += text[++i];
     }
-    return kept;
+    return result;
 }
 
 QString escapeControlCharacters(const QString &text, EscapeStyle style)

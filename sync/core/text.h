@@ -15,7 +15,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
 
 /// Without what can never be stored (U+0000, U+FFFE, U+FFFF, lone surrogates): for text that is pasted, where
 /// nobody typed them.
-QString withoutUnstorable(const QString &text);
+QString removeUnstorableCharacters(const QString &text);
 
 enum class EscapeStyle {
     Text, ///< `<U+001B>`

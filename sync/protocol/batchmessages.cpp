@@ -18,7 +18,7 @@ constexpr QLatin1StringView headers("headers");
 constexpr QLatin1StringView content("body");
 
 /// Null where there is none.
-QString readOptional(MemberReader &members, QLatin1StringView name)
+QString readNullableText(ObjectReader &members, QLatin1StringView name)
 {
     const QString text = members.optionalText(name);
     const JsonValue *value = members.any(name);
@@ -26,37 +26,37 @@ QString readOptional(MemberReader &members, QLatin1StringView name)
     return isText && text.isNull() ? QStringLiteral("") : text;
 }
 
-QByteArray readBody(MemberReader &members)
+QByteArray readBody(ObjectReader &members)
 {
     const JsonValue *value = members.any(content);
-    return value ? jsonText(*value) : QByteArray();
+    return value ? serializeJson(*value) : QByteArray();
 }
 
 /// Also of a body that is not acceptable: what comes behind a refused create must know that it does.
-ClientEntryId entryNamedBy(const JsonValue &text)
+ClientEntryId entryIdInBody(const JsonValue &body)
 {
-    MemberReader members(text);
+    ObjectReader members(body);
     return members.entryId(member::clientEntryId);
 }
 
 BatchElement readOperation(const JsonValue &value)
 {
-    MemberReader members(value);
+    ObjectReader members(value);
     BatchElement element;
-    element.operation.operationId = readOptional(members, operationId);
+    element.operation.operationId = readNullableText(members, operationId);
     element.operation.method = members.text(method).toUtf8();
     element.operation.path = members.text(path).toUtf8();
-    element.operation.ifMatch = readOptional(members, ifMatch).toUtf8();
+    element.operation.ifMatch = readNullableText(members, ifMatch).toUtf8();
     element.operation.body = readBody(members);
-    if (const JsonValue *named = members.any(content))
-        element.entryId = entryNamedBy(*named);
-    members.refuseOthers();
-    if (!members.ok())
+    if (const JsonValue *body = members.any(content))
+        element.entryId = entryIdInBody(*body);
+    members.rejectUnknownMembers();
+    if (!members.isValid())
         element.problem = members.problem();
     return element;
 }
 
-QByteArray headerObject(const BatchResult &result)
+QByteArray encodeBatchHeaders(const BatchResult &result)
 {
     JsonWriter writer;
     for (const auto &[name, value] : result.headers)
@@ -64,10 +64,10 @@ QByteArray headerObject(const BatchResult &result)
     return writer.object();
 }
 
-BatchResult readResult(MemberReader &members)
+BatchResult readResult(ObjectReader &members)
 {
     BatchResult result;
-    result.operationId = readOptional(members, operationId);
+    result.operationId = readNullableText(members, operationId);
     result.status = static_cast<int>(members.integer(member::status, 100, 599));
     if (const JsonValue *object = members.object(headers)) {
         for (const JsonMember &line : std::get<JsonObject>(object->content))
@@ -91,19 +91,19 @@ QByteArray encodeBatch(const std::vector<BatchOperation> &batch)
         if (!operation.ifMatch.isNull())
             writer.text(ifMatch, QString::fromLatin1(operation.ifMatch));
         if (!operation.body.isEmpty())
-            writer.json(content, operation.body);
+            writer.rawJson(content, operation.body);
         elements.append(writer.object());
     }
-    return JsonWriter().json(operations, jsonArray(elements)).object();
+    return JsonWriter().rawJson(operations, jsonArray(elements)).object();
 }
 
 Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
 {
-    return decodeRequest(text, [](MemberReader &members) {
+    return decodeRequest(text, [](ObjectReader &members) {
         std::vector<BatchElement> elements;
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
-            members.refuse(operations,
+            members.reject(operations,
                            QStringLiteral("must hold at most %1 operations").arg(maximumBatchOperations));
             return elements;
         }
@@ -115,28 +115,28 @@ Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
 
 QByteArray encodeBatchResults(const std::vector<BatchResult> &batch)
 {
-    const QByteArray none = "null";
+    const QByteArray jsonNull = "null";
     QList<QByteArray> elements;
     for (const BatchResult &result : batch)
         elements.append(
             JsonWriter()
-                .json(operationId, result.operationId.isNull() ? none : jsonString(result.operationId))
+                .rawJson(operationId, result.operationId.isNull() ? jsonNull : jsonString(result.operationId))
                 .number(member::status, result.status)
-                .json(headers, headerObject(result))
-                .json(content, result.body.isEmpty() ? none : result.body)
+                .rawJson(headers, encodeBatchHeaders(result))
+                .rawJson(content, result.body.isEmpty() ? jsonNull : result.body)
                 .object());
-    return JsonWriter().json(results, jsonArray(elements)).object();
+    return JsonWriter().rawJson(results, jsonArray(elements)).object();
 }
 
 std::optional<std::vector<BatchResult>> decodeBatchResults(const QByteArray &text)
 {
-    return decodeReply(text, [](MemberReader &members) {
+    return decodeResponse(text, [](ObjectReader &members) {
         std::vector<BatchResult> batch;
         for (const JsonValue &value : members.array(results)) {
-            MemberReader reader(value);
+            ObjectReader reader(value);
             batch.push_back(readResult(reader));
-            if (!reader.ok())
-                members.refuse(results, QStringLiteral("must hold results"));
+            if (!reader.isValid())
+                members.reject(results, QStringLiteral("must hold results"));
         }
         return batch;
     });

@@ -14,10 +14,10 @@ constexpr QLatin1StringView nextCursor("nextCursor");
 constexpr QLatin1StringView hasMore("hasMore");
 constexpr QLatin1StringView deleted("deleted");
 
-RemoteChange readChange(MemberReader &members)
+RemoteChange readChange(ObjectReader &members)
 {
     RemoteChange change;
-    change.deleted = members.flag(deleted);
+    change.deleted = members.boolean(deleted);
     if (!change.deleted) {
         change.entry = readEntry(members);
         return change;
@@ -37,7 +37,7 @@ QByteArray encodeChange(const RemoteChange &change)
             .number(member::version, change.entry.version);
     else
         writeEntry(writer, change.entry);
-    return writer.flag(deleted, change.deleted).object();
+    return writer.boolean(deleted, change.deleted).object();
 }
 
 QByteArray encodeChangePage(const ChangePage &page)
@@ -46,24 +46,24 @@ QByteArray encodeChangePage(const ChangePage &page)
     for (const RemoteChange &change : page.changes)
         elements.append(encodeChange(change));
     return JsonWriter()
-        .json(changes, jsonArray(elements))
+        .rawJson(changes, jsonArray(elements))
         .text(nextCursor, page.nextCursor)
-        .flag(hasMore, page.hasMore)
+        .boolean(hasMore, page.hasMore)
         .object();
 }
 
 std::optional<ChangePage> decodeChangePage(const QByteArray &body)
 {
-    return decodeReply(body, [](MemberReader &members) {
+    return decodeResponse(body, [](ObjectReader &members) {
         ChangePage page;
         for (const JsonValue &element : members.array(changes)) {
-            MemberReader change(element);
+            ObjectReader change(element);
             page.changes.push_back(readChange(change));
-            if (!change.ok())
-                members.refuse(changes, QStringLiteral("must hold entries"));
+            if (!change.isValid())
+                members.reject(changes, QStringLiteral("must hold entries"));
         }
         page.nextCursor = members.text(nextCursor);
-        page.hasMore = members.flag(hasMore);
+        page.hasMore = members.boolean(hasMore);
         return page;
     });
 }

@@ -29,9 +29,9 @@ QByteArray versionArray(const QList<int> &versions)
 QByteArray encodeConfig(const ServerConfig &config)
 {
     return JsonWriter()
-        .json(schemaVersions, versionArray(config.schemaVersions))
+        .rawJson(schemaVersions, versionArray(config.schemaVersions))
         .time(serverTime, config.serverTime)
-        .flag(registrationOpen, config.registrationOpen)
+        .boolean(registrationOpen, config.registrationOpen)
         .number(responseRetention, config.responseRetention.count())
         .number(tombstoneRetention, config.tombstoneRetention.count())
         .number(maximumBody, config.maximumBodyBytes)
@@ -43,18 +43,18 @@ QByteArray encodeConfig(const ServerConfig &config)
 
 std::optional<ServerConfig> decodeConfig(const QByteArray &body)
 {
-    return decodeReply(body, [](MemberReader &members) {
+    return decodeResponse(body, [](ObjectReader &members) {
         ServerConfig config;
         config.schemaVersions = members.integers(schemaVersions);
         config.serverTime = members.time(serverTime).instant;
-        config.registrationOpen = members.flag(registrationOpen);
+        config.registrationOpen = members.boolean(registrationOpen);
         config.responseRetention = std::chrono::seconds(members.integer(responseRetention));
         config.tombstoneRetention = std::chrono::seconds(members.integer(tombstoneRetention));
         config.maximumBodyBytes = members.integer(maximumBody);
         if (members.has(maximumBatch))
-            config.maximumBatch = static_cast<int>(members.integer(maximumBatch, 0, anyLength));
-        config.maximumCategory = static_cast<int>(members.integer(maximumCategory, 0, anyLength));
-        config.maximumNote = static_cast<int>(members.integer(maximumNote, 0, anyLength));
+            config.maximumBatch = static_cast<int>(members.integer(maximumBatch, 0, unlimitedLength));
+        config.maximumCategory = static_cast<int>(members.integer(maximumCategory, 0, unlimitedLength));
+        config.maximumNote = static_cast<int>(members.integer(maximumNote, 0, unlimitedLength));
         return config;
     });
 }

@@ -21,7 +21,7 @@ inline constexpr const char *currentSession = "/v1/sessions/current";
 inline constexpr const char *live = "/livez";
 inline constexpr const char *ready = "/readyz";
 inline constexpr const char *metrics = "/metrics";
-inline constexpr const char *description = "/openapi.json";
+inline constexpr const char *openApi = "/openapi.json";
 
 inline QByteArray entry(const ClientEntryId &id)
 {
@@ -39,7 +39,7 @@ inline constexpr const char *retryAfter = "Retry-After";
 } // namespace header
 
 inline constexpr const char *protocolVersion = "1";
-inline constexpr const char *jsonType = "application/json";
-inline constexpr const char *problemType = "application/problem+json";
+inline constexpr const char *jsonMediaType = "application/json";
+inline constexpr const char *problemMediaType = "application/problem+json";
 
 } // namespace daybook

@@ -18,7 +18,7 @@ constexpr QLatin1StringView note("note");
 
 } // namespace
 
-EntryFields readFields(MemberReader &members)
+EntryFields readFields(ObjectReader &members)
 {
     EntryFields fields;
     fields.value = members.decimal(value);
@@ -36,7 +36,7 @@ void writeFields(JsonWriter &writer, const EntryFields &fields)
     writer.text(note, fields.note);
 }
 
-EntryResource readEntry(MemberReader &members)
+EntryResource readEntry(ObjectReader &members)
 {
     EntryResource entry;
     entry.entryId = members.text(entryId);

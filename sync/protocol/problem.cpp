@@ -71,28 +71,28 @@ constexpr bool isInOrder()
 }
 static_assert(isInOrder());
 
-QByteArray memberObject(const ProblemMember &member)
+QByteArray encodeValidationError(const ValidationError &error)
 {
-    return JsonWriter().text("pointer"_L1, member.pointer).text("detail"_L1, member.detail).object();
+    return JsonWriter().text("pointer"_L1, error.pointer).text("detail"_L1, error.detail).object();
 }
 
-QByteArray currentObject(const CurrentEntry &current)
+QByteArray encodeCurrentEntry(const CurrentEntry &current)
 {
     JsonWriter writer;
     if (current.deleted)
-        return writer.number("version"_L1, current.version).flag("deleted"_L1, true).object();
+        return writer.number("version"_L1, current.version).boolean("deleted"_L1, true).object();
     writer.text("entryId"_L1, current.entryId).text("clientEntryId"_L1, current.clientEntryId.toString());
     writer.number("version"_L1, current.version);
     writeFields(writer, current.fields);
     writer.time("createdAt"_L1, current.createdAt).time("updatedAt"_L1, current.updatedAt);
-    return writer.flag("deleted"_L1, false).object();
+    return writer.boolean("deleted"_L1, false).object();
 }
 
-CurrentEntry readCurrent(MemberReader &members)
+CurrentEntry readCurrentEntry(ObjectReader &members)
 {
     CurrentEntry current;
     current.version = members.integer("version"_L1, 1);
-    current.deleted = members.has("deleted"_L1) && members.flag("deleted"_L1);
+    current.deleted = members.has("deleted"_L1) && members.boolean("deleted"_L1);
     if (current.deleted)
         return current;
     current.entryId = members.text("entryId"_L1);
@@ -106,45 +106,45 @@ CurrentEntry readCurrent(MemberReader &members)
     return current;
 }
 
-QList<ProblemMember> readErrors(MemberReader &members, QLatin1StringView name)
+QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
 {
-    QList<ProblemMember> errors;
+    QList<ValidationError> errors;
     for (const JsonValue &element : members.array(name)) {
-        MemberReader error(element);
+        ObjectReader error(element);
         errors.append({error.text("pointer"_L1), error.text("detail"_L1)});
-        if (!error.ok())
-            members.refuse(name, QStringLiteral("must hold pointers and details"));
+        if (!error.isValid())
+            members.reject(name, QStringLiteral("must hold pointers and details"));
     }
     return errors;
 }
 
-Problem readProblem(MemberReader &members, int status)
+Problem readProblem(ObjectReader &members, int status)
 {
     Problem problem;
     const QString name = members.text("code"_L1);
     const auto code = problemCodeFromName(name);
     if (!code || members.text("type"_L1) != typePrefix + name)
-        members.refuse("code"_L1, QStringLiteral("is not one of this protocol"));
+        members.reject("code"_L1, QStringLiteral("is not one of this protocol"));
     problem.code = code.value_or(InternalError);
     if (status != problem.status() || members.integer("status"_L1) != status)
-        members.refuse("status"_L1, QStringLiteral("is not the status of this code"));
+        members.reject("status"_L1, QStringLiteral("is not the status of this code"));
     problem.detail = members.optionalText("detail"_L1);
     if (members.has("errors"_L1))
-        problem.members = readErrors(members, "errors"_L1);
+        problem.errors = readErrors(members, "errors"_L1);
     if (members.has("differingFields"_L1))
         problem.differingFields = members.texts("differingFields"_L1);
     if (const JsonValue *object = members.has("current"_L1) ? members.object("current"_L1) : nullptr) {
-        MemberReader current(*object);
-        problem.current = readCurrent(current);
-        if (!current.ok())
-            members.refuse("current"_L1, QStringLiteral("is not an entry"));
+        ObjectReader current(*object);
+        problem.current = readCurrentEntry(current);
+        if (!current.isValid())
+            members.reject("current"_L1, QStringLiteral("is not an entry"));
     }
     return problem;
 }
 
 } // namespace
 
-const ProblemInfo &info(ProblemCode code) { return problems[static_cast<std::size_t>(code)]; }
+const ProblemInfo &problemInfo(ProblemCode code) { return problems[static_cast<std::size_t>(code)]; }
 
 std::optional<ProblemCode> problemCodeFromName(QStringView name)
 {
@@ -153,58 +153,58 @@ std::optional<ProblemCode> problemCodeFromName(QStringView name)
     return row == problems.end() ? std::nullopt : std::optional(row->code);
 }
 
-Problem validationFailed(const QList<ProblemMember> &members)
+Problem validationFailed(const QList<ValidationError> &errors)
 {
     return {.code = ValidationFailed,
             .detail = QStringLiteral("The content cannot be accepted; errors says which members and why."),
-            .members = members};
+            .errors = errors};
 }
 
 QByteArray encodeProblem(const Problem &problem)
 {
-    const ProblemInfo &fixed = info(problem.code);
+    const ProblemInfo &info = problemInfo(problem.code);
     JsonWriter writer;
-    writer.text("type"_L1, typePrefix + fixed.name);
-    writer.text("title"_L1, fixed.title);
-    writer.number("status"_L1, fixed.status);
+    writer.text("type"_L1, typePrefix + info.name);
+    writer.text("title"_L1, info.title);
+    writer.number("status"_L1, info.status);
     writer.text("detail"_L1, problem.detail);
-    writer.text("code"_L1, fixed.name);
-    writer.flag("retryable"_L1, fixed.retryable);
+    writer.text("code"_L1, info.name);
+    writer.boolean("retryable"_L1, info.retryable);
     QList<QByteArray> elements;
-    for (const ProblemMember &member : problem.members)
-        elements.append(memberObject(member));
+    for (const ValidationError &error : problem.errors)
+        elements.append(encodeValidationError(error));
     if (!elements.isEmpty())
-        writer.json("errors"_L1, jsonArray(elements));
+        writer.rawJson("errors"_L1, jsonArray(elements));
     if (problem.current)
-        writer.json("current"_L1, currentObject(*problem.current));
+        writer.rawJson("current"_L1, encodeCurrentEntry(*problem.current));
     elements.clear();
     for (const QString &field : problem.differingFields)
         elements.append(jsonString(field));
     if (!elements.isEmpty())
-        writer.json("differingFields"_L1, jsonArray(elements));
+        writer.rawJson("differingFields"_L1, jsonArray(elements));
     return writer.object();
 }
 
 std::optional<Problem> decodeProblem(const QByteArray &body, int status)
 {
-    return decodeReply(body, [status](MemberReader &members) { return readProblem(members, status); });
+    return decodeResponse(body, [status](ObjectReader &members) { return readProblem(members, status); });
 }
 
 std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status)
 {
     static const QRegularExpression codePattern(QRegularExpression::anchoredPattern(u"[A-Z0-9_]{1,64}"_s));
-    return decodeReply(body, [status](MemberReader &members) {
+    return decodeResponse(body, [status](ObjectReader &members) {
         UnknownProblem problem;
         problem.code = members.text("code"_L1);
         if (problemCodeFromName(problem.code) || !codePattern.match(problem.code).hasMatch() ||
             members.text("type"_L1) != typePrefix + problem.code)
-            members.refuse("code"_L1, QStringLiteral("is not a well-formed new code"));
+            members.reject("code"_L1, QStringLiteral("is not a well-formed new code"));
         if (members.integer("status"_L1, 400, 599) != status)
-            members.refuse("status"_L1, QStringLiteral("differs from the HTTP status"));
+            members.reject("status"_L1, QStringLiteral("differs from the HTTP status"));
         problem.detail = members.optionalText("detail"_L1);
-        problem.retryable = members.flag("retryable"_L1);
+        problem.retryable = members.boolean("retryable"_L1);
         if (members.has("errors"_L1))
-            problem.members = readErrors(members, "errors"_L1);
+            problem.errors = readErrors(members, "errors"_L1);
         return problem;
     });
 }

@@ -62,16 +62,16 @@ struct ProblemInfo
     bool retryable; ///< the same request sent again later may be accepted
 };
 
-const ProblemInfo &info(ProblemCode code);
+const ProblemInfo &problemInfo(ProblemCode code);
 std::optional<ProblemCode> problemCodeFromName(QStringView name);
 
 /// One member that is not acceptable (422).
-struct ProblemMember
+struct ValidationError
 {
     QString pointer; ///< JSON Pointer (RFC 6901), such as `/value`
     QString detail;
 
-    bool operator==(const ProblemMember &) const = default;
+    bool operator==(const ValidationError &) const = default;
 };
 
 /// The entry as it is on the server now: `current` of 409, 410 and 412.
@@ -94,11 +94,11 @@ struct Problem
 {
     ProblemCode code = ProblemCode::InternalError;
     QString detail = {};
-    QList<ProblemMember> members = {};        ///< 422 only
+    QList<ValidationError> errors = {};       ///< 422 only
     std::optional<CurrentEntry> current = {}; ///< same account only
     QStringList differingFields = {};         ///< reused key: names only
 
-    int status() const { return info(code).status; }
+    int status() const { return problemInfo(code).status; }
     bool operator==(const Problem &) const = default;
 };
 
@@ -107,7 +107,7 @@ template<typename T>
 using Decoded = std::variant<T, Problem>;
 
 /// VALIDATION_FAILED with its members.
-Problem validationFailed(const QList<ProblemMember> &members);
+Problem validationFailed(const QList<ValidationError> &errors);
 
 QByteArray encodeProblem(const Problem &problem);
 /// Empty when the body is not a problem of this protocol (foreign JSON, unknown code, status that is not the
@@ -119,7 +119,7 @@ struct UnknownProblem
 {
     QString code;
     QString detail;
-    QList<ProblemMember> members;
+    QList<ValidationError> errors;
     bool retryable = false;
 };
 

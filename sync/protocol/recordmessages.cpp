@@ -18,7 +18,7 @@ constexpr QLatin1StringView operationType("operationType");
 constexpr QLatin1StringView completedAt("completedAt");
 constexpr QLatin1StringView responseExpiresAt("responseExpiresAt");
 
-OperationType readOperationType(MemberReader &members)
+OperationType readOperationType(ObjectReader &members)
 {
     constexpr std::array types = {OperationType::CreateEntry, OperationType::UpdateEntry,
                                   OperationType::DeleteEntry};
@@ -27,7 +27,7 @@ OperationType readOperationType(MemberReader &members)
                                     [&text](OperationType candidate) { return name(candidate) == text; });
     if (type != types.end())
         return *type;
-    members.refuse(operationType, QStringLiteral("is not known"));
+    members.reject(operationType, QStringLiteral("is not known"));
     return types.front();
 }
 
@@ -52,8 +52,8 @@ QByteArray encodeUpdateEntry(const EntryFields &fields)
 
 Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body)
 {
-    return decodeRequest(body, [](MemberReader &members) {
-        members.schemaVersion(currentPayloadVersion);
+    return decodeRequest(body, [](ObjectReader &members) {
+        members.requireSchemaVersion(currentPayloadVersion);
         const ClientEntryId id = members.entryId(member::clientEntryId);
         return EntryRequest{id, readFields(members)};
     });
@@ -61,8 +61,8 @@ Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body)
 
 Decoded<EntryRequest> decodeUpdateEntry(const QByteArray &body)
 {
-    return decodeRequest(body, [](MemberReader &members) {
-        members.schemaVersion(currentPayloadVersion);
+    return decodeRequest(body, [](ObjectReader &members) {
+        members.requireSchemaVersion(currentPayloadVersion);
         return EntryRequest{{}, readFields(members)};
     });
 }
@@ -76,10 +76,10 @@ QByteArray encodeEntry(const EntryResource &entry)
 
 std::optional<EntryResource> decodeEntry(const QByteArray &body)
 {
-    return decodeReply(body, [](MemberReader &members) {
+    return decodeResponse(body, [](ObjectReader &members) {
         const QLatin1StringView deletedMember("deleted");
-        if (members.has(deletedMember) && members.flag(deletedMember))
-            members.refuse(deletedMember, QStringLiteral("must not be true"));
+        if (members.has(deletedMember) && members.boolean(deletedMember))
+            members.reject(deletedMember, QStringLiteral("must not be true"));
         return readEntry(members);
     });
 }
@@ -99,9 +99,9 @@ QByteArray encodeReceipt(const Receipt &receipt)
 
 std::optional<Receipt> decodeReceipt(const QByteArray &body)
 {
-    return decodeReply(body, [](MemberReader &members) {
+    return decodeResponse(body, [](ObjectReader &members) {
         if (members.text(state) != completed)
-            members.refuse(state, QStringLiteral("is not known"));
+            members.reject(state, QStringLiteral("is not known"));
         Receipt receipt;
         receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
         receipt.operationType = readOperationType(members);

@@ -26,24 +26,24 @@ constexpr QLatin1StringView account("account");
 /// Far longer than any token of a server; bounds what is hashed.
 constexpr int maximumTokenCodePoints = 512;
 
-AccountResource readAccount(MemberReader &members)
+AccountResource readAccount(ObjectReader &members)
 {
     return {members.text(accountId), members.text(username), members.optionalText(displayName)};
 }
 
-SessionResource readSession(MemberReader &members)
+SessionResource readSession(ObjectReader &members)
 {
     SessionResource session;
     session.accessToken = members.text(accessToken);
     if (members.text(tokenType).compare(bearer, Qt::CaseInsensitive) != 0)
-        members.refuse(tokenType, QStringLiteral("must be Bearer"));
+        members.reject(tokenType, QStringLiteral("must be Bearer"));
     session.expiresIn = std::chrono::seconds(members.integer(expiresIn));
     session.refreshToken = members.text(refreshToken);
     if (const JsonValue *object = members.object(account)) {
-        MemberReader reader(*object);
+        ObjectReader reader(*object);
         session.account = readAccount(reader);
-        if (!reader.ok())
-            members.refuse(account, QStringLiteral("is not an account"));
+        if (!reader.isValid())
+            members.reject(account, QStringLiteral("is not an account"));
     }
     return session;
 }
@@ -54,10 +54,10 @@ Result<void> checkUsername(const QString &name)
 {
     if (auto checked = checkText(name, maximumUsernameCodePoints, QLatin1StringView("user name")); !checked)
         return checked;
-    const bool blank = std::any_of(name.begin(), name.end(), [](QChar c) {
+    const bool hasInvalidCharacter = std::any_of(name.begin(), name.end(), [](QChar c) {
         return c.isSpace() || c.category() == QChar::Other_Control;
     });
-    if (name.isEmpty() || blank)
+    if (name.isEmpty() || hasInvalidCharacter)
         return Error{
             ErrorKind::InvalidText,
             QStringLiteral("the user name must not be empty or hold white space or control characters")};
@@ -84,7 +84,7 @@ QByteArray encodeAccount(const AccountResource &resource)
 
 std::optional<AccountResource> decodeAccount(const QByteArray &body)
 {
-    return decodeReply(body, readAccount);
+    return decodeResponse(body, readAccount);
 }
 
 QByteArray encodeSignUp(const SignUpRequest &request)
@@ -98,7 +98,7 @@ QByteArray encodeSignUp(const SignUpRequest &request)
 
 Decoded<SignUpRequest> decodeSignUp(const QByteArray &body)
 {
-    return decodeRequest(body, [](MemberReader &members) {
+    return decodeRequest(body, [](ObjectReader &members) {
         return SignUpRequest{members.text(username, checkUsername), members.text(password, checkNewPassword),
                              members.optionalText(displayName, maximumDisplayNameCodePoints)};
     });
@@ -115,7 +115,7 @@ QByteArray encodeSignIn(const SignInRequest &request)
 
 Decoded<SignInRequest> decodeSignIn(const QByteArray &body)
 {
-    return decodeRequest(body, [](MemberReader &members) {
+    return decodeRequest(body, [](ObjectReader &members) {
         return SignInRequest{members.text(username, maximumUsernameCodePoints),
                              members.text(password, maximumPasswordCodePoints),
                              members.optionalText(deviceName, maximumDeviceNameCodePoints)};
@@ -132,7 +132,7 @@ QByteArray encodePasswordChange(const PasswordChange &change)
 
 Decoded<PasswordChange> decodePasswordChange(const QByteArray &body)
 {
-    return decodeRequest(body, [](MemberReader &members) {
+    return decodeRequest(body, [](ObjectReader &members) {
         return PasswordChange{members.text(currentPassword, maximumPasswordCodePoints),
                               members.text(newPassword, checkNewPassword)};
     });
@@ -143,7 +143,7 @@ QByteArray encodeRefresh(const QString &token) { return JsonWriter().text(refres
 Decoded<QString> decodeRefresh(const QByteArray &body)
 {
     return decodeRequest(
-        body, [](MemberReader &members) { return members.text(refreshToken, maximumTokenCodePoints); });
+        body, [](ObjectReader &members) { return members.text(refreshToken, maximumTokenCodePoints); });
 }
 
 QByteArray encodeSession(const SessionResource &session)
@@ -153,13 +153,13 @@ QByteArray encodeSession(const SessionResource &session)
         .text(tokenType, bearer)
         .number(expiresIn, session.expiresIn.count())
         .text(refreshToken, session.refreshToken)
-        .json(account, encodeAccount(session.account))
+        .rawJson(account, encodeAccount(session.account))
         .object();
 }
 
 std::optional<SessionResource> decodeSession(const QByteArray &body)
 {
-    return decodeReply(body, readSession);
+    return decodeResponse(body, readSession);
 }
 
 } // namespace daybook

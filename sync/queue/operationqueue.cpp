@@ -12,7 +12,7 @@ namespace {
 // Partial indexes are used only where their condition stands literally in the statement; the numbers are
 // those of OperationState: up to 5 unfinished, 0 pending, 1 sending, 2 retry_waiting.
 
-constexpr QLatin1StringView columns(
+constexpr QLatin1StringView operationColumns(
     "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, payload_fingerprint, "
     "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
     "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
@@ -32,7 +32,7 @@ Result<Operation> readOperation(const Statement &row)
     operation.payloadVersion = static_cast<int>(row.number(4));
     operation.payload = row.bytes(5);
     operation.fingerprint = row.bytes(6);
-    operation.baseVersion = row.maybeNumber(7);
+    operation.baseVersion = row.optionalNumber(7);
     if (operation.type == OperationType::CreateEntry)
         operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
     else if (!row.isNull(8) && isKnownPayload(operation))
@@ -40,66 +40,66 @@ Result<Operation> readOperation(const Statement &row)
             operation.base = *base;
     operation.state = static_cast<OperationState>(row.number(9));
     operation.attemptCount = static_cast<int>(row.number(10));
-    operation.firstAttemptAt = row.maybeInstant(11);
-    operation.waitStartedAt = row.maybeInstant(12);
-    operation.waitLength = Milliseconds(row.number(13));
+    operation.firstAttemptAt = row.optionalInstant(11);
+    operation.backoffStartedAt = row.optionalInstant(12);
+    operation.backoffDuration = Milliseconds(row.number(13));
     operation.leaseOwner = row.text(14);
-    operation.leaseExpiresAt = row.maybeInstant(15);
+    operation.leaseExpiresAt = row.optionalInstant(15);
     operation.lastErrorCode = row.text(16);
     operation.lastErrorDetail = row.text(17);
     if (!row.isNull(18))
         operation.supersededBy = row.id<OperationId>(18);
     operation.createdAt = row.instant(19);
-    operation.completedAt = row.maybeInstant(20);
-    operation.discardWanted = row.flag(21);
+    operation.completedAt = row.optionalInstant(20);
+    operation.cancelRequested = row.flag(21);
     return operation;
 }
 
-QString select(QLatin1StringView condition)
+QString selectOperationsSql(QLatin1StringView condition)
 {
     return QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND %2")
-        .arg(columns, condition);
+        .arg(operationColumns, condition);
 }
 
 /// The states from which the table allows \p to, for a condition.
-QString statesBefore(OperationState to)
+QString sourceStatesSql(OperationState to)
 {
     QStringList numbers;
     for (const OperationState from : allOperationStates)
-        if (isUnfinished(from) && mayBecome(from, to))
+        if (isUnfinished(from) && canTransition(from, to))
             numbers.append(QString::number(static_cast<int>(from)));
     return numbers.join(QLatin1String(", "));
 }
 
 /// Whose operations they are is not looked at.
-QString ofAnybody(QString sql)
+QString withoutAccountFilter(QString sql)
 {
     return sql.replace(QLatin1String("account_id = ?"), QLatin1String("account_id <> -?"));
 }
 
-std::optional<QString> orNothing(const QString &text)
+std::optional<QString> nullIfEmpty(const QString &text)
 {
     return text.isEmpty() ? std::nullopt : std::optional(text);
 }
 
-std::optional<OperationId> orNothing(const OperationId &id)
+std::optional<OperationId> nullIfEmpty(const OperationId &id)
 {
     return id.isNull() ? std::nullopt : std::optional(id);
 }
 
 } // namespace
 
-Operation ended(Operation operation, OperationState state)
+Operation withState(Operation operation, OperationState state)
 {
     operation.state = state;
     operation.leaseOwner.clear();
     operation.leaseExpiresAt.reset();
-    operation.waitStartedAt.reset();
-    operation.waitLength = {};
+    operation.backoffStartedAt.reset();
+    operation.backoffDuration = {};
     return operation;
 }
 
-QJsonArray sequences(const QList<Operation> &operations)
+QJsonArray sequenceNumbers(const QList<Operation> &operations)
 {
     QJsonArray numbers;
     for (const Operation &operation : operations)
@@ -109,30 +109,33 @@ QJsonArray sequences(const QList<Operation> &operations)
 
 Result<std::optional<Operation>> OperationQueue::find(const OperationId &id) const
 {
-    return selectFirst(m_connection, select(QLatin1StringView("operation_id = ?")), readOperation, m_account,
-                       id);
+    return selectFirst(m_connection, selectOperationsSql(QLatin1StringView("operation_id = ?")),
+                       readOperation, m_account, id);
 }
 
-Result<QList<Operation>> OperationQueue::ofEntry(const ClientEntryId &id) const
+Result<QList<Operation>> OperationQueue::operationsOf(const ClientEntryId &id) const
 {
-    const QString both = select(QLatin1StringView("local_entity_id = ? AND state <= 5")) +
-                         QLatin1String(" UNION ALL ") +
-                         select(QLatin1StringView("local_entity_id = ? AND state > 5 ORDER BY seq"));
-    return selectAll(m_connection, both, readOperation, m_account, id, m_account, id);
+    const QString sql =
+        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5")) +
+        QLatin1String(" UNION ALL ") +
+        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state > 5 ORDER BY seq"));
+    return selectAll(m_connection, sql, readOperation, m_account, id, m_account, id);
 }
 
-Result<QList<Operation>> OperationQueue::unfinished(const ClientEntryId &id) const
+Result<QList<Operation>> OperationQueue::unfinishedOperations(const ClientEntryId &id) const
 {
-    return selectAll(m_connection,
-                     select(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq")),
-                     readOperation, m_account, id);
+    return selectAll(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq")),
+        readOperation, m_account, id);
 }
 
 Result<std::optional<Operation>> OperationQueue::head(const ClientEntryId &id) const
 {
-    return selectFirst(m_connection,
-                       select(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq LIMIT 1")),
-                       readOperation, m_account, id);
+    return selectFirst(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq LIMIT 1")),
+        readOperation, m_account, id);
 }
 
 Result<void> OperationQueue::append(Transaction &, const Operation &operation)
@@ -157,8 +160,8 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)
 {
-    Q_ASSERT(from.id == to.id && (from.state == to.state || mayBecome(from.state, to.state)));
-    return changeOne(
+    Q_ASSERT(from.id == to.id && (from.state == to.state || canTransition(from.state, to.state)));
+    return updateOne(
         m_connection,
         QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = ?, "
                        "first_attempt_at = ?, wait_started_at = ?, wait_length = ?, lease_owner = ?, "
@@ -166,23 +169,23 @@ Result<bool> OperationQueue::transition(Transaction &, const Operation &from, co
                        "superseded_by = ?, completed_at = ?, discard_wanted = ? "
                        "WHERE operation_id = ? AND account_id = ? AND state = ? "
                        "AND attempt_count = ? AND lease_owner IS ? AND discard_wanted = ?"),
-        to.state, to.attemptCount, to.firstAttemptAt, to.waitStartedAt, to.waitLength,
-        orNothing(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail, to.supersededBy,
-        to.completedAt, to.discardWanted, from.id, m_account, from.state, from.attemptCount,
-        orNothing(from.leaseOwner), from.discardWanted);
+        to.state, to.attemptCount, to.firstAttemptAt, to.backoffStartedAt, to.backoffDuration,
+        nullIfEmpty(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail, to.supersededBy,
+        to.completedAt, to.cancelRequested, from.id, m_account, from.state, from.attemptCount,
+        nullIfEmpty(from.leaseOwner), from.cancelRequested);
 }
 
 Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operations, const QString &owner,
                                    Instant now)
 {
-    const auto leased =
-        change(m_connection,
-               QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
-                              "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
-                              "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
-                              "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))")
-                   .arg(statesBefore(OperationState::Sending)),
-               OperationState::Sending, now, owner, now + leaseLength, m_account, sequences(operations));
+    const auto leased = executeUpdate(
+        m_connection,
+        QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
+                       "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
+                       "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
+                       "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))")
+            .arg(sourceStatesSql(OperationState::Sending)),
+        OperationState::Sending, now, owner, now + leaseDuration, m_account, sequenceNumbers(operations));
     if (!leased)
         return leased.error();
     if (*leased != operations.size()) // read under the same write lock
@@ -190,14 +193,15 @@ Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operat
     return {};
 }
 
-Result<void> OperationQueue::finish(Transaction &, const QList<Operation> &operations, Instant now)
+Result<void> OperationQueue::markDone(Transaction &, const QList<Operation> &operations, Instant now)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET state = ?, lease_owner = NULL, "
                                   "lease_expires_at = NULL, last_error_code = '', last_error_detail = '', "
                                   "completed_at = ? WHERE account_id = ? AND state = ? "
                                   "AND seq IN (SELECT value FROM json_each(?))"),
-                   OperationState::Done, now, m_account, OperationState::Sending, sequences(operations));
+                   OperationState::Done, now, m_account, OperationState::Sending,
+                   sequenceNumbers(operations));
 }
 
 Result<void> OperationQueue::closeAll(Transaction &, const ClientEntryId &id, OperationState state,
@@ -208,19 +212,19 @@ Result<void> OperationQueue::closeAll(Transaction &, const ClientEntryId &id, Op
                                   "completed_at = ?, wait_started_at = NULL, wait_length = 0 "
                                   "WHERE account_id = ? AND local_entity_id = ? AND state <= 5 "
                                   "AND state IN (%1)")
-                       .arg(statesBefore(state)),
-                   state, orNothing(successor), now, m_account, id);
+                       .arg(sourceStatesSql(state)),
+                   state, nullIfEmpty(successor), now, m_account, id);
 }
 
 Result<bool> OperationQueue::supersedeUnsent(Transaction &, const OperationId &id,
                                              const OperationId &successor, Instant now)
 {
-    return changeOne(
+    return updateOne(
         m_connection,
         QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, completed_at = ? "
                        "WHERE operation_id = ? AND account_id = ? AND state = ? "
                        "AND first_attempt_at IS NULL"),
-        OperationState::Superseded, orNothing(successor), now, id, m_account, OperationState::Pending);
+        OperationState::Superseded, nullIfEmpty(successor), now, id, m_account, OperationState::Pending);
 }
 
 Result<void> OperationQueue::discardUnsent(Transaction &, const ClientEntryId &id, Instant now)
@@ -232,7 +236,7 @@ Result<void> OperationQueue::discardUnsent(Transaction &, const ClientEntryId &i
                    OperationState::Discarded, now, m_account, id, OperationState::Pending);
 }
 
-Result<void> OperationQueue::wantDiscard(Transaction &, const OperationId &id)
+Result<void> OperationQueue::setCancelRequested(Transaction &, const OperationId &id)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET discard_wanted = 1 "
@@ -272,23 +276,23 @@ Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
                        "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
                        "WHERE account_id = ? AND state = 2 AND wait_started_at > ? LIMIT ?)) "
                        "ORDER BY state, wait_started_at + wait_length, seq LIMIT ?")
-            .arg(columns);
-    return selectAll(m_connection, isMutant(Mutant::WrongOwnerSent) ? ofAnybody(sql) : sql, readOperation,
-                     m_account, limit, m_account, now, limit, m_account, now, limit, limit);
+            .arg(operationColumns);
+    return selectAll(m_connection, isMutant(Mutant::WrongAccountSent) ? withoutAccountFilter(sql) : sql,
+                     readOperation, m_account, limit, m_account, now, limit, m_account, now, limit, limit);
 }
 
 Result<QList<Operation>> OperationQueue::withExpiredLease(Instant now) const
 {
-    return selectAll(
-        m_connection,
-        select(QLatin1StringView("state = 1 AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
-        readOperation, m_account, now, now + leaseLength);
+    return selectAll(m_connection,
+                     selectOperationsSql(
+                         QLatin1StringView("state = 1 AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
+                     readOperation, m_account, now, now + leaseDuration);
 }
 
 Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
 {
-    return selectAll(m_connection, select(QLatin1StringView("state = 1 AND lease_owner = ?")), readOperation,
-                     m_account, owner);
+    return selectAll(m_connection, selectOperationsSql(QLatin1StringView("state = 1 AND lease_owner = ?")),
+                     readOperation, m_account, owner);
 }
 
 Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) const
@@ -300,16 +304,18 @@ Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) c
                      readOwner, m_account, owner);
 }
 
-Result<QList<Operation>> OperationQueue::waiting(Instant now, int limit) const
+Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) const
 {
-    return selectAll(m_connection,
-                     select(QLatin1StringView("state = 2 AND wait_started_at + wait_length > ? LIMIT ?")),
-                     readOperation, m_account, now, limit);
+    return selectAll(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("state = 2 AND wait_started_at + wait_length > ? LIMIT ?")),
+        readOperation, m_account, now, limit);
 }
 
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
-    return selectAll(m_connection, select(QLatin1StringView("state BETWEEN 3 AND 5 AND state = 5")),
+    return selectAll(m_connection,
+                     selectOperationsSql(QLatin1StringView("state BETWEEN 3 AND 5 AND state = 5")),
                      readOperation, m_account);
 }
 
@@ -320,8 +326,8 @@ Result<QList<Operation>> OperationQueue::deletionBlockers() const
         "SELECT 1 FROM offline_operations later WHERE later.account_id = offline_operations.account_id "
         "AND later.local_entity_id = offline_operations.local_entity_id AND later.state <= 5 "
         "AND later.is_head = 0 AND later.operation_type = ?)");
-    return selectAll(m_connection, select(condition), readOperation, m_account, OperationType::CreateEntry,
-                     OperationType::DeleteEntry);
+    return selectAll(m_connection, selectOperationsSql(condition), readOperation, m_account,
+                     OperationType::CreateEntry, OperationType::DeleteEntry);
 }
 
 } // namespace daybook

@@ -13,13 +13,13 @@ class Connection;
 class Transaction;
 
 /// \p operation in another state, without the lease and the wait that belong to the one it leaves.
-Operation ended(Operation operation, OperationState state);
+Operation withState(Operation operation, OperationState state);
 
 /// Which they are, for `seq IN (SELECT value FROM json_each(?))`: a statement for all of them costs a
 /// fraction of one for each.
-QJsonArray sequences(const QList<Operation> &operations);
+QJsonArray sequenceNumbers(const QList<Operation> &operations);
 
-/// The operations of one account. Which state may follow which is decided by mayBecome() alone.
+/// The operations of one account. Which state may follow which is decided by canTransition() alone.
 /// **Thread:** that of its connection.
 class OperationQueue
 {
@@ -29,8 +29,9 @@ public:
     }
 
     Result<std::optional<Operation>> find(const OperationId &id) const;
-    Result<QList<Operation>> ofEntry(const ClientEntryId &id) const;    ///< all, in the order of intents
-    Result<QList<Operation>> unfinished(const ClientEntryId &id) const; ///< those of an entry, in that order
+    Result<QList<Operation>> operationsOf(const ClientEntryId &id) const; ///< all, in the order of intents
+    Result<QList<Operation>>
+    unfinishedOperations(const ClientEntryId &id) const; ///< those of an entry, in that order
     /// The first unfinished operation of an entry.
     Result<std::optional<Operation>> head(const ClientEntryId &id) const;
 
@@ -44,7 +45,7 @@ public:
     /// Lets \p owner send those which were found ready in this transaction, and counts the attempts.
     Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
     /// The server has them; nobody leased them anew.
-    Result<void> finish(Transaction &, const QList<Operation> &operations, Instant now);
+    Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
     /// Ends all unfinished operations of the entry that may become \p state, superseded or discarded;
     /// \p successor is null where nothing takes over.
     Result<void> closeAll(Transaction &, const ClientEntryId &id, OperationState state,
@@ -54,7 +55,7 @@ public:
                                  Instant now);
     Result<void> discardUnsent(Transaction &, const ClientEntryId &id, Instant now); ///< what never left
     /// Remembers that an operation which may have arrived is not wanted any more.
-    Result<void> wantDiscard(Transaction &, const OperationId &id);
+    Result<void> setCancelRequested(Transaction &, const OperationId &id);
     /// Marks the entry's first unfinished operation as the one whose turn it is.
     Result<void> promoteHead(Transaction &, const ClientEntryId &id);
     /// Gives the entry's first unfinished operation the version it starts from, where it has none yet.
@@ -70,7 +71,7 @@ public:
     /// Returns the distinct owners of all leases, without \p owner.
     Result<QList<QString>> leaseOwnersExcept(const QString &owner) const;
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
-    Result<QList<Operation>> waiting(Instant now, int limit) const;
+    Result<QList<Operation>> backingOff(Instant now, int limit) const;
     Result<QList<Operation>> quarantined() const;
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.
     Result<QList<Operation>> deletionBlockers() const;

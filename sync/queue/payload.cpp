@@ -12,7 +12,7 @@ Result<EntryFields> fieldsOf(const Decoded<EntryRequest> &decoded)
 {
     if (const auto *request = std::get_if<EntryRequest>(&decoded))
         return request->fields;
-    return damagedRow(std::get<Problem>(decoded).detail);
+    return corruptRowError(std::get<Problem>(decoded).detail);
 }
 
 QByteArray encodePayload(OperationType type, const ClientEntryId &entryId, const EntryFields *fields)
@@ -44,9 +44,9 @@ Operation makeOperation(OperationType type, const ClientEntryId &entryId, const 
     return operation;
 }
 
-Operation makeOperation(const Entry &shown, Random &random, Instant now)
+Operation makeOperation(const Entry &entry, Random &random, Instant now)
 {
-    const auto &[id, fields, isDeleted, server, sync, position] = shown;
+    const auto &[id, fields, isDeleted, server, sync, position] = entry;
     const OperationType type = isDeleted ? OperationType::DeleteEntry
                                : server  ? OperationType::UpdateEntry
                                          : OperationType::CreateEntry;

@@ -12,7 +12,7 @@ Operation makeOperation(OperationType type, const ClientEntryId &entryId, const 
                         const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base,
                         Random &random, Instant now);
 /// The same, to let the server have an entry as it is shown, from what it is known to have.
-Operation makeOperation(const Entry &shown, Random &random, Instant now);
+Operation makeOperation(const Entry &entry, Random &random, Instant now);
 
 /// Whether this program can read and send the payload. If not, it was queued by a newer one.
 bool isKnownPayload(const Operation &operation);

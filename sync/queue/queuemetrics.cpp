@@ -18,37 +18,37 @@ std::optional<Instant> earlier(const std::optional<Instant> &a, const std::optio
 }
 
 /// What waits and what is on its way, as far as times go.
-struct Waits
+struct QueueDeadlines
 {
     bool ready = false;
-    std::optional<Instant> firstEnd;      ///< of a wait
-    std::optional<Instant> firstLeaseEnd; ///< of a lease
+    std::optional<Instant> firstBackoffEnd; ///< of a wait
+    std::optional<Instant> firstLeaseEnd;   ///< of a lease
 };
 
-Result<Waits> readWaits(const Statement &row)
+Result<QueueDeadlines> readQueueDeadlines(const Statement &row)
 {
-    return Waits{row.flag(0), row.maybeInstant(1), row.maybeInstant(2)};
+    return QueueDeadlines{row.flag(0), row.optionalInstant(1), row.optionalInstant(2)};
 }
 
-Result<Waits> waits(Connection &connection, AccountId account, Instant now)
+Result<QueueDeadlines> queueDeadlines(Connection &connection, AccountId account, Instant now)
 {
-    auto found =
-        selectOnly(connection,
-                   QStringLiteral("SELECT EXISTS (SELECT 1 FROM offline_operations "
-                                  "WHERE account_id = @account AND state = 0 AND is_head = 1) "
-                                  "OR EXISTS (SELECT 1 FROM offline_operations "
-                                  "WHERE account_id = @account AND state = 2 AND wait_started_at > @now) "
-                                  "OR EXISTS (SELECT 1 FROM offline_operations "
-                                  "WHERE account_id = @account AND state = 1 "
-                                  "AND lease_expires_at > @farthest), "
-                                  "(SELECT min(wait_started_at + wait_length) FROM offline_operations "
-                                  "WHERE account_id = @account AND state = 2), "
-                                  "(SELECT min(lease_expires_at) FROM offline_operations "
-                                  "WHERE account_id = @account AND state = 1)"),
-                   readWaits, account, now, now + leaseLength);
-    if (found && found->firstEnd && *found->firstEnd <= now)
-        found->ready = true;
-    return found;
+    auto deadlines =
+        selectOne(connection,
+                  QStringLiteral("SELECT EXISTS (SELECT 1 FROM offline_operations "
+                                 "WHERE account_id = @account AND state = 0 AND is_head = 1) "
+                                 "OR EXISTS (SELECT 1 FROM offline_operations "
+                                 "WHERE account_id = @account AND state = 2 AND wait_started_at > @now) "
+                                 "OR EXISTS (SELECT 1 FROM offline_operations "
+                                 "WHERE account_id = @account AND state = 1 "
+                                 "AND lease_expires_at > @farthest), "
+                                 "(SELECT min(wait_started_at + wait_length) FROM offline_operations "
+                                 "WHERE account_id = @account AND state = 2), "
+                                 "(SELECT min(lease_expires_at) FROM offline_operations "
+                                 "WHERE account_id = @account AND state = 1)"),
+                  readQueueDeadlines, account, now, now + leaseDuration);
+    if (deadlines && deadlines->firstBackoffEnd && *deadlines->firstBackoffEnd <= now)
+        deadlines->ready = true;
+    return deadlines;
 }
 
 Result<QueueSummary> readSummary(const Statement &row)
@@ -61,9 +61,9 @@ Result<QueueSummary> readSummary(const Statement &row)
     summary.conflict = row.number(4);
     summary.quarantined = row.number(5);
     for (int column = 6; column <= 9; ++column)
-        summary.oldestWaitingAt = earlier(summary.oldestWaitingAt, row.maybeInstant(column));
-    summary.lastConfirmedAt = row.maybeInstant(10);
-    summary.blockedUntil = row.maybeInstant(11);
+        summary.oldestQueuedAt = earlier(summary.oldestQueuedAt, row.optionalInstant(column));
+    summary.lastAcknowledgedAt = row.optionalInstant(10);
+    summary.blockedUntil = row.optionalInstant(11);
     return summary;
 }
 
@@ -89,7 +89,7 @@ Result<QMap<Key, qint64>> countBy(Connection &connection, const QString &sql, Ac
 Result<qint64> databaseBytes(Connection &connection)
 {
     const auto readPath = [](const Statement &row) -> Result<QString> { return row.text(2); };
-    const auto file = selectOnly(connection, QStringLiteral("PRAGMA database_list"), readPath);
+    const auto file = selectOne(connection, QStringLiteral("PRAGMA database_list"), readPath);
     if (!file)
         return file.error();
     return QFileInfo(*file).size() + QFileInfo(*file + QLatin1String("-wal")).size();
@@ -99,7 +99,7 @@ Result<qint64> databaseBytes(Connection &connection)
 
 Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Instant now)
 {
-    auto summary = selectOnly(
+    auto summary = selectOne(
         connection,
         QStringLiteral(
             "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 0), "
@@ -126,18 +126,18 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
         readSummary, account, now);
     if (!summary)
         return summary;
-    const auto times = waits(connection, account, now);
-    if (!times)
-        return times.error();
-    if (!times->ready)
-        summary->nextAttemptAt = times->firstEnd;
+    const auto deadlines = queueDeadlines(connection, account, now);
+    if (!deadlines)
+        return deadlines.error();
+    if (!deadlines->ready)
+        summary->nextAttemptAt = deadlines->firstBackoffEnd;
     return summary;
 }
 
-Result<qint64> unansweredCount(Connection &connection, AccountId account)
+Result<qint64> awaitingResponseCount(Connection &connection, AccountId account)
 {
     // The condition word for word as the partial index has it.
-    return selectOnly(
+    return selectOne(
         connection,
         QStringLiteral(
             "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 1) + "
@@ -149,12 +149,12 @@ Result<qint64> unansweredCount(Connection &connection, AccountId account)
 
 Result<std::optional<Instant>> nextReadyAt(Connection &connection, AccountId account, Instant now)
 {
-    const auto times = waits(connection, account, now);
-    if (!times)
-        return times.error();
-    if (times->ready)
+    const auto deadlines = queueDeadlines(connection, account, now);
+    if (!deadlines)
+        return deadlines.error();
+    if (deadlines->ready)
         return std::optional(now);
-    return earlier(times->firstEnd, times->firstLeaseEnd);
+    return earlier(deadlines->firstBackoffEnd, deadlines->firstLeaseEnd);
 }
 
 Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Instant now)
@@ -182,7 +182,7 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
         account, [](const Statement &row) { return row.text(0); });
     if (!failures)
         return failures.error();
-    const auto replays = selectOnly(
+    const auto replays = selectOne(
         connection,
         QStringLiteral("SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"),
         readNumber, account);
@@ -197,7 +197,7 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
                         *replays,
                         attempts->value(AttemptResult::LeaseExpired),
                         *bytes,
-                        summary->oldestWaitingAt};
+                        summary->oldestQueuedAt};
 }
 
 } // namespace daybook

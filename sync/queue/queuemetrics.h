@@ -27,7 +27,7 @@ struct QueueMetrics
 /// Counts along the indexes of unfinished operations only.
 Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Instant now);
 /// How many of those that wait were sent, or are being sent, without an answer so far. Looks at each one.
-Result<qint64> unansweredCount(Connection &connection, AccountId account);
+Result<qint64> awaitingResponseCount(Connection &connection, AccountId account);
 /// When the next operation may be sent, not looking at the account's own block: now where one is ready,
 /// nothing where none has to be sent.
 Result<std::optional<Instant>> nextReadyAt(Connection &connection, AccountId account, Instant now);

@@ -12,34 +12,35 @@ namespace daybook {
 namespace {
 
 /// Free pages that stay in the file for what is written next: 1 MiB.
-constexpr qint64 pagesKeptFree = 256;
+constexpr qint64 reservedFreePages = 256;
 
 /// Moving a page costs two writes; so few that a Save in between never waits long.
-const QString giveSomePagesBack = QStringLiteral("PRAGMA incremental_vacuum(32)");
+const QString incrementalVacuumSql = QStringLiteral("PRAGMA incremental_vacuum(32)");
 
 Result<qint64> freePages(Connection &connection)
 {
-    return selectOnly(connection, QStringLiteral("PRAGMA freelist_count"), readNumber);
+    return selectOne(connection, QStringLiteral("PRAGMA freelist_count"), readNumber);
 }
 
 } // namespace
 
 Result<bool> Retention::step(int rows)
 {
-    const auto found = candidates(rows);
-    if (!found)
-        return found.error();
-    if (found->isEmpty()) {
+    const auto batch = candidates(rows);
+    if (!batch)
+        return batch.error();
+    if (batch->isEmpty()) {
         const auto purged = purgeHistory(rows);
-        const auto goesOn = purged && !*purged ? giveSpaceBack() : purged;
-        if (!goesOn || !*goesOn) {
+        const auto hasMore = purged && !*purged ? reclaimSpace() : purged;
+        if (!hasMore || !*hasMore) {
             m_position = 0;
             m_historyPosition = ClientEntryId();
         }
-        return goesOn;
+        return hasMore;
     }
-    const auto position = inTransaction(
-        *m_tables.connection, [&](Transaction &transaction) { return forget(transaction, *found, rows); });
+    const auto position = runInTransaction(*m_context.connection, [&](Transaction &transaction) {
+        return purgeOperations(transaction, *batch, rows);
+    });
     if (!position)
         return position.error();
     m_position = *position;
@@ -56,7 +57,7 @@ Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 {
     return selectAll(
-        *m_tables.connection,
+        *m_context.connection,
         QStringLiteral("SELECT seq, local_entity_id, attempt_count "
                        "FROM offline_operations INDEXED BY operations_to_purge "
                        "WHERE account_id = @account AND state > 5 AND seq > @position "
@@ -64,15 +65,15 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
                        "(SELECT seq FROM offline_operations INDEXED BY operations_to_purge "
                        "WHERE account_id = @account AND state > 5 ORDER BY seq DESC LIMIT 1 OFFSET @kept)) "
                        "ORDER BY seq LIMIT @limit"),
-        readCandidate, m_tables.account.id, m_position, m_tables.clock.now() - operationsKeptFor,
-        operationsKept, limit);
+        readCandidate, m_context.account.id, m_position, m_context.clock.now() - operationRetention,
+        maxFinishedOperations, limit);
 }
 
 /// An entry is forgotten from its beginning, and only while nothing about it is unfinished: what a later
 /// operation of it was superseded by, or what answered the question whether it arrived, never goes before it.
 /// The latest confirmation stays, since it tells when the account was last in touch with its server.
 /// If its entry is deleted, it expires with the entry's history, because it contains the entry's content.
-Result<qint64> Retention::forget(Transaction &, const QList<Candidate> &candidates, int rows)
+Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
 {
     const QString deletion = QStringLiteral(
         "DELETE FROM offline_operations WHERE seq = @seq AND state > 5 "
@@ -88,11 +89,12 @@ Result<qint64> Retention::forget(Transaction &, const QList<Candidate> &candidat
     for (const Candidate &candidate : candidates) {
         if (rows <= 0)
             break;
-        const auto gone = change(*m_tables.connection, deletion, candidate.sequence, m_tables.account.id,
-                                 candidate.entryId, m_tables.clock.now() - deletedEntriesKeptFor);
-        if (!gone)
-            return gone.error();
-        crashPoint(CrashPoint::HalfForgotten);
+        const auto deleted =
+            executeUpdate(*m_context.connection, deletion, candidate.sequence, m_context.account.id,
+                          candidate.entryId, m_context.clock.now() - deletedEntryRetention);
+        if (!deleted)
+            return deleted.error();
+        failpoint(Failpoint::PurgeHalfDone);
         rows -= 1 + candidate.attempts;
         position = candidate.sequence;
     }
@@ -104,17 +106,17 @@ Result<bool> Retention::purgeHistory(int rows)
 {
     if (!m_historyPosition)
         return false;
-    const Instant expiry = m_tables.clock.now() - deletedEntriesKeptFor;
-    const auto ids = m_tables.history.expired(expiry, *m_historyPosition, rows);
+    const Instant expiry = m_context.clock.now() - deletedEntryRetention;
+    const auto ids = m_context.history.expiredEntries(expiry, *m_historyPosition, rows);
     if (!ids)
         return ids.error();
     if (ids->isEmpty()) {
         m_historyPosition.reset();
         return false;
     }
-    return inTransaction(*m_tables.connection, [&](Transaction &transaction) -> Result<bool> {
+    return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
         for (const ClientEntryId &id : *ids) {
-            const auto purged = m_tables.history.purgeIfExpired(transaction, id, expiry);
+            const auto purged = m_context.history.purgeIfExpired(transaction, id, expiry);
             if (!purged)
                 return purged.error();
             m_historyPosition = id;
@@ -127,15 +129,15 @@ Result<bool> Retention::purgeHistory(int rows)
 }
 
 /// A file made by a version 2 program keeps its free pages; they are used again.
-Result<bool> Retention::giveSpaceBack()
+Result<bool> Retention::reclaimSpace()
 {
-    const auto before = freePages(*m_tables.connection);
-    if (!before || *before <= pagesKeptFree)
+    const auto before = freePages(*m_context.connection);
+    if (!before || *before <= reservedFreePages)
         return before ? Result<bool>(false) : Result<bool>(before.error());
     // Each page that is given back is a row of the answer.
-    if (const auto given = selectAll(*m_tables.connection, giveSomePagesBack, readNumber); !given)
-        return given.error();
-    const auto after = freePages(*m_tables.connection);
+    if (const auto vacuumed = selectAll(*m_context.connection, incrementalVacuumSql, readNumber); !vacuumed)
+        return vacuumed.error();
+    const auto after = freePages(*m_context.connection);
     return after ? Result<bool>(*after < *before) : Result<bool>(after.error());
 }
 
@@ -153,10 +155,10 @@ Result<void> purgeExpiredData(const QString &databasePath, const std::function<b
     SystemClock clock;
     SystemRandom random;
     for (const qint64 account : *accounts) {
-        const auto tables = AccountTables::open(databasePath, AccountId(account), clock, random);
-        if (!tables)
-            return tables.error();
-        Retention retention(**tables);
+        const auto context = StoreContext::open(databasePath, AccountId(account), clock, random);
+        if (!context)
+            return context.error();
+        Retention retention(**context);
         while (shouldContinue()) {
             const auto hasMore = retention.step(rowsPerTransaction);
             if (!hasMore)

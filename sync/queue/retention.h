@@ -7,10 +7,10 @@
 
 namespace daybook {
 
-constexpr Milliseconds operationsKeptFor = std::chrono::hours(7 * 24);
-constexpr int operationsKept = 10'000;
+constexpr Milliseconds operationRetention = std::chrono::hours(7 * 24);
+constexpr int maxFinishedOperations = 10'000;
 /// How long the history of a deleted entry is kept, counted from its latest revision.
-constexpr Milliseconds deletedEntriesKeptFor = std::chrono::days(30);
+constexpr Milliseconds deletedEntryRetention = std::chrono::days(30);
 
 /// Forgets the operations of one account that are over, with their attempts, once they are old or too many:
 /// in passes from the oldest intent to the newest, a short transaction at a time. What is unfinished stays,
@@ -20,7 +20,7 @@ constexpr Milliseconds deletedEntriesKeptFor = std::chrono::days(30);
 class Retention
 {
 public:
-    explicit Retention(AccountTables &tables) : m_tables(tables) {}
+    explicit Retention(StoreContext &context) : m_context(context) {}
 
     /// One step of a pass, over about \p rows operations and attempts. False at its end: the next step begins
     /// another pass. Where a pass has come to is kept nowhere else.
@@ -36,11 +36,11 @@ private:
 
     static Result<Candidate> readCandidate(const Statement &row);
     Result<QList<Candidate>> candidates(int limit) const;
-    Result<qint64> forget(Transaction &transaction, const QList<Candidate> &candidates, int rows);
+    Result<qint64> purgeOperations(Transaction &transaction, const QList<Candidate> &candidates, int rows);
     Result<bool> purgeHistory(int rows);
-    Result<bool> giveSpaceBack();
+    Result<bool> reclaimSpace();
 
-    AccountTables &m_tables;
+    StoreContext &m_context;
     qint64 m_position = 0; ///< of the pass: the last operation it looked at
     /// The id after which the pass continues in the history; empty when the history is done.
     std::optional<ClientEntryId> m_historyPosition = ClientEntryId();

@@ -4,20 +4,20 @@
 
 namespace daybook {
 
-std::optional<EntryConflict> conflictOf(const EntryDetails &details)
+std::optional<EntryConflict> findConflict(const EntryDetails &details)
 {
-    const auto head =
-        std::find_if(details.operations.begin(), details.operations.end(),
-                     [](const OperationDetails &each) { return isUnfinished(each.operation.state); });
+    const auto head = std::find_if(
+        details.operations.begin(), details.operations.end(),
+        [](const OperationDetails &candidate) { return isUnfinished(candidate.operation.state); });
     if (head == details.operations.end() || head->operation.state != OperationState::Conflict)
         return {};
     EntryConflict conflict{details.entry.id, head->operation.base, {}, {}, {}};
     if (!details.entry.deleted)
-        conflict.mine = details.entry.fields;
+        conflict.local = details.entry.fields;
     if (const std::optional<ServerState> &server = details.entry.server) {
-        conflict.version = server->version;
+        conflict.serverVersion = server->version;
         if (!server->deleted)
-            conflict.theirs = server->fields;
+            conflict.remote = server->fields;
     }
     return conflict;
 }

@@ -8,28 +8,28 @@ namespace daybook {
 struct EntryConflict
 {
     ClientEntryId id;
-    std::optional<EntryFields> base;   ///< before both changes; empty where that is not known
-    std::optional<EntryFields> mine;   ///< empty: deleted here
-    std::optional<EntryFields> theirs; ///< empty: not there any more
-    std::optional<qint64> version;     ///< the server's, of theirs; empty where it has none
+    std::optional<EntryFields> base;     ///< before both changes; empty where that is not known
+    std::optional<EntryFields> local;    ///< empty: deleted here
+    std::optional<EntryFields> remote;   ///< empty: not there any more
+    std::optional<qint64> serverVersion; ///< the server's, of theirs; empty where it has none
 
     bool operator==(const EntryConflict &) const = default;
 };
 
 /// Nothing where the entry is not in conflict.
-std::optional<EntryConflict> conflictOf(const EntryDetails &details);
+std::optional<EntryConflict> findConflict(const EntryDetails &details);
 
 /// What a person makes of a conflict.
-struct ConflictDecision
+struct ConflictResolution
 {
     ClientEntryId id;
-    std::optional<qint64> version;     ///< the server's version that was decided about
-    std::optional<EntryFields> fields; ///< what the entry becomes; empty: it shall be gone
-    std::optional<EntryFields> apart;  ///< what is kept as an entry of its own beside it
+    std::optional<qint64> serverVersion;  ///< the server's version that was decided about
+    std::optional<EntryFields> fields;    ///< what the entry becomes; empty: it shall be gone
+    std::optional<EntryFields> duplicate; ///< what is kept as an entry of its own beside it
 
-    bool operator==(const ConflictDecision &) const = default;
+    bool operator==(const ConflictResolution &) const = default;
 };
 
 } // namespace daybook
 
-Q_DECLARE_METATYPE(daybook::ConflictDecision)
+Q_DECLARE_METATYPE(daybook::ConflictResolution)

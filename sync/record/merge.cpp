@@ -4,57 +4,57 @@ namespace daybook {
 
 namespace {
 
-bool same(const RecordedAt &a, const RecordedAt &b) { return a.instant == b.instant; }
+bool isSameValue(const OffsetDateTime &a, const OffsetDateTime &b) { return a.instant == b.instant; }
 
 template<typename T>
-bool same(const T &a, const T &b)
+bool isSameValue(const T &a, const T &b)
 {
     return a == b;
 }
 
 } // namespace
 
-MergeOutcome mergeFields(const EntryFields &base, const EntryFields &mine, const EntryFields &theirs)
+MergeResult mergeFields(const EntryFields &base, const EntryFields &local, const EntryFields &remote)
 {
-    MergeOutcome outcome{mine, {}};
+    MergeResult result{local, {}};
     const auto merge = [&](auto EntryFields::*member, EntryField field) {
-        const bool mineChanged = !same(base.*member, mine.*member);
-        const bool theirsChanged = !same(base.*member, theirs.*member);
-        if (!theirsChanged || same(mine.*member, theirs.*member))
+        const bool localChanged = !isSameValue(base.*member, local.*member);
+        const bool remoteChanged = !isSameValue(base.*member, remote.*member);
+        if (!remoteChanged || isSameValue(local.*member, remote.*member))
             return;
-        if (mineChanged)
-            outcome.conflicts.append(field);
+        if (localChanged)
+            result.conflicts.append(field);
         else
-            outcome.fields.*member = theirs.*member;
+            result.fields.*member = remote.*member;
     };
     merge(&EntryFields::value, EntryField::Value);
     merge(&EntryFields::recordedAt, EntryField::RecordedAt);
     merge(&EntryFields::category, EntryField::Category);
     merge(&EntryFields::note, EntryField::Note);
-    return outcome;
+    return result;
 }
 
-QList<EntryField> differences(const EntryFields &a, const EntryFields &b)
+QList<EntryField> differingFields(const EntryFields &a, const EntryFields &b)
 {
-    QList<EntryField> found;
+    QList<EntryField> differing;
     const auto compare = [&](auto EntryFields::*member, EntryField field) {
-        if (!same(a.*member, b.*member))
-            found.append(field);
+        if (!isSameValue(a.*member, b.*member))
+            differing.append(field);
     };
     compare(&EntryFields::value, EntryField::Value);
     compare(&EntryFields::recordedAt, EntryField::RecordedAt);
     compare(&EntryFields::category, EntryField::Category);
     compare(&EntryFields::note, EntryField::Note);
-    return found;
+    return differing;
 }
 
-void takeField(EntryFields &fields, EntryField field, const EntryFields &from)
+void copyField(EntryFields &fields, EntryField field, const EntryFields &source)
 {
     switch (field) {
-    case EntryField::Value: fields.value = from.value; break;
-    case EntryField::RecordedAt: fields.recordedAt = from.recordedAt; break;
-    case EntryField::Category: fields.category = from.category; break;
-    case EntryField::Note: fields.note = from.note; break;
+    case EntryField::Value: fields.value = source.value; break;
+    case EntryField::RecordedAt: fields.recordedAt = source.recordedAt; break;
+    case EntryField::Category: fields.category = source.category; break;
+    case EntryField::Note: fields.note = source.note; break;
     }
 }
 

@@ -2,7 +2,7 @@
 
 namespace daybook {
 
-bool mayBecome(OperationState from, OperationState to)
+bool canTransition(OperationState from, OperationState to)
 {
     using enum OperationState;
     switch (from) {

@@ -65,7 +65,7 @@ constexpr bool isUnfinished(OperationState state) { return state <= OperationSta
 ///     quarantined       pending           readable again at startup
 ///                       discarded         discarded by the user
 ///     done              nothing
-bool mayBecome(OperationState from, OperationState to);
+bool canTransition(OperationState from, OperationState to);
 
 /// The stored and printed name: `pending`, `retry_waiting`, ...
 QLatin1StringView name(OperationState state);
@@ -88,15 +88,15 @@ struct Operation
     OperationState state = OperationState::Pending;
     int attemptCount = 0;
     std::optional<Instant> firstAttemptAt;
-    std::optional<Instant> waitStartedAt;
-    Milliseconds waitLength{};
+    std::optional<Instant> backoffStartedAt;
+    Milliseconds backoffDuration{};
     QString leaseOwner; ///< empty unless sending
     std::optional<Instant> leaseExpiresAt;
     QString lastErrorCode;
     QString lastErrorDetail;
     std::optional<OperationId> supersededBy;
     /// Given up while the server may have it: it is not sent any more, its receipt is asked for instead.
-    bool discardWanted = false;
+    bool cancelRequested = false;
     Instant createdAt;
     std::optional<Instant> completedAt;
     /// True for the create of an imported or adopted entry, whose id the server may already have.
@@ -109,7 +109,7 @@ struct Operation
 inline bool isPendingDeletion(const Operation &operation)
 {
     return operation.type == OperationType::DeleteEntry && isUnfinished(operation.state) &&
-           !operation.discardWanted && operation.state != OperationState::Quarantined;
+           !operation.cancelRequested && operation.state != OperationState::Quarantined;
 }
 
 } // namespace daybook

@@ -18,24 +18,24 @@ struct OperationDetails
 };
 
 /// Why values went out of sight. The numbers are stored: never renumber.
-enum class HistoryReason {
+enum class RevisionReason {
     Edited = 0,
     Deleted = 1,
-    Merged = 2,          ///< a three-way merge put the server's values in
-    ChangedRemotely = 3, ///< another device wrote it
-    Discarded = 4,       ///< the person gave the change up
-    Decided = 5,         ///< a side of a conflict that did not stay
+    Merged = 2,           ///< a three-way merge put the server's values in
+    ChangedRemotely = 3,  ///< another device wrote it
+    Discarded = 4,        ///< the person gave the change up
+    ConflictResolved = 5, ///< a side of a conflict that did not stay
 };
 
 /// What an entry was before a change took it away.
-struct PastEntry
+struct Revision
 {
-    HistoryReason reason = HistoryReason::Edited;
+    RevisionReason reason = RevisionReason::Edited;
     Instant replacedAt;
     std::optional<qint64> version; ///< the server's at that time
     EntryFields fields;
 
-    bool operator==(const PastEntry &) const = default;
+    bool operator==(const Revision &) const = default;
 };
 
 /// All there is to tell about why an entry is, or is not, synced, and what it was before.
@@ -43,18 +43,18 @@ struct EntryDetails
 {
     Entry entry;
     QList<OperationDetails> operations; ///< in the order of intents
-    QList<PastEntry> past{};            ///< the latest first; of a long past only so much as people look at
+    QList<Revision> revisions{};        ///< the latest first; of a long past only so much as people look at
 
     bool operator==(const EntryDetails &) const = default;
 };
 
 /// Entries that need the person for the same cause.
-struct AttentionCause
+struct FailureGroup
 {
     QString errorCode; ///< empty: made by a newer version of the program
-    qint64 entries = 0;
+    qint64 entryCount = 0;
 
-    bool operator==(const AttentionCause &) const = default;
+    bool operator==(const FailureGroup &) const = default;
 };
 
 /// How many entries the chips announce.
@@ -78,15 +78,15 @@ struct EntryChange
 };
 
 /// An intent that can be taken back, or done again.
-enum class IntentKind { Add, Edit, Delete, Import };
+enum class MutationKind { Add, Edit, Delete, Import };
 
 /// What undo and redo would do next; empty where they would do nothing.
 struct UndoState
 {
-    std::optional<IntentKind> undo;
-    std::optional<IntentKind> redo;
-    qsizetype undoEntries = 1; ///< how many that is about
-    qsizetype redoEntries = 1;
+    std::optional<MutationKind> undo;
+    std::optional<MutationKind> redo;
+    qsizetype undoEntryCount = 1; ///< how many that is about
+    qsizetype redoEntryCount = 1;
 
     bool operator==(const UndoState &) const = default;
 };

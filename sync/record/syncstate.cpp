@@ -7,14 +7,14 @@ namespace daybook {
 
 namespace {
 
-SyncState stateOf(const Operation &operation)
+SyncState syncStateFor(const Operation &operation)
 {
     switch (operation.state) {
     case OperationState::Pending:
-        return isUnanswered(operation) ? SyncState::AwaitingReply : SyncState::Waiting;
+        return isAwaitingResponse(operation) ? SyncState::AwaitingReply : SyncState::Pending;
     case OperationState::Sending: return SyncState::Sending;
     case OperationState::RetryWaiting:
-        return isUnanswered(operation) ? SyncState::AwaitingReply : SyncState::RetryWaiting;
+        return isAwaitingResponse(operation) ? SyncState::AwaitingReply : SyncState::RetryWaiting;
     case OperationState::PermanentFailed:
     case OperationState::Quarantined: return SyncState::NeedsAttention;
     case OperationState::Conflict: return SyncState::Conflict;
@@ -27,9 +27,9 @@ SyncState stateOf(const Operation &operation)
 
 } // namespace
 
-bool isUnanswered(const Operation &operation)
+bool isAwaitingResponse(const Operation &operation)
 {
-    return operation.discardWanted || operation.lastErrorCode == clientcode::noReply ||
+    return operation.cancelRequested || operation.lastErrorCode == clientcode::noReply ||
            operation.lastErrorCode == clientcode::unexpectedReply ||
            operation.lastErrorCode == clientcode::aborted;
 }
@@ -39,10 +39,10 @@ SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnl
     if (unfinished.empty())
         return {localOnly ? SyncState::LocalOnly : SyncState::Synced, {}, {}};
     const Operation &head = unfinished.front();
-    const QString code = head.discardWanted ? QString(clientcode::givenUp) : head.lastErrorCode;
-    SyncStatus status{localOnly ? SyncState::LocalOnly : stateOf(head), code, {}};
-    if (head.state == OperationState::RetryWaiting && head.waitStartedAt)
-        status.nextAttemptAt = *head.waitStartedAt + head.waitLength;
+    const QString code = head.cancelRequested ? QString(clientcode::cancelRequested) : head.lastErrorCode;
+    SyncStatus status{localOnly ? SyncState::LocalOnly : syncStateFor(head), code, {}};
+    if (head.state == OperationState::RetryWaiting && head.backoffStartedAt)
+        status.nextAttemptAt = *head.backoffStartedAt + head.backoffDuration;
     return status;
 }
 

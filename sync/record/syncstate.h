@@ -17,7 +17,7 @@ struct Operation;
 /// never renumber.
 enum class SyncState {
     Synced = 0,         ///< the server has what is shown
-    Waiting = 1,        ///< queued, has not left yet or ended without a charge
+    Pending = 1,        ///< queued, has not left yet or ended without a charge
     Sending = 2,        ///< an attempt is on its way
     AwaitingReply = 3,  ///< sent without a complete answer: the server may have it, waiting for confirmation
     RetryWaiting = 4,   ///< the server answered "not now"; the next try has a time
@@ -42,7 +42,7 @@ SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnl
 
 /// The last attempt that tells was sent without a complete answer of the server, which may have the
 /// operation.
-bool isUnanswered(const Operation &operation);
+bool isAwaitingResponse(const Operation &operation);
 
 constexpr bool isUnsynced(SyncState state)
 {

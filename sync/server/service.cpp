@@ -17,37 +17,37 @@
 
 #include <atomic>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-ServerReply stateReply(const char *state)
+ServerResponse statusResponse(const char *state)
 {
-    return jsonReply(200, QByteArray("{\"status\":\"") + state + "\"}");
+    return jsonResponse(200, QByteArray("{\"status\":\"") + state + "\"}");
 }
 
-ServerReply readDescription()
+ServerResponse openApiResponse()
 {
     QFile file(QStringLiteral(":/openapi.json"));
-    return file.open(QIODevice::ReadOnly) ? jsonReply(200, file.readAll()) : problemReply({});
+    return file.open(QIODevice::ReadOnly) ? jsonResponse(200, file.readAll()) : problemResponse({});
 }
 
 /// The first member that is at fault, or the problem as a whole.
-QString sentence(const Problem &problem)
+QString firstErrorDetail(const Problem &problem)
 {
-    return problem.members.isEmpty() ? problem.detail : problem.members.first().detail;
+    return problem.errors.isEmpty() ? problem.detail : problem.errors.first().detail;
 }
 
-Result<void> outcomeOf(const ServerReply &reply)
+Result<void> toResult(const ServerResponse &response)
 {
-    if (reply.status < 300)
+    if (response.status < 300)
         return {};
-    const auto problem = decodeProblem(reply.body, reply.status);
-    return Error{ErrorKind::Refused, problem ? problem->detail : QStringLiteral("The server refused it.")};
+    const auto problem = decodeProblem(response.body, response.status);
+    return Error{ErrorKind::Rejected, problem ? problem->detail : QStringLiteral("The server refused it.")};
 }
 
-Result<void> outcomeOf(Storage::Outcome outcome)
+Result<void> toResult(TransactionExecutor::Outcome outcome)
 {
-    if (outcome == Storage::Outcome::Durable)
+    if (outcome == TransactionExecutor::Outcome::Committed)
         return {};
     return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is not available.")};
 }
@@ -56,174 +56,180 @@ Result<void> outcomeOf(Storage::Outcome outcome)
 
 struct Service::Private
 {
-    Private(const ServiceOptions &serviceOptions, const Clock &serviceClock, std::unique_ptr<Storage> opened);
+    Private(const ServiceOptions &serviceOptions, const Clock &serviceClock,
+            std::unique_ptr<TransactionExecutor> opened);
     ~Private();
 
-    void signUp(const ServerRequest &request, ReplyHandler done);
-    void answerReady(ReplyHandler done);
-    ServerReply readMetrics() const;
-    ServerReply readConfig() const;
+    void signUp(const ServerRequest &request, ResponseCallback respond);
+    void handleReadiness(ResponseCallback respond);
+    ServerResponse metricsResponse() const;
+    ServerResponse configResponse() const;
 
     const ServiceOptions options;
     const Clock &clock;
     Metrics metrics;
-    Entrance entrance;
-    std::unique_ptr<Storage> storage;
-    Timer timer;
+    Authenticator authenticator;
+    std::unique_ptr<TransactionExecutor> executor;
+    TimerThread timer;
     ChangeFeed changes;
-    EntryRequests entries;
-    Accounts accounts;
+    EntryController entryController;
+    AccountService accounts;
     std::atomic<bool> draining = false;
-    AccountRequests people;
-    std::optional<Purge> purge;
-    std::optional<WebhookDelivery> delivery;
+    AccountController accountController;
+    std::optional<RetentionJob> retentionJob;
+    std::optional<WebhookDispatcher> webhookDispatcher;
 };
 
 Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &serviceClock,
-                          std::unique_ptr<Storage> opened)
+                          std::unique_ptr<TransactionExecutor> opened)
     : options(serviceOptions),
       clock(serviceClock),
-      entrance(clock, options.accessTokenLifetime, options.requestsPerMinute),
-      storage(std::move(opened)),
-      changes(*storage, entrance, clock, timer),
-      entries(*storage, entrance, clock, {options.responseRetention, options.tombstoneRetention}, metrics,
-              timer, changes),
-      accounts(*storage, clock, options.accessTokenLifetime),
-      people(*storage, entrance, accounts, clock, options.accessTokenLifetime)
+      authenticator(clock, options.accessTokenLifetime, options.requestsPerMinute),
+      executor(std::move(opened)),
+      changes(*executor, authenticator, clock, timer),
+      entryController(*executor, authenticator, clock,
+                      {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
+      accounts(*executor, clock, options.accessTokenLifetime),
+      accountController(*executor, authenticator, accounts, clock, options.accessTokenLifetime)
 {
-    purge.emplace(*storage, clock, options.purgeInterval);
+    retentionJob.emplace(*executor, clock, options.purgeInterval);
 }
 
 /// First those who use the storage by themselves, then the storage, whose last answers the others pass on.
 Service::Private::~Private()
 {
-    delivery.reset();
-    purge.reset();
-    people.stop();
+    webhookDispatcher.reset();
+    retentionJob.reset();
+    accountController.stop();
     timer.stop();
-    changes.stopWaiting();
-    storage.reset();
+    changes.stopLongPolls();
+    executor.reset();
 }
 
-void Service::Private::signUp(const ServerRequest &request, ReplyHandler done)
+void Service::Private::signUp(const ServerRequest &request, ResponseCallback respond)
 {
     if (options.registrationOpen)
-        return people.signUp(request, std::move(done));
-    done(problemReply({ProblemCode::RegistrationClosed,
-                       QStringLiteral("The operator of this server makes the accounts.")}));
+        return accountController.signUp(request, std::move(respond));
+    respond(problemResponse({ProblemCode::RegistrationClosed,
+                             QStringLiteral("The operator of this server makes the accounts.")}));
 }
 
 /// Through the writer: ready means that it lives and that the database lets it write.
-void Service::Private::answerReady(ReplyHandler done)
+void Service::Private::handleReadiness(ResponseCallback respond)
 {
     if (draining)
-        return done(shuttingDown());
+        return respond(shuttingDownResponse());
     // Where the last writes failed, as much as the largest of them: a disk may have room for little.
-    const QString content(storage->hasFailed() ? 64 * 1024 : 0, QLatin1Char('x'));
-    const auto ask = [content](StorageTransaction &transaction) {
+    const QString content(executor->lastCommitFailed() ? 64 * 1024 : 0, QLatin1Char('x'));
+    const auto probe = [content](Transaction &transaction) {
         // A row of its own: one that all processes write would make them wait for one that hangs.
         const QString name = QUuid::createUuid().toString();
         transaction.execute("INSERT INTO meta VALUES (?, ?)", {name, content});
         transaction.execute("DELETE FROM meta WHERE name = ?", {name});
-        return stateReply("ready");
+        return statusResponse("ready");
     };
-    storage->write(workFor(ask, std::move(done)));
+    executor->write(makeTask(probe, std::move(respond)));
 }
 
-ServerReply Service::Private::readMetrics() const
+ServerResponse Service::Private::metricsResponse() const
 {
-    return {
-        200, "text/plain; version=0.0.4", {}, metrics.text({storage->writesWaiting(), storage->lastGroup()})};
+    return {200,
+            "text/plain; version=0.0.4",
+            {},
+            metrics.serialize({executor->pendingWrites(), executor->lastGroupSize()})};
 }
 
-ServerReply Service::Private::readConfig() const
+ServerResponse Service::Private::configResponse() const
 {
     ServerConfig config;
     config.responseRetention = options.responseRetention;
     config.tombstoneRetention = options.tombstoneRetention;
-    config.maximumBodyBytes = maximumBodyBytes;
+    config.maximumBodyBytes = maxRequestBodyBytes;
     config.maximumBatch = maximumBatchOperations;
     config.schemaVersions = {currentPayloadVersion};
     config.serverTime = clock.now();
     config.registrationOpen = options.registrationOpen;
-    return jsonReply(200, encodeConfig(config));
+    return jsonResponse(200, encodeConfig(config));
 }
 
 Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, const Clock &clock)
 {
-    if (!startCryptography())
+    if (!initCrypto())
         return Error{ErrorKind::Internal, QStringLiteral("libsodium cannot be started.")};
-    auto storage = Storage::open(options.databasePath);
-    if (!storage)
-        return storage.error();
+    auto executor = TransactionExecutor::open(options.databaseLocation);
+    if (!executor)
+        return executor.error();
     return std::unique_ptr<Service>(
-        new Service(std::make_unique<Private>(options, clock, std::move(storage).value())));
+        new Service(std::make_unique<Private>(options, clock, std::move(executor).value())));
 }
 
 Service::Service(std::unique_ptr<Private> opened) : d(std::move(opened)) {}
 
 Service::~Service() = default;
 
-void Service::handle(const ServerRequest &request, ReplyHandler done)
+void Service::handle(const ServerRequest &request, ResponseCallback respond)
 {
     const auto routed = route(request);
-    if (const auto *refused = std::get_if<ServerReply>(&routed))
-        return done(*refused);
+    if (const auto *rejection = std::get_if<ServerResponse>(&routed))
+        return respond(*rejection);
     const auto &[endpoint, entryId] = std::get<Route>(routed);
     switch (endpoint) {
-    case Endpoint::SignUp: return d->signUp(request, std::move(done));
-    case Endpoint::ChangePassword: return d->people.changePassword(request, std::move(done));
-    case Endpoint::SignIn: return d->people.signIn(request, std::move(done));
-    case Endpoint::Refresh: return d->people.refresh(request, std::move(done));
-    case Endpoint::SignOut: return d->people.signOut(request, std::move(done));
+    case Endpoint::SignUp: return d->signUp(request, std::move(respond));
+    case Endpoint::ChangePassword: return d->accountController.changePassword(request, std::move(respond));
+    case Endpoint::SignIn: return d->accountController.signIn(request, std::move(respond));
+    case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
+    case Endpoint::SignOut: return d->accountController.signOut(request, std::move(respond));
     case Endpoint::CreateEntry:
-        return d->entries.operate(OperationType::CreateEntry, {}, request, std::move(done));
+        return d->entryController.handleOperation(OperationType::CreateEntry, {}, request,
+                                                  std::move(respond));
     case Endpoint::UpdateEntry:
-        return d->entries.operate(OperationType::UpdateEntry, entryId, request, std::move(done));
+        return d->entryController.handleOperation(OperationType::UpdateEntry, entryId, request,
+                                                  std::move(respond));
     case Endpoint::DeleteEntry:
-        return d->entries.operate(OperationType::DeleteEntry, entryId, request, std::move(done));
-    case Endpoint::Batch: return d->entries.operateMany(request, std::move(done));
-    case Endpoint::ReadEntry: return d->entries.read(entryId, request, std::move(done));
-    case Endpoint::ReadChanges: return d->changes.read(request, std::move(done));
-    case Endpoint::ReadReceipt: return d->entries.readReceipt(request, std::move(done));
-    case Endpoint::WithdrawOperation: return d->entries.withdraw(request, std::move(done));
-    case Endpoint::ReadConfig: return done(d->readConfig());
-    case Endpoint::Live: return done(stateReply("live"));
-    case Endpoint::Ready: return d->answerReady(std::move(done));
-    case Endpoint::ReadMetrics: return done(d->readMetrics());
-    case Endpoint::ReadDescription: return done(readDescription());
+        return d->entryController.handleOperation(OperationType::DeleteEntry, entryId, request,
+                                                  std::move(respond));
+    case Endpoint::Batch: return d->entryController.handleBatch(request, std::move(respond));
+    case Endpoint::ReadEntry: return d->entryController.handleRead(entryId, request, std::move(respond));
+    case Endpoint::ReadChanges: return d->changes.handle(request, std::move(respond));
+    case Endpoint::ReadReceipt: return d->entryController.handleReceipt(request, std::move(respond));
+    case Endpoint::WithdrawOperation: return d->entryController.handleWithdraw(request, std::move(respond));
+    case Endpoint::ReadConfig: return respond(d->configResponse());
+    case Endpoint::Live: return respond(statusResponse("live"));
+    case Endpoint::Ready: return d->handleReadiness(std::move(respond));
+    case Endpoint::ReadMetrics: return respond(d->metricsResponse());
+    case Endpoint::ReadOpenApi: return respond(openApiResponse());
     }
 }
 
 Result<void> Service::addAccount(const QString &username, const QString &password, const QString &displayName)
 {
     // Through the decoder: an operator's account keeps to the same rules as any other.
-    const Decoded<SignUpRequest> read = decodeSignUp(encodeSignUp({username, password, displayName}));
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return Error{ErrorKind::InvalidArgument, sentence(*problem)};
-    return outcomeOf(d->accounts.signUp(std::get<SignUpRequest>(read)));
+    const Decoded<SignUpRequest> decoded = decodeSignUp(encodeSignUp({username, password, displayName}));
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return Error{ErrorKind::InvalidArgument, firstErrorDetail(*problem)};
+    return toResult(d->accounts.signUp(std::get<SignUpRequest>(decoded)));
 }
 
 Result<void> Service::changePassword(const QString &username, const QString &newPassword)
 {
-    const Decoded<SignUpRequest> read = decodeSignUp(encodeSignUp({username, newPassword, {}}));
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return Error{ErrorKind::InvalidArgument, sentence(*problem)};
+    const Decoded<SignUpRequest> decoded = decodeSignUp(encodeSignUp({username, newPassword, {}}));
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return Error{ErrorKind::InvalidArgument, firstErrorDetail(*problem)};
     return d->accounts.changePassword(username, newPassword);
 }
 
 Result<void> Service::removeAccount(const QString &username)
 {
-    return daybook::removeAccount(*d->storage, username);
+    return server::removeAccount(*d->executor, username);
 }
 
-Result<void> Service::purge() { return outcomeOf(d->purge->run()); }
+Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
 
-Result<QStringList> Service::check() { return findDamage(d->storage->where()); }
+Result<QStringList> Service::check() { return checkIntegrity(d->executor->location()); }
 
 Result<void> Service::beginEpoch()
 {
-    return outcomeOf(d->storage->writeNow([this](StorageTransaction &transaction) {
+    return toResult(d->executor->writeBlocking([this](Transaction &transaction) {
         transaction.execute("UPDATE meta SET value = ? WHERE name = 'epoch'",
                             {QString::fromLatin1(QUuid::createUuid().toRfc4122().toHex())});
         // The time, since the same backup may be restored again, and knows nothing of what was given before.
@@ -234,12 +240,12 @@ Result<void> Service::beginEpoch()
 
 Result<QString> Service::addWebhook(const QString &url, const QString &username)
 {
-    if (const auto checked = checkReceiver(url, d->options.webhooks.allowPrivate); !checked)
+    if (const auto checked = checkWebhookUrl(url, d->options.webhooks.allowPrivate); !checked)
         return checked.error();
     const QString secret = newSigningSecret();
     bool added = false;
-    const auto written = outcomeOf(d->storage->writeNow([&](StorageTransaction &transaction) {
-        added = Webhooks(transaction).add(url, secret, username, d->clock.now());
+    const auto written = toResult(d->executor->writeBlocking([&](Transaction &transaction) {
+        added = WebhookRepository(transaction).add(url, secret, username, d->clock.now());
     }));
     if (!written)
         return written.error();
@@ -250,30 +256,33 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
 Result<QStringList> Service::webhooks()
 {
     QStringList lines;
-    const auto read = outcomeOf(d->storage->readNow(
-        [&lines](StorageTransaction &transaction) { lines = Webhooks(transaction).list(); }));
-    return read ? Result<QStringList>(lines) : read.error();
+    const auto result = toResult(d->executor->readBlocking(
+        [&lines](Transaction &transaction) { lines = WebhookRepository(transaction).list(); }));
+    return result ? Result<QStringList>(lines) : result.error();
 }
 
 Result<void> Service::removeWebhook(qint64 number)
 {
     bool removed = false;
-    const auto written = outcomeOf(d->storage->writeNow(
-        [&](StorageTransaction &transaction) { removed = Webhooks(transaction).remove(number); }));
+    const auto written = toResult(d->executor->writeBlocking(
+        [&](Transaction &transaction) { removed = WebhookRepository(transaction).remove(number); }));
     if (!written || removed)
         return written;
     return Error{ErrorKind::NotFound,
                  QStringLiteral("There is no webhook of this number; see webhook list.")};
 }
 
-void Service::deliverEvents() { d->delivery.emplace(*d->storage, d->clock, d->metrics, d->options.webhooks); }
+void Service::startWebhookDelivery()
+{
+    d->webhookDispatcher.emplace(*d->executor, d->clock, d->metrics, d->options.webhooks);
+}
 
 Metrics &Service::metrics() { return d->metrics; }
 
-void Service::setNotReady()
+void Service::beginShutdown()
 {
     d->draining = true;
-    d->changes.stopWaiting();
+    d->changes.stopLongPolls();
 }
 
-} // namespace daybook
+} // namespace daybook::server

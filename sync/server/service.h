@@ -9,19 +9,19 @@
 #include <chrono>
 #include <memory>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What an operator can set about the service itself (sockets are `http`'s matter).
 struct ServiceOptions
 {
-    QString databasePath; ///< SQLite file, made when missing; or a `postgresql://` address
+    QString databaseLocation; ///< SQLite file, made when missing; or a `postgresql://` address
     bool registrationOpen = false;
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
     int requestsPerMinute = 0; ///< of one account, operations of a batch one by one; 0: as many as it likes
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
-    Poster::Options webhooks;
+    HttpClient::Options webhooks;
 };
 
 /// The sync server without sockets: router, handlers, storage and its threads.
@@ -35,7 +35,7 @@ public:
     ~Service();
 
     /// Answers each request exactly once, after its transaction is durable.
-    void handle(const ServerRequest &request, ReplyHandler done);
+    void handle(const ServerRequest &request, ResponseCallback respond);
 
     /// For `account add` and `account passwd` on the command line. The password policy is that of the
     /// protocol.
@@ -46,7 +46,7 @@ public:
 
     /// For `purge`: forgets what need not be known any more. It happens by itself too, now and then.
     Result<void> purge();
-    /// Runs findDamage() on the database of this service.
+    /// Runs checkIntegrity() on the database of this service.
     Result<QStringList> check();
     /// For `restored`: clients must not go on from where they were with a database that has gone back.
     Result<void> beginEpoch();
@@ -59,13 +59,13 @@ public:
     /// For `webhook remove`.
     Result<void> removeWebhook(qint64 number);
     /// From now on, until the end.
-    void deliverEvents();
+    void startWebhookDelivery();
 
     /// For whatever else the operator shall see.
     Metrics &metrics();
 
     /// Makes /readyz answer 503 from now on, and ends all waiting for changes: before draining.
-    void setNotReady();
+    void beginShutdown();
 
 private:
     struct Private;
@@ -74,4 +74,4 @@ private:
     std::unique_ptr<Private> d;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -16,12 +16,12 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView unfinishedSuffix(".new-");
+constexpr QLatin1StringView temporaryFileSuffix(".new-");
 constexpr QFileDevice::Permissions ownerOnlyFile = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr QFileDevice::Permissions ownerOnlyFolder = ownerOnlyFile | QFileDevice::ExeOwner;
 
 /// Makes the folder of \p path, private to the user. One that exists is left as it is: it may be shared.
-Result<void> makeFolder(const QString &path)
+Result<void> createParentFolder(const QString &path)
 {
     const QFileInfo folder(QFileInfo(path).absolutePath());
     if (folder.isDir())
@@ -35,7 +35,7 @@ Result<void> makeFolder(const QString &path)
 }
 
 /// SQLite gives its side files the mode of the main file; this is for files that came from elsewhere.
-void makePrivate(const QString &path)
+void restrictPermissions(const QString &path)
 {
     for (const auto *suffix : {"", "-wal", "-shm"}) {
         QFile file(path + QLatin1String(suffix));
@@ -46,12 +46,12 @@ void makePrivate(const QString &path)
 
 /// Whoever has the store open knows that nobody needs them any more: neither who makes the same one at this
 /// moment, nor a rescue, which would have it locked.
-void removeAbandoned(const QString &path)
+void removeStaleTemporaryFiles(const QString &path)
 {
     const QFileInfo store(path);
-    const QString beginning = store.fileName() + unfinishedSuffix;
+    const QString prefix = store.fileName() + temporaryFileSuffix;
     for (const QFileInfo &file : store.dir().entryInfoList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot)) {
-        if (!file.fileName().startsWith(beginning))
+        if (!file.fileName().startsWith(prefix))
             continue;
         if (file.isDir())
             QDir(file.filePath()).removeRecursively();
@@ -62,20 +62,22 @@ void removeAbandoned(const QString &path)
 
 /// SQLite makes the journal before the index to it, and removes it after that; unseen, since another program
 /// may do so at this moment.
-bool lacksJournal(const QString &path)
+bool isWalMissing(const QString &path)
 {
-    const auto exists = [&path](const char *side) { return QFileInfo::exists(path + QLatin1String(side)); };
+    const auto exists = [&path](const char *suffix) {
+        return QFileInfo::exists(path + QLatin1String(suffix));
+    };
     return exists("-shm") && !exists("-wal") && exists("-shm");
 }
 
-Error notAStore(const QString &path, const QString &why)
+Error invalidDatabaseError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("%1 is left untouched: %2").arg(path, why)};
+    return {ErrorKind::StoreCorrupt, QStringLiteral("%1 is left untouched: %2").arg(path, reason)};
 }
 
-Result<qint64> pragma(Connection &connection, const QString &name)
+Result<qint64> readPragma(Connection &connection, const QString &name)
 {
-    return selectOnly(connection, QStringLiteral("PRAGMA ") + name, readNumber);
+    return selectOne(connection, QStringLiteral("PRAGMA ") + name, readNumber);
 }
 
 } // namespace
@@ -87,7 +89,7 @@ Connection::Connection(const QString &path)
     m_database.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) +
                                QLatin1String("?mode=rw"));
     m_database.setConnectOptions(
-        QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(m_patience.count()));
+        QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(m_busyTimeout.count()));
 }
 
 Connection::~Connection()
@@ -101,26 +103,26 @@ Connection::~Connection()
 Result<std::unique_ptr<Connection>> Connection::open(const QString &path)
 {
     if (!QFileInfo::exists(path)) {
-        if (const auto made = makeStore(path); !made)
-            return made.error();
+        if (const auto created = createDatabaseFile(path); !created)
+            return created.error();
     }
     return openExisting(path);
 }
 
-QString Connection::unfinished(const QString &path)
+QString Connection::temporaryNameTemplate(const QString &path)
 {
-    return path + unfinishedSuffix + QLatin1StringView("XXXXXX");
+    return path + temporaryFileSuffix + QLatin1StringView("XXXXXX");
 }
 
-Result<std::unique_ptr<Connection>> Connection::make(const QString &path, int version)
+Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int version)
 {
     std::unique_ptr<Connection> connection(new Connection(path));
     if (!connection->m_database.open())
-        return storeError(connection->m_database.lastError());
+        return fromSqlError(connection->m_database.lastError());
     // For good: what is purged can be given back to the file system, a few pages at a time.
     if (const auto set = execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")); !set)
         return set.error();
-    if (const auto prepared = connection->prepareForUse(); !prepared)
+    if (const auto prepared = connection->configure(); !prepared)
         return prepared.error();
     if (const auto migrated = migrate(*connection, version); !migrated)
         return migrated.error();
@@ -129,26 +131,26 @@ Result<std::unique_ptr<Connection>> Connection::make(const QString &path, int ve
 
 /// Builds the store under another name and moves it into place, so that no process ever meets a half-made
 /// one, and an emptied file cannot be mistaken for a new one.
-Result<void> Connection::makeStore(const QString &path)
+Result<void> Connection::createDatabaseFile(const QString &path)
 {
-    if (const auto made = makeFolder(path); !made)
-        return made;
-    QTemporaryFile file(unfinished(path));
+    if (const auto created = createParentFolder(path); !created)
+        return created;
+    QTemporaryFile file(temporaryNameTemplate(path));
     if (!file.open()) {
         const bool readOnly = !QFileInfo(QFileInfo(path).absolutePath()).isWritable();
         return Error{readOnly ? ErrorKind::StoreReadOnly : ErrorKind::StoreUnavailable,
                      QStringLiteral("%1 cannot be made: %2").arg(path, file.errorString())};
     }
     file.close();
-    auto made = make(file.fileName(), latestSchemaVersion());
-    if (made)
-        made->reset(); // its journal would keep the other name
+    auto created = create(file.fileName(), latestSchemaVersion());
+    if (created)
+        created->reset(); // its journal would keep the other name
     // Refuses to replace: then another process was faster, and its store is as good.
-    if (made && file.rename(path))
+    if (created && file.rename(path))
         file.setAutoRemove(false);
     else if (!QFileInfo::exists(path))
-        return made ? Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be made").arg(path)}
-                    : made.error();
+        return created ? Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be made").arg(path)}
+                       : created.error();
     return {};
 }
 
@@ -162,19 +164,20 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
         return Error{ErrorKind::StoreReadOnly,
                      QStringLiteral("%1 or its folder cannot be written to").arg(path)};
     if (file.size() == 0)
-        return notAStore(path, QStringLiteral("it is empty, so it was damaged"));
-    if (lacksJournal(path))
-        return notAStore(path, QStringLiteral("its journal is gone, and with it what was written last"));
+        return invalidDatabaseError(path, QStringLiteral("it is empty, so it was damaged"));
+    if (isWalMissing(path))
+        return invalidDatabaseError(path,
+                                    QStringLiteral("its journal is gone, and with it what was written last"));
     std::unique_ptr<Connection> connection(new Connection(path));
     if (!connection->m_database.open())
-        return storeError(connection->m_database.lastError());
+        return fromSqlError(connection->m_database.lastError());
 
-    const auto applicationId = pragma(*connection, QStringLiteral("application_id"));
+    const auto applicationId = readPragma(*connection, QStringLiteral("application_id"));
     if (!applicationId)
         return applicationId.error();
     if (*applicationId != storeApplicationId)
-        return notAStore(path, QStringLiteral("it belongs to another program"));
-    const auto version = pragma(*connection, QStringLiteral("user_version"));
+        return invalidDatabaseError(path, QStringLiteral("it belongs to another program"));
+    const auto version = readPragma(*connection, QStringLiteral("user_version"));
     if (!version)
         return version.error();
     if (*version > latestSchemaVersion())
@@ -183,17 +186,17 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
                                                  .arg(*version)
                                                  .arg(latestSchemaVersion())};
 
-    makePrivate(path);
-    if (const auto prepared = connection->prepareForUse(); !prepared)
+    restrictPermissions(path);
+    if (const auto prepared = connection->configure(); !prepared)
         return prepared.error();
     if (*version < latestSchemaVersion())
         if (const auto migrated = migrate(*connection); !migrated)
             return migrated.error();
-    removeAbandoned(path);
+    removeStaleTemporaryFiles(path);
     return connection;
 }
 
-Result<void> Connection::prepareForUse()
+Result<void> Connection::configure()
 {
     const auto mode = selectFirst(*this, QStringLiteral("PRAGMA journal_mode = WAL"), readText);
     if (!mode)
@@ -213,7 +216,7 @@ Result<void> Connection::prepareForUse()
     return {};
 }
 
-QStringList Connection::statements() const
+QStringList Connection::preparedStatements() const
 {
     QStringList texts;
     for (const auto &[sql, query] : m_prepared)
@@ -223,15 +226,15 @@ QStringList Connection::statements() const
 
 QSqlQuery Connection::takePrepared(const QString &sql)
 {
-    if (auto kept = m_prepared.extract(sql))
-        return std::move(kept.mapped());
+    if (auto cached = m_prepared.extract(sql))
+        return std::move(cached.mapped());
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
     query.prepare(sql); // an error shows when it is executed
     return query;
 }
 
-void Connection::giveBack(const QString &sql, QSqlQuery query)
+void Connection::cachePrepared(const QString &sql, QSqlQuery query)
 {
     if (!query.lastError().isValid()) // one that failed may never have been prepared at all
         m_prepared.insert_or_assign(sql, std::move(query));

@@ -23,33 +23,33 @@ public:
     static Result<std::unique_ptr<Connection>> open(const QString &path);
     /// Makes a store of an older schema (0: without any table) in the empty file \p path. Nobody else may
     /// know of it.
-    static Result<std::unique_ptr<Connection>> make(const QString &path, int version);
+    static Result<std::unique_ptr<Connection>> create(const QString &path, int version);
     /// The template of a temporary name for what is made beside the store \p path until it is whole. What a
     /// killed process left under such a name goes when the store is opened.
-    static QString unfinished(const QString &path);
+    static QString temporaryNameTemplate(const QString &path);
     ~Connection();
     Q_DISABLE_COPY_MOVE(Connection)
 
     const QSqlDatabase &database() const { return m_database; }
 
     /// How long a statement waits for another writer before it fails with StoreBusy.
-    Milliseconds patience() const { return m_patience; }
-    void setPatience(Milliseconds patience) { m_patience = patience; }
+    Milliseconds busyTimeout() const { return m_busyTimeout; }
+    void setBusyTimeout(Milliseconds timeout) { m_busyTimeout = timeout; }
 
     /// The statements it keeps prepared: all that were used so far.
-    QStringList statements() const;
+    QStringList preparedStatements() const;
 
 private:
     friend class Statement;
 
     explicit Connection(const QString &path);
     static Result<std::unique_ptr<Connection>> openExisting(const QString &path);
-    static Result<void> makeStore(const QString &path);
-    Result<void> prepareForUse();
+    static Result<void> createDatabaseFile(const QString &path);
+    Result<void> configure();
 
     /// Prepared once, used many times; a statement in use is taken out.
     QSqlQuery takePrepared(const QString &sql);
-    void giveBack(const QString &sql, QSqlQuery query);
+    void cachePrepared(const QString &sql, QSqlQuery query);
 
     /// Statements are long texts, and hardly two have the same length.
     struct LengthHash
@@ -58,7 +58,7 @@ private:
     };
 
     QSqlDatabase m_database;
-    Milliseconds m_patience = std::chrono::seconds(5);
+    Milliseconds m_busyTimeout = std::chrono::seconds(5);
     std::unordered_map<QString, QSqlQuery, LengthHash> m_prepared;
 };
 

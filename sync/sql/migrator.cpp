@@ -10,7 +10,7 @@ namespace daybook {
 
 namespace {
 
-Result<void> changeSchema(Connection &connection, Transaction &, int version)
+Result<void> applySchemaChanges(Connection &connection, Transaction &, int version)
 {
     for (const char *statement : schemaChanges(version))
         if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
@@ -22,37 +22,38 @@ Result<void> createSchema(Connection &connection, Transaction &transaction, int 
 {
     const QString identify = QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId);
     const auto identified = execute(connection, identify);
-    return identified ? changeSchema(connection, transaction, version) : identified;
+    return identified ? applySchemaChanges(connection, transaction, version) : identified;
 }
 
-Result<void> changeMuch(Connection &connection, Transaction &transaction, int version)
+Result<void> applyWithLargeCache(Connection &connection, Transaction &transaction, int version)
 {
     // A long list goes through memory once: half as long as with the few pages that are kept otherwise.
-    if (const auto widened = execute(connection, QStringLiteral("PRAGMA cache_size = -65536")); !widened)
-        return widened;
-    const auto placed = changeSchema(connection, transaction, version);
-    const auto narrowed = execute(connection, QStringLiteral("PRAGMA cache_size = -2000")); // SQLite's own
-    return placed ? narrowed : placed;
+    if (const auto enlarged = execute(connection, QStringLiteral("PRAGMA cache_size = -65536")); !enlarged)
+        return enlarged;
+    const auto applied = applySchemaChanges(connection, transaction, version);
+    const auto restored = execute(connection, QStringLiteral("PRAGMA cache_size = -2000")); // SQLite's own
+    return applied ? restored : applied;
 }
 
 using Migration = Result<void> (*)(Connection &, Transaction &, int version);
 
 /// The N-th leads to user_version N. Released ones never change; new ones are appended.
-constexpr std::array<Migration, 8> migrations = {createSchema, changeMuch,   changeSchema, changeSchema,
-                                                 changeMuch,   changeSchema, changeSchema, changeSchema};
+constexpr std::array<Migration, 8> migrations = {createSchema,       applyWithLargeCache, applySchemaChanges,
+                                                 applySchemaChanges, applyWithLargeCache, applySchemaChanges,
+                                                 applySchemaChanges, applySchemaChanges};
 
 } // namespace
 
 int latestSchemaVersion() { return static_cast<int>(migrations.size()); }
 
-Result<void> migrate(Connection &connection, int last)
+Result<void> migrate(Connection &connection, int targetVersion)
 {
-    for (int version = 1; version <= last; ++version) {
+    for (int version = 1; version <= targetVersion; ++version) {
         auto transaction = Transaction::begin(connection);
         if (!transaction)
             return transaction.error();
         // Read inside: another process may have been faster.
-        const auto current = selectOnly(connection, QStringLiteral("PRAGMA user_version"), readNumber);
+        const auto current = selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber);
         if (!current)
             return current.error();
         if (*current >= version)

@@ -14,6 +14,6 @@ int latestSchemaVersion();
 
 /// Runs the migrations that \p connection's file lacks up to version \p last, in their order, one transaction
 /// each. Several processes may do so at once.
-Result<void> migrate(Connection &connection, int last = latestSchemaVersion());
+Result<void> migrate(Connection &connection, int targetVersion = latestSchemaVersion());
 
 } // namespace daybook

@@ -20,7 +20,7 @@ enum SqliteCode {
     SharedMemorySizeFailed = InputOutput | (19 << 8),
 };
 
-ErrorKind kindOf(int nativeCode)
+ErrorKind errorKindOf(int nativeCode)
 {
     if (nativeCode == WriteFailed || nativeCode == SharedMemorySizeFailed)
         return ErrorKind::DiskFull;
@@ -38,7 +38,7 @@ ErrorKind kindOf(int nativeCode)
     }
 }
 
-QLatin1StringView whatToDo(ErrorKind kind)
+QLatin1StringView sqlErrorMessage(ErrorKind kind)
 {
     switch (kind) {
     case ErrorKind::DiskFull: return QLatin1StringView("the disk is full; free some space and try again");
@@ -52,17 +52,17 @@ QLatin1StringView whatToDo(ErrorKind kind)
 
 } // namespace
 
-Error storeError(const QSqlError &error)
+Error fromSqlError(const QSqlError &error)
 {
-    const ErrorKind kind = kindOf(error.nativeErrorCode().toInt());
-    return {kind, QStringLiteral("%1 (%2)").arg(whatToDo(kind), error.text().trimmed())};
+    const ErrorKind kind = errorKindOf(error.nativeErrorCode().toInt());
+    return {kind, QStringLiteral("%1 (%2)").arg(sqlErrorMessage(kind), error.text().trimmed())};
 }
 
-Error stale(const QString &detail) { return {ErrorKind::Stale, detail}; }
+Error staleError(const QString &detail) { return {ErrorKind::Stale, detail}; }
 
-Error damagedRow(const QString &what)
+Error corruptRowError(const QString &detail)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("the store holds something unreadable: %1").arg(what)};
+    return {ErrorKind::StoreCorrupt, QStringLiteral("the store holds something unreadable: %1").arg(detail)};
 }
 
 } // namespace daybook

@@ -7,12 +7,12 @@
 namespace daybook {
 
 /// What an error of SQLite means to the program. The only place that knows SQLite's numbers.
-Error storeError(const QSqlError &error);
+Error fromSqlError(const QSqlError &error);
 
 /// Things are not as they were when the caller decided.
-Error stale(const QString &detail);
+Error staleError(const QString &detail);
 
 /// A row that holds what this program never writes.
-Error damagedRow(const QString &what);
+Error corruptRowError(const QString &detail);
 
 } // namespace daybook

@@ -30,25 +30,25 @@ Statement::Statement(Connection &connection, const QString &sql)
 Statement::~Statement()
 {
     m_query.finish();
-    m_connection.giveBack(m_sql, std::move(m_query));
+    m_connection.cachePrepared(m_sql, std::move(m_query));
 }
 
 /// Again while another connection writes, as long as there is patience. Whoever ends the thread has little.
 bool Statement::execute()
 {
-    const auto patience = [this] {
-        const Milliseconds usual = m_connection.patience();
+    const auto timeout = [this] {
+        const Milliseconds busyTimeout = m_connection.busyTimeout();
         return QThread::currentThread()->isInterruptionRequested()
-                   ? std::min<Milliseconds>(usual, std::chrono::seconds(1))
-                   : usual;
+                   ? std::min<Milliseconds>(busyTimeout, std::chrono::seconds(1))
+                   : busyTimeout;
     };
-    QElapsedTimer waited;
-    waited.start();
+    QElapsedTimer timer;
+    timer.start();
     while (!m_query.exec()) {
         if (m_query.lastError().nativeErrorCode().isEmpty())
             m_query.prepare(m_sql); // it never was, and this says why
-        if (storeError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
-            waited.hasExpired(patience().count()))
+        if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
+            timer.hasExpired(timeout().count()))
             return false;
     }
     return true;
@@ -57,19 +57,19 @@ bool Statement::execute()
 Result<int> Statement::run()
 {
     if (!execute())
-        return storeError(m_query.lastError());
+        return fromSqlError(m_query.lastError());
     return m_query.numRowsAffected();
 }
 
 Result<bool> Statement::next()
 {
     if (!m_executed && !execute())
-        return storeError(m_query.lastError());
+        return fromSqlError(m_query.lastError());
     m_executed = true;
     if (m_query.next())
         return true;
     if (m_query.lastError().isValid())
-        return storeError(m_query.lastError());
+        return fromSqlError(m_query.lastError());
     return false;
 }
 

@@ -33,7 +33,7 @@ inline QVariant toColumn(const QByteArray &bytes) { return bytes.isNull() ? QByt
 inline QVariant toColumn(QLatin1StringView text) { return QString(text); }
 inline QVariant toColumn(std::nullopt_t) { return {}; }
 inline QVariant toColumn(AccountId id) { return id.key(); }
-inline QVariant toColumn(DecimalValue value) { return value.thousandths(); }
+inline QVariant toColumn(Decimal value) { return value.thousandths(); }
 inline QVariant toColumn(Instant at) { return qint64(toEpochMilliseconds(at)); }
 inline QVariant toColumn(Milliseconds length) { return qint64(length.count()); }
 inline QVariant toColumn(std::chrono::minutes length) { return qint64(length.count()); }
@@ -91,11 +91,11 @@ public:
     {
         return Id(QUuid::fromRfc4122(bytes(column)));
     }
-    std::optional<qint64> maybeNumber(int column) const
+    std::optional<qint64> optionalNumber(int column) const
     {
         return isNull(column) ? std::nullopt : std::optional(number(column));
     }
-    std::optional<Instant> maybeInstant(int column) const
+    std::optional<Instant> optionalInstant(int column) const
     {
         return isNull(column) ? std::nullopt : std::optional(instant(column));
     }
@@ -111,7 +111,7 @@ private:
 
 /// Executes one statement; how many rows it changed.
 template<typename... Values>
-Result<int> change(Connection &connection, const QString &sql, const Values &...values)
+Result<int> executeUpdate(Connection &connection, const QString &sql, const Values &...values)
 {
     Statement statement(connection, sql);
     statement.bind(values...);
@@ -120,9 +120,9 @@ Result<int> change(Connection &connection, const QString &sql, const Values &...
 
 /// change() of one row at most; whether there was one.
 template<typename... Values>
-Result<bool> changeOne(Connection &connection, const QString &sql, const Values &...values)
+Result<bool> updateOne(Connection &connection, const QString &sql, const Values &...values)
 {
-    const Result<int> changed = change(connection, sql, values...);
+    const Result<int> changed = executeUpdate(connection, sql, values...);
     return changed ? Result<bool>(*changed == 1) : Result<bool>(changed.error());
 }
 
@@ -130,7 +130,7 @@ Result<bool> changeOne(Connection &connection, const QString &sql, const Values 
 template<typename... Values>
 Result<void> execute(Connection &connection, const QString &sql, const Values &...values)
 {
-    const Result<int> changed = change(connection, sql, values...);
+    const Result<int> changed = executeUpdate(connection, sql, values...);
     return changed ? Result<void>() : Result<void>(changed.error());
 }
 
@@ -143,10 +143,10 @@ auto selectAll(Connection &connection, const QString &sql, const Read &read, con
     statement.bind(values...);
     QList<Row> rows;
     for (;;) {
-        const Result<bool> more = statement.next();
-        if (!more)
-            return Result<QList<Row>>(more.error());
-        if (!*more)
+        const Result<bool> hasRow = statement.next();
+        if (!hasRow)
+            return Result<QList<Row>>(hasRow.error());
+        if (!*hasRow)
             return Result<QList<Row>>(rows);
         auto row = read(statement);
         if (!row)
@@ -160,25 +160,25 @@ template<typename Read, typename... Values>
 auto selectFirst(Connection &connection, const QString &sql, const Read &read, const Values &...values)
 {
     using Row = std::decay_t<decltype(*read(std::declval<const Statement &>()))>;
-    using Found = Result<std::optional<Row>>;
+    using FirstRow = Result<std::optional<Row>>;
     Statement statement(connection, sql);
     statement.bind(values...);
-    const Result<bool> found = statement.next();
-    if (!found)
-        return Found(found.error());
-    if (!*found)
-        return Found(std::optional<Row>());
+    const Result<bool> hasRow = statement.next();
+    if (!hasRow)
+        return FirstRow(hasRow.error());
+    if (!*hasRow)
+        return FirstRow(std::optional<Row>());
     auto row = read(statement);
-    return row ? Found(std::optional<Row>(*std::move(row))) : Found(row.error());
+    return row ? FirstRow(std::optional<Row>(*std::move(row))) : FirstRow(row.error());
 }
 
 /// selectFirst() where there always is a row, as of a count.
 template<typename Read, typename... Values>
-auto selectOnly(Connection &connection, const QString &sql, const Read &read, const Values &...values)
+auto selectOne(Connection &connection, const QString &sql, const Read &read, const Values &...values)
 {
     using Row = std::decay_t<decltype(*read(std::declval<const Statement &>()))>;
-    const auto found = selectFirst(connection, sql, read, values...);
-    return found ? Result<Row>(found->value_or(Row())) : Result<Row>(found.error());
+    const auto first = selectFirst(connection, sql, read, values...);
+    return first ? Result<Row>(first->value_or(Row())) : Result<Row>(first.error());
 }
 
 // Readers of one column.

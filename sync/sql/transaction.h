@@ -55,7 +55,7 @@ private:
 /// What `Result<T> work(Transaction &)` makes of a transaction, committed where it succeeds and undone where
 /// it fails.
 template<typename Work>
-auto inTransaction(Connection &connection, const Work &work)
+auto runInTransaction(Connection &connection, const Work &work)
 {
     using Outcome = decltype(work(std::declval<Transaction &>()));
     auto transaction = Transaction::begin(connection);
@@ -75,18 +75,18 @@ inline constexpr qsizetype entriesPerTransaction = 50;
 /// of a piece to `keep(some, outcome)` once it is committed; up to the first error, or until \p goesOn, asked
 /// before each, says no.
 template<typename Item, typename Work, typename Keep>
-Result<void> inPieces(Connection &connection, const QList<Item> &all, const Work &work, const Keep &keep,
-                      const std::function<bool()> &goesOn = {})
+Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
+                       const Keep &onCommitted, const std::function<bool()> &shouldContinue = {})
 {
-    for (qsizetype done = 0; done < all.size(); done += entriesPerTransaction) {
-        if (goesOn && !goesOn())
+    for (qsizetype offset = 0; offset < items.size(); offset += entriesPerTransaction) {
+        if (shouldContinue && !shouldContinue())
             return Error{ErrorKind::Stale, QStringLiteral("somebody stopped it")};
-        const QList<Item> some = all.mid(done, entriesPerTransaction);
+        const QList<Item> batch = items.mid(offset, entriesPerTransaction);
         const auto outcome =
-            inTransaction(connection, [&](Transaction &transaction) { return work(transaction, some); });
+            runInTransaction(connection, [&](Transaction &transaction) { return work(transaction, batch); });
         if (!outcome)
             return outcome.error();
-        keep(some, *outcome);
+        onCommitted(batch, *outcome);
     }
     return {};
 }

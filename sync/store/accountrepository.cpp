@@ -7,7 +7,7 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView accountColumns(
+constexpr QLatin1StringView selectAccountsSql(
     "SELECT account_id, server_origin, server_account_id, username, display_name, signed_in FROM accounts ");
 
 Result<Account> readAccount(const Statement &row)
@@ -16,19 +16,20 @@ Result<Account> readAccount(const Statement &row)
 }
 
 /// Stands in `meta`, one a session.
-constexpr QLatin1StringView sessionToEnd("session_to_end_");
+constexpr QLatin1StringView pendingRevocationKeyPrefix("session_to_end_");
 
 /// Stands in `meta`, one an account that is no more: its server has another one of that name.
-constexpr QLatin1StringView replaced("replaced_");
+constexpr QLatin1StringView replacedAccountKeyPrefix("replaced_");
 
-Result<AccountWaits> readAccountWaits(const Statement &row)
+Result<BackoffState> readBackoffState(const Statement &row)
 {
-    const auto block =
-        row.isNull(0) ? std::nullopt : std::optional(Wait{row.instant(0), row.instant(1) - row.instant(0)});
-    return AccountWaits{block, row.text(2), static_cast<int>(row.number(3))};
+    const auto block = row.isNull(0)
+                           ? std::nullopt
+                           : std::optional(BackoffPeriod{row.instant(0), row.instant(1) - row.instant(0)});
+    return BackoffState{block, row.text(2), static_cast<int>(row.number(3))};
 }
 
-Error noSuchAccount()
+Error accountNotFoundError()
 {
     return {ErrorKind::NotFound, QStringLiteral("there is no such account in this store")};
 }
@@ -36,12 +37,13 @@ Error noSuchAccount()
 template<typename... Values>
 Result<Account> selectAccount(Connection &connection, QLatin1StringView condition, const Values &...values)
 {
-    const auto found = selectFirst(connection, QString(accountColumns) + condition, readAccount, values...);
-    if (!found)
-        return found.error();
-    if (!*found)
-        return noSuchAccount();
-    return **found;
+    const auto account =
+        selectFirst(connection, QString(selectAccountsSql) + condition, readAccount, values...);
+    if (!account)
+        return account.error();
+    if (!*account)
+        return accountNotFoundError();
+    return **account;
 }
 
 } // namespace
@@ -64,15 +66,15 @@ Result<Account> AccountRepository::current() const
                                            "ORDER BY signed_in DESC, sign_in_number DESC LIMIT 1"));
 }
 
-Result<Account> AccountRepository::latest() const
+Result<Account> AccountRepository::lastSignedIn() const
 {
     return selectAccount(m_connection, QLatin1StringView("ORDER BY sign_in_number DESC LIMIT 1"));
 }
 
-Result<QList<Account>> AccountRepository::known() const
+Result<QList<Account>> AccountRepository::serverAccounts() const
 {
     return selectAll(m_connection,
-                     QString(accountColumns) +
+                     QString(selectAccountsSql) +
                          QLatin1StringView("WHERE server_origin <> '' ORDER BY sign_in_number DESC"),
                      readAccount);
 }
@@ -87,69 +89,71 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
                                "AND server_account_id <> ?"),
-                replaced, account.serverOrigin, account.username, account.serverAccountId);
+                replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId);
     if (!marked)
         return marked.error();
-    if (const auto left = leaveWhere(QStringLiteral("signed_in = 1")); !left)
-        return left.error();
+    if (const auto signedOut = signOutWhere(QStringLiteral("signed_in = 1")); !signedOut)
+        return signedOut.error();
     const auto written =
-        change(m_connection,
-               QStringLiteral("INSERT INTO accounts (server_origin, server_account_id, username, "
-                              "display_name, signed_in, sign_in_number) "
-                              "VALUES (?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
-                              "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
-                              "username = excluded.username, display_name = excluded.display_name, "
-                              "signed_in = 1, sign_in_number = excluded.sign_in_number"),
-               account.serverOrigin, account.serverAccountId, account.username, account.displayName);
+        executeUpdate(m_connection,
+                      QStringLiteral("INSERT INTO accounts (server_origin, server_account_id, username, "
+                                     "display_name, signed_in, sign_in_number) "
+                                     "VALUES (?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
+                                     "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
+                                     "username = excluded.username, display_name = excluded.display_name, "
+                                     "signed_in = 1, sign_in_number = excluded.sign_in_number"),
+                      account.serverOrigin, account.serverAccountId, account.username, account.displayName);
     if (!written)
         return written.error();
-    const auto known =
+    const auto stored =
         selectAccount(m_connection, QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
                       account.serverOrigin, account.serverAccountId);
-    if (!known)
-        return known;
-    const auto begun = execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
-                               sessionToEnd, known->id, replaced, known->id); // what was before
-    return begun ? known : Result<Account>(begun.error());
+    if (!stored)
+        return stored;
+    const auto cleared = execute(
+        m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
+        pendingRevocationKeyPrefix, stored->id, replacedAccountKeyPrefix, stored->id); // what was before
+    return cleared ? stored : Result<Account>(cleared.error());
 }
 
 Result<void> AccountRepository::signOut(Transaction &, AccountId id)
 {
-    if (const auto known = byId(id); !known)
-        return known.error();
-    return leaveWhere(QStringLiteral("account_id = %1").arg(id.key()));
+    if (const auto account = byId(id); !account)
+        return account.error();
+    return signOutWhere(QStringLiteral("account_id = %1").arg(id.key()));
 }
 
-Result<void> AccountRepository::leaveWhere(const QString &condition)
+Result<void> AccountRepository::signOutWhere(const QString &condition)
 {
     const auto marked = execute(m_connection,
                                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || "
                                                "account_id, '' FROM accounts WHERE %1")
                                     .arg(condition),
-                                sessionToEnd);
+                                pendingRevocationKeyPrefix);
     if (!marked)
         return marked;
     return execute(m_connection, QStringLiteral("UPDATE accounts SET signed_in = 0 WHERE %1").arg(condition));
 }
 
-Result<QList<Account>> AccountRepository::withSessionToEnd() const
+Result<QList<Account>> AccountRepository::pendingRevocations() const
 {
     return selectAll(m_connection,
-                     QString(accountColumns) +
+                     QString(selectAccountsSql) +
                          QLatin1StringView("WHERE ? || account_id IN (SELECT key FROM meta)"),
-                     readAccount, sessionToEnd);
+                     readAccount, pendingRevocationKeyPrefix);
 }
 
-Result<void> AccountRepository::sessionEnded(Transaction &, AccountId id)
+Result<void> AccountRepository::clearPendingRevocation(Transaction &, AccountId id)
 {
-    return execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key = ? || ?"), sessionToEnd, id);
+    return execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key = ? || ?"),
+                   pendingRevocationKeyPrefix, id);
 }
 
-Result<QList<KeptWork>> AccountRepository::kept() const
+Result<QList<UnsyncedAccountSummary>> AccountRepository::unsyncedSummaries() const
 {
-    const auto readKept = [](const Statement &row) -> Result<KeptWork> {
+    const auto readSummary = [](const Statement &row) -> Result<UnsyncedAccountSummary> {
         const auto account = readAccount(row);
-        return KeptWork{*account, row.number(6), row.flag(7)};
+        return UnsyncedAccountSummary{*account, row.number(6), row.flag(7)};
     };
     return selectAll(m_connection,
                      QStringLiteral("SELECT account_id, server_origin, server_account_id, username, "
@@ -162,10 +166,10 @@ Result<QList<KeptWork>> AccountRepository::kept() const
                                     "WHERE signed_in = 0 AND state <= 5 AND discard_wanted = 0 "
                                     "AND ? || account_id NOT IN (SELECT key FROM meta) "
                                     "GROUP BY account_id ORDER BY sign_in_number DESC"),
-                     readKept, replaced);
+                     readSummary, replacedAccountKeyPrefix);
 }
 
-Result<QList<AccountId>> AccountRepository::adoptable(AccountId into) const
+Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) const
 {
     return selectAll(
         m_connection,
@@ -173,53 +177,54 @@ Result<QList<AccountId>> AccountRepository::adoptable(AccountId into) const
                        "WHERE a.server_origin = '' OR (a.signed_in = 0 "
                        "AND a.server_origin = i.server_origin AND a.username = i.username COLLATE NOCASE "
                        "AND ? || a.account_id IN (SELECT key FROM meta))"),
-        [](const Statement &row) -> Result<AccountId> { return AccountId(row.number(0)); }, into, replaced);
+        [](const Statement &row) -> Result<AccountId> { return AccountId(row.number(0)); }, target,
+        replacedAccountKeyPrefix);
 }
 
 Result<qint64> AccountRepository::localEntryCount() const
 {
-    const auto into = current();
-    const auto accounts = into ? adoptable(into->id) : Result<QList<AccountId>>(into.error());
+    const auto target = current();
+    const auto accounts = target ? transferSources(target->id) : Result<QList<AccountId>>(target.error());
     if (!accounts)
         return accounts.error();
-    qint64 all = 0;
-    for (const AccountId from : *accounts) {
-        const auto count = selectOnly(
+    qint64 total = 0;
+    for (const AccountId source : *accounts) {
+        const auto count = selectOne(
             m_connection, QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0 AND account_id = ?"),
-            readNumber, from);
+            readNumber, source);
         if (!count)
             return count.error();
-        all += *count;
+        total += *count;
     }
-    return all;
+    return total;
 }
 
-Result<AccountWaits> AccountRepository::waits(AccountId id) const
+Result<BackoffState> AccountRepository::backoffState(AccountId id) const
 {
-    const auto found = selectFirst(m_connection,
+    const auto state = selectFirst(m_connection,
                                    QStringLiteral("SELECT blocked_at, blocked_until, blocked_reason, "
                                                   "probe_step FROM accounts WHERE account_id = ?"),
-                                   readAccountWaits, id);
-    if (!found)
-        return found.error();
-    return *found ? Result<AccountWaits>(**found) : Result<AccountWaits>(noSuchAccount());
+                                   readBackoffState, id);
+    if (!state)
+        return state.error();
+    return *state ? Result<BackoffState>(**state) : Result<BackoffState>(accountNotFoundError());
 }
 
-Result<void> AccountRepository::setWaits(Transaction &, AccountId id, const AccountWaits &waits)
+Result<void> AccountRepository::setBackoffState(Transaction &, AccountId id, const BackoffState &state)
 {
     return execute(
         m_connection,
         QStringLiteral("UPDATE accounts SET blocked_at = ?, blocked_until = ?, blocked_reason = ?, "
                        "probe_step = ? WHERE account_id = ?"),
-        waits.block ? std::optional(waits.block->startedAt) : std::nullopt,
-        waits.block ? std::optional(waits.block->endsAt()) : std::nullopt, waits.blockedReason,
-        waits.probeStep, id);
+        state.block ? std::optional(state.block->startedAt) : std::nullopt,
+        state.block ? std::optional(state.block->endsAt()) : std::nullopt, state.blockedReason,
+        state.probeStep, id);
 }
 
 Result<QString> AccountRepository::installId() const
 {
-    return selectOnly(m_connection, QStringLiteral("SELECT value FROM meta WHERE key = 'install_id'"),
-                      readText);
+    return selectOne(m_connection, QStringLiteral("SELECT value FROM meta WHERE key = 'install_id'"),
+                     readText);
 }
 
 } // namespace daybook

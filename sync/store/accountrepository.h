@@ -10,7 +10,7 @@ namespace daybook {
 
 class Connection;
 class Transaction;
-struct AccountWaits;
+struct BackoffState;
 
 /// The accounts of one store file. **Thread:** that of its connection.
 class AccountRepository
@@ -23,10 +23,10 @@ public:
     /// The account that is signed in, or the local-only one.
     Result<Account> current() const;
     /// The one that signed in last, whether it still is or not; the local-only one where none ever did.
-    Result<Account> latest() const;
+    Result<Account> lastSignedIn() const;
 
     /// All that ever signed in, the last one first.
-    Result<QList<Account>> known() const;
+    Result<QList<Account>> serverAccounts() const;
 
     /// Adds the account, or brings name and state of the known one (same origin and server id) up to date.
     /// All others are signed out, so that nobody else's comes back when this one is.
@@ -35,25 +35,25 @@ public:
     Result<void> signOut(Transaction &transaction, AccountId id);
     /// Accounts that were left, by signing out or because another one signed in, and whose session nobody has
     /// ended yet: whoever was to do it may have been killed.
-    Result<QList<Account>> withSessionToEnd() const;
-    Result<void> sessionEnded(Transaction &transaction, AccountId id);
+    Result<QList<Account>> pendingRevocations() const;
+    Result<void> clearPendingRevocation(Transaction &transaction, AccountId id);
 
     /// What waits here for accounts to sign in again, the one that did so last first; without commands.
-    Result<QList<KeptWork>> kept() const;
+    Result<QList<UnsyncedAccountSummary>> unsyncedSummaries() const;
     /// Whose entries may go into this account: the local-only one's, and those of accounts that were signed
     /// in when it took their name over, since they were removed or lost on the server.
-    Result<QList<AccountId>> adoptable(AccountId into) const;
+    Result<QList<AccountId>> transferSources(AccountId target) const;
     /// How many entries these have for the current account.
     Result<qint64> localEntryCount() const;
 
-    Result<AccountWaits> waits(AccountId id) const;
-    Result<void> setWaits(Transaction &transaction, AccountId id, const AccountWaits &waits);
+    Result<BackoffState> backoffState(AccountId id) const;
+    Result<void> setBackoffState(Transaction &transaction, AccountId id, const BackoffState &state);
 
     /// Made with the file; tells this copy of the program from all others.
     Result<QString> installId() const;
 
 private:
-    Result<void> leaveWhere(const QString &condition);
+    Result<void> signOutWhere(const QString &condition);
 
     Connection &m_connection;
 };

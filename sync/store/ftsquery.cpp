@@ -16,11 +16,11 @@ constexpr char16_t accountMark = 0xE000;
 constexpr char16_t byteOrderMark = 0xFEFF;
 
 /// Of so many characters the index has all beginnings of words.
-constexpr qsizetype indexedLengths[] = {2, 4, 7};
+constexpr qsizetype indexedPrefixLengths[] = {2, 4, 7};
 /// With more of them it is faster to let SQLite put together what they find.
-constexpr qsizetype mostAlternatives = 200;
+constexpr qsizetype maxPrefixAlternatives = 200;
 
-constexpr const char *tables[] = {
+constexpr const char *tokenizerTablesSql[] = {
     // Divides and folds a search just as the schema's index does its texts.
     R"(CREATE VIRTUAL TABLE IF NOT EXISTS temp.searched USING fts5 (words,
     tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
@@ -31,38 +31,38 @@ constexpr const char *tables[] = {
 QString quoted(const QString &word) { return QLatin1Char('"') + word + QLatin1Char('"'); }
 
 /// The words of \p text, each once, as the index would have them.
-Result<QStringList> searchWords(Connection &connection, QString text)
+Result<QStringList> tokenizeSearch(Connection &connection, QString text)
 {
     if (text.isEmpty())
         return QStringList();
-    for (const char *statement : tables)
-        if (const auto made = execute(connection, QString::fromLatin1(statement)); !made)
-            return made.error();
+    for (const char *statement : tokenizerTablesSql)
+        if (const auto created = execute(connection, QString::fromLatin1(statement)); !created)
+            return created.error();
     for (const char16_t character : {accountMark, byteOrderMark})
         text.replace(QChar(character), QLatin1Char(' '));
-    if (const auto divided = execute(
+    if (const auto tokenized = execute(
             connection, QStringLiteral("REPLACE INTO temp.searched (rowid, words) VALUES (1, ?)"), text);
-        !divided)
-        return divided.error();
+        !tokenized)
+        return tokenized.error();
     const auto words =
         selectAll(connection, QStringLiteral("SELECT term FROM temp.searched_words WHERE term <> '' LIMIT ?"),
-                  readText, maximumSearchWords);
+                  readText, maxSearchWords);
     return words ? Result<QStringList>(QStringList(*words)) : Result<QStringList>(words.error());
 }
 
 /// SQLite puts together all that a beginning finds before it gives the first entry, but walks along what
 /// single words and indexed beginnings find: \p beginning as the next longer ones of these, where they are
 /// not too many.
-Result<QString> alternatives(Connection &connection, const QString &beginning)
+Result<QString> expandPrefix(Connection &connection, const QString &prefix)
 {
-    const QString whole = quoted(beginning) + QLatin1Char('*');
-    const auto *next =
-        std::lower_bound(std::begin(indexedLengths), std::end(indexedLengths), beginning.toUcs4().size());
-    const qsizetype length = next == std::end(indexedLengths) ? std::numeric_limits<int>::max() : *next;
-    if (length == beginning.toUcs4().size())
-        return whole;
+    const QString prefixQuery = quoted(prefix) + QLatin1Char('*');
+    const auto *next = std::lower_bound(std::begin(indexedPrefixLengths), std::end(indexedPrefixLengths),
+                                        prefix.toUcs4().size());
+    const qsizetype length = next == std::end(indexedPrefixLengths) ? std::numeric_limits<int>::max() : *next;
+    if (length == prefix.toUcs4().size())
+        return prefixQuery;
     // From each straight to the next one. No word has characters as low or as high as those behind it.
-    const auto found = selectAll(
+    const auto terms = selectAll(
         connection,
         QStringLiteral(
             "WITH RECURSIVE known (word) AS ("
@@ -74,12 +74,12 @@ Result<QString> alternatives(Connection &connection, const QString &beginning)
             "FROM known WHERE word IS NOT NULL) "
             "SELECT '\"' || word || iif(length(word) = @length, '\"*', '\"') "
             "FROM known WHERE word IS NOT NULL LIMIT @most"),
-        readText, length, beginning, mostAlternatives + 1);
-    if (!found)
-        return found.error();
-    const bool isFew = !found->isEmpty() && found->size() <= mostAlternatives;
-    return isFew ? QLatin1Char('(') + QStringList(*found).join(QLatin1String(" OR ")) + QLatin1Char(')')
-                 : whole;
+        readText, length, prefix, maxPrefixAlternatives + 1);
+    if (!terms)
+        return terms.error();
+    const bool canExpand = !terms->isEmpty() && terms->size() <= maxPrefixAlternatives;
+    return canExpand ? QLatin1Char('(') + QStringList(*terms).join(QLatin1String(" OR ")) + QLatin1Char(')')
+                     : prefixQuery;
 }
 
 } // namespace
@@ -91,22 +91,22 @@ QString accountExpression(AccountId account)
 
 Result<QString> searchExpression(Connection &connection, AccountId account, const EntryFilter &filter)
 {
-    const auto beginnings = searchWords(connection, filter.search);
-    if (!beginnings || beginnings->isEmpty())
-        return beginnings ? Result<QString>(QString()) : Result<QString>(beginnings.error());
-    const auto categoryWords = searchWords(connection, filter.category.value_or(QString()));
+    const auto prefixes = tokenizeSearch(connection, filter.search);
+    if (!prefixes || prefixes->isEmpty())
+        return prefixes ? Result<QString>(QString()) : Result<QString>(prefixes.error());
+    const auto categoryWords = tokenizeSearch(connection, filter.category.value_or(QString()));
     if (!categoryWords)
         return categoryWords.error();
-    const QLatin1StringView both(" AND ");
+    const QLatin1StringView andOperator(" AND ");
     QString expression = accountExpression(account);
-    for (const QString &beginning : *beginnings) {
-        const auto found = alternatives(connection, beginning);
-        if (!found)
-            return found;
-        expression += both + *found;
+    for (const QString &prefix : *prefixes) {
+        const auto expanded = expandPrefix(connection, prefix);
+        if (!expanded)
+            return expanded;
+        expression += andOperator + *expanded;
     }
     for (const QString &word : *categoryWords)
-        expression += both + quoted(word);
+        expression += andOperator + quoted(word);
     return expression;
 }
 

@@ -9,7 +9,7 @@ namespace daybook {
 class Connection;
 
 /// No more words than this are looked at in one search.
-constexpr int maximumSearchWords = 32;
+constexpr int maxSearchWords = 32;
 
 /// What `entries_search MATCH` takes for all entries of \p account.
 QString accountExpression(AccountId account);

@@ -14,7 +14,7 @@ namespace daybook {
 namespace {
 
 /// The highest position that is taken in a millisecond.
-QString highestPosition(const QString &at)
+QString highestPositionSql(const QString &at)
 {
     return QStringLiteral("(SELECT max(position) FROM entries "
                           "WHERE position BETWEEN (%1) * 32768 AND (%1) * 32768 + 32767)")
@@ -24,34 +24,34 @@ QString highestPosition(const QString &at)
 /// A free position for an entry of the instant `@at`: above those of the same millisecond. Of more than 32768
 /// the rest stand among those of the next ones; only then there is something to recurse, for which SQLite
 /// makes room each time.
-QString freePosition()
+QString freePositionSql()
 {
     return QStringLiteral("(SELECT CASE highest WHEN @at * 32768 + 32767 THEN "
                           "(WITH RECURSIVE later (at, highest) AS (SELECT @at + 1, %2 UNION ALL "
                           "SELECT at + 1, %3 FROM later WHERE highest = at * 32768 + 32767) "
                           "SELECT ifnull(highest + 1, at * 32768) FROM later ORDER BY at DESC LIMIT 1) "
                           "ELSE ifnull(highest + 1, @at * 32768) END FROM (SELECT %1 AS highest))")
-        .arg(highestPosition(QStringLiteral("@at")), highestPosition(QStringLiteral("@at + 1")),
-             highestPosition(QStringLiteral("at + 1")));
+        .arg(highestPositionSql(QStringLiteral("@at")), highestPositionSql(QStringLiteral("@at + 1")),
+             highestPositionSql(QStringLiteral("at + 1")));
 }
 
 /// Versions of another database of the server do not compare.
 constexpr QLatin1StringView
-    currentEpoch("(SELECT a.server_epoch FROM accounts a WHERE a.account_id = entries.account_id)");
+    currentEpochSql("(SELECT a.server_epoch FROM accounts a WHERE a.account_id = entries.account_id)");
 
 /// A value of the server's state is NULL where it is the one shown, as it nearly always is. This keeps the
 /// state while the parameters become what is shown.
-QString keepServerState()
+QString preserveServerStateSql()
 {
-    constexpr std::pair<const char *, const char *> shown[] = {
+    constexpr std::pair<const char *, const char *> localColumns[] = {
         {"value", "@value"},       {"recorded_at", "@at"}, {"recorded_offset", "@offset"},
         {"category", "@category"}, {"note", "@note"},      {"deleted", "@deleted"}};
-    QStringList kept;
-    for (const auto &[column, parameter] : shown)
-        kept.append(
+    QStringList assignments;
+    for (const auto &[column, parameter] : localColumns)
+        assignments.append(
             QStringLiteral("server_%1 = iif(version IS NULL, NULL, nullif(ifnull(server_%1, %1), %2))")
                 .arg(QLatin1String(column), QLatin1String(parameter)));
-    return kept.join(QLatin1String(", "));
+    return assignments.join(QLatin1String(", "));
 }
 
 Result<ClientEntryId> readId(const Statement &row) { return row.id<ClientEntryId>(0); }
@@ -70,9 +70,9 @@ QString entryColumns()
 
 Result<EntryFields> readFields(const Statement &row, int column)
 {
-    const auto value = DecimalValue::fromThousandths(row.number(column));
+    const auto value = Decimal::fromThousandths(row.number(column));
     if (!value)
-        return damagedRow(value.error().detail);
+        return corruptRowError(value.error().detail);
     return EntryFields{*value,
                        {row.instant(column + 1), std::chrono::minutes(row.number(column + 2))},
                        row.text(column + 3),
@@ -85,7 +85,7 @@ Result<Entry> readEntry(const Statement &row)
     if (!fields)
         return fields.error();
     Entry entry{row.id<ClientEntryId>(0), *fields, row.flag(6), {}, {}, row.number(18)};
-    entry.sync = {static_cast<SyncState>(row.number(7)), row.text(8), row.maybeInstant(9)};
+    entry.sync = {static_cast<SyncState>(row.number(7)), row.text(8), row.optionalInstant(9)};
     if (row.isNull(11))
         return entry;
     const auto server = readFields(row, 12);
@@ -95,7 +95,7 @@ Result<Entry> readEntry(const Statement &row)
     return entry;
 }
 
-Result<std::optional<Entry>> EntryRepository::find(const ClientEntryId &id) const
+Result<std::optional<Entry>> RecordTable::find(const ClientEntryId &id) const
 {
     return selectFirst(
         m_connection,
@@ -103,7 +103,7 @@ Result<std::optional<Entry>> EntryRepository::find(const ClientEntryId &id) cons
         readEntry, m_account, id);
 }
 
-Result<QList<ClientEntryId>> EntryRepository::refusedWith(const QString &errorCode) const
+Result<QList<ClientEntryId>> RecordTable::rejectedWith(const QString &errorCode) const
 {
     return selectAll(m_connection,
                      QStringLiteral("SELECT local_id FROM entries WHERE account_id = ? AND sync_error = ? "
@@ -111,7 +111,7 @@ Result<QList<ClientEntryId>> EntryRepository::refusedWith(const QString &errorCo
                      readId, m_account, errorCode);
 }
 
-Result<void> EntryRepository::insert(Transaction &transaction, const Entry &entry)
+Result<void> RecordTable::insert(Transaction &transaction, const Entry &entry)
 {
     const auto inserted = execute(
         m_connection,
@@ -119,20 +119,20 @@ Result<void> EntryRepository::insert(Transaction &transaction, const Entry &entr
                        "recorded_offset, category, note, deleted, sync_state, sync_error, next_attempt_at) "
                        "VALUES (%1, @at, @account, @id, @value, @offset, @category, @note, @deleted, @state, "
                        "@error, @next)")
-            .arg(freePosition()),
+            .arg(freePositionSql()),
         entry.fields.recordedAt.instant, m_account, entry.id, entry.fields.value,
         entry.fields.recordedAt.utcOffset, entry.fields.category, entry.fields.note, entry.deleted,
         entry.sync.state, entry.sync.errorCode, entry.sync.nextAttemptAt);
     if (!inserted || !entry.server)
         return inserted;
-    const auto taken = takeServerState(transaction, entry.id, *entry.server);
-    return taken ? Result<void>() : taken.error();
+    const auto updated = updateServerState(transaction, entry.id, *entry.server);
+    return updated ? Result<void>() : updated.error();
 }
 
-Result<bool> EntryRepository::insertSynced(Transaction &, const ClientEntryId &id, const ServerState &server)
+Result<bool> RecordTable::insertSynced(Transaction &, const ClientEntryId &id, const ServerState &server)
 {
     const EntryFields &fields = server.fields;
-    return changeOne(
+    return updateOne(
         m_connection,
         QStringLiteral("INSERT INTO entries (position, recorded_at, account_id, local_id, value, "
                        "recorded_offset, category, note, deleted, server_id, version, sync_state, "
@@ -140,37 +140,36 @@ Result<bool> EntryRepository::insertSynced(Transaction &, const ClientEntryId &i
                        "VALUES (%1, @at, @account, @id, @value, @offset, @category, @note, 0, @server, "
                        "@version, 0, '', (SELECT server_epoch FROM accounts WHERE account_id = @account)) "
                        "ON CONFLICT (account_id, local_id) DO NOTHING")
-            .arg(freePosition()),
+            .arg(freePositionSql()),
         fields.recordedAt.instant, m_account, id, fields.value, fields.recordedAt.utcOffset, fields.category,
         fields.note, server.entryId, server.version);
 }
 
-Result<void> EntryRepository::remove(Transaction &, const ClientEntryId &id)
+Result<void> RecordTable::remove(Transaction &, const ClientEntryId &id)
 {
     return execute(m_connection, QStringLiteral("DELETE FROM entries WHERE account_id = ? AND local_id = ?"),
                    m_account, id);
 }
 
-Result<void> EntryRepository::show(Transaction &, const ClientEntryId &id, const EntryFields &fields,
-                                   bool deleted)
+Result<void> RecordTable::updateLocalState(Transaction &, const ClientEntryId &id, const EntryFields &fields,
+                                           bool deleted)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE entries SET position = CASE recorded_at WHEN @at THEN position "
                                   "ELSE %1 END, recorded_at = @at, value = @value, "
                                   "recorded_offset = @offset, category = @category, note = @note, "
                                   "deleted = @deleted, %2 WHERE account_id = @account AND local_id = @id")
-                       .arg(freePosition(), keepServerState()),
+                       .arg(freePositionSql(), preserveServerStateSql()),
                    fields.recordedAt.instant, fields.value, fields.recordedAt.utcOffset, fields.category,
                    fields.note, deleted, m_account, id);
 }
 
-Result<bool> EntryRepository::takeServerState(Transaction &, const ClientEntryId &id,
-                                              const ServerState &server)
+Result<bool> RecordTable::updateServerState(Transaction &, const ClientEntryId &id, const ServerState &server)
 {
     const EntryFields &fields = server.fields;
-    const qint64 mayReplace =
+    const qint64 versionLimit =
         isMutant(Mutant::OlderReplyOverwrites) ? std::numeric_limits<qint64>::max() : server.version;
-    return changeOne(m_connection,
+    return updateOne(m_connection,
                      QStringLiteral("UPDATE entries SET server_id = ifnull(nullif(?, ''), server_id), "
                                     "version = ?, server_value = nullif(?, value), "
                                     "server_recorded_at = nullif(?, recorded_at), "
@@ -179,20 +178,20 @@ Result<bool> EntryRepository::takeServerState(Transaction &, const ClientEntryId
                                     "server_deleted = nullif(?, deleted), server_epoch = %1 "
                                     "WHERE account_id = ? AND local_id = ? "
                                     "AND (ifnull(version, -1) < ? OR server_epoch < %1)")
-                         .arg(currentEpoch),
+                         .arg(currentEpochSql),
                      server.entryId, server.version, fields.value, fields.recordedAt.instant,
                      fields.recordedAt.utcOffset, fields.category, fields.note, server.deleted, m_account, id,
-                     mayReplace);
+                     versionLimit);
 }
 
-Result<QSet<ClientEntryId>> EntryRepository::takeAsShown(Transaction &,
-                                                         const QList<Confirmation> &confirmations)
+Result<QSet<ClientEntryId>> RecordTable::markSynced(Transaction &,
+                                                    const QList<Acknowledgment> &acknowledgments)
 {
     QJsonArray rows;
-    for (const auto &[lease, end, server] : confirmations)
+    for (const auto &[lease, outcome, server] : acknowledgments)
         rows.append(
             QJsonArray{lease.operation.sequence, lease.attemptNumber, server.version, server.entryId});
-    const auto taken = selectAll(
+    const auto ids = selectAll(
         m_connection,
         QStringLiteral("UPDATE entries SET server_id = ifnull(nullif(known_id, ''), server_id), "
                        "version = known_version, server_value = NULL, server_recorded_at = NULL, "
@@ -208,13 +207,13 @@ Result<QSet<ClientEntryId>> EntryRepository::takeAsShown(Transaction &,
                        "(SELECT 1 FROM offline_operations AS other WHERE other.account_id = ? "
                        "AND other.local_entity_id = local_id AND other.state <= 5 AND other.state <> 1) "
                        "RETURNING local_id")
-            .arg(currentEpoch),
+            .arg(currentEpochSql),
         readId, rows, m_account, m_account);
-    return taken ? Result<QSet<ClientEntryId>>(QSet(taken->begin(), taken->end()))
-                 : Result<QSet<ClientEntryId>>(taken.error());
+    return ids ? Result<QSet<ClientEntryId>>(QSet(ids->begin(), ids->end()))
+               : Result<QSet<ClientEntryId>>(ids.error());
 }
 
-Result<void> EntryRepository::forgetServerState(Transaction &, const ClientEntryId &id)
+Result<void> RecordTable::clearServerState(Transaction &, const ClientEntryId &id)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE entries SET server_id = NULL, version = NULL, server_value = NULL, "
@@ -224,7 +223,7 @@ Result<void> EntryRepository::forgetServerState(Transaction &, const ClientEntry
                    m_account, id);
 }
 
-Result<void> EntryRepository::setStatus(Transaction &, const ClientEntryId &id, const SyncStatus &status)
+Result<void> RecordTable::setStatus(Transaction &, const ClientEntryId &id, const SyncStatus &status)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE entries SET sync_state = ?, sync_error = ?, "
@@ -232,14 +231,14 @@ Result<void> EntryRepository::setStatus(Transaction &, const ClientEntryId &id, 
                    status.state, status.errorCode, status.nextAttemptAt, m_account, id);
 }
 
-Result<void> EntryRepository::setSending(Transaction &, const QList<Operation> &operations)
+Result<void> RecordTable::setSending(Transaction &, const QList<Operation> &operations)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE entries SET sync_state = ?, next_attempt_at = NULL "
                                   "WHERE account_id = ? AND local_id IN "
                                   "(SELECT local_entity_id FROM offline_operations "
                                   "WHERE seq IN (SELECT value FROM json_each(?)))"),
-                   SyncState::Sending, m_account, sequences(operations));
+                   SyncState::Sending, m_account, sequenceNumbers(operations));
 }
 
 } // namespace daybook

@@ -5,7 +5,7 @@
 
 namespace daybook {
 
-Result<void> EntryHistory::keep(Transaction &, const Entry &entry, HistoryReason reason, Instant now)
+Result<void> RevisionLog::append(Transaction &, const Entry &entry, RevisionReason reason, Instant now)
 {
     const std::optional<qint64> version = entry.server ? std::optional(entry.server->version) : std::nullopt;
     return execute(
@@ -17,14 +17,14 @@ Result<void> EntryHistory::keep(Transaction &, const Entry &entry, HistoryReason
         entry.fields.recordedAt.utcOffset, entry.fields.category, entry.fields.note);
 }
 
-Result<QList<PastEntry>> EntryHistory::of(const ClientEntryId &id, int limit) const
+Result<QList<Revision>> RevisionLog::revisionsOf(const ClientEntryId &id, int limit) const
 {
-    const auto read = [](const Statement &row) -> Result<PastEntry> {
+    const auto read = [](const Statement &row) -> Result<Revision> {
         const auto fields = readFields(row, 3);
         if (!fields)
             return fields.error();
-        return PastEntry{static_cast<HistoryReason>(row.number(0)), row.instant(1), row.maybeNumber(2),
-                         *fields};
+        return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
+                        *fields};
     };
     return selectAll(m_connection,
                      QStringLiteral("SELECT reason, replaced_at, version, value, recorded_at, "
@@ -34,8 +34,8 @@ Result<QList<PastEntry>> EntryHistory::of(const ClientEntryId &id, int limit) co
                      read, m_account, id, limit);
 }
 
-Result<QList<ClientEntryId>> EntryHistory::expired(Instant expiry, const ClientEntryId &after,
-                                                   int limit) const
+Result<QList<ClientEntryId>> RevisionLog::expiredEntries(Instant expiry, const ClientEntryId &after,
+                                                         int limit) const
 {
     return selectAll(
         m_connection,
@@ -47,9 +47,9 @@ Result<QList<ClientEntryId>> EntryHistory::expired(Instant expiry, const ClientE
         after, expiry, limit);
 }
 
-Result<int> EntryHistory::purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry)
+Result<int> RevisionLog::purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry)
 {
-    return change(
+    return executeUpdate(
         m_connection,
         QStringLiteral("DELETE FROM entry_history WHERE account_id = @account AND local_id = @entry "
                        "AND NOT EXISTS (SELECT 1 FROM entries "

@@ -11,19 +11,19 @@ class Transaction;
 
 /// The past of the entries of one account; never sent, kept longer than operations. **Thread:** that of its
 /// connection.
-class EntryHistory
+class RevisionLog
 {
 public:
-    EntryHistory(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
+    RevisionLog(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
     /// Keeps what \p entry shows now.
-    Result<void> keep(Transaction &, const Entry &entry, HistoryReason reason, Instant now);
+    Result<void> append(Transaction &, const Entry &entry, RevisionReason reason, Instant now);
     /// The latest first, at most \p limit.
-    Result<QList<PastEntry>> of(const ClientEntryId &id, int limit) const;
+    Result<QList<Revision>> revisionsOf(const ClientEntryId &id, int limit) const;
 
     /// Returns up to \p limit entries that no longer exist and have no revision later than \p expiry.
     /// The ids are greater than \p after, in ascending order.
-    Result<QList<ClientEntryId>> expired(Instant expiry, const ClientEntryId &after, int limit) const;
+    Result<QList<ClientEntryId>> expiredEntries(Instant expiry, const ClientEntryId &after, int limit) const;
     /// Deletes all revisions of the entry if it is still expired(), and returns their number.
     Result<int> purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry);
 

@@ -11,7 +11,7 @@ namespace {
 //   here unfinished), 6 done, 7 superseded, 8 discarded
 //   entries: 0 synced, 1 to 4 on their way, 5 needs attention, 6 conflict, 7 local only
 
-const char *const firstTables[] = {
+const char *const v1Tables[] = {
     R"(CREATE TABLE meta (
     key TEXT PRIMARY KEY,
     value TEXT NOT NULL
@@ -149,7 +149,7 @@ WHERE completed_at IS NOT NULL)",
 
 /// The list of entries is ordered by one number, which is also the row's: a page of it is a walk over
 /// neighbours, and full-text search finds in the same order, as far as it is asked for.
-const char *const positionsAndSearch[] = {
+const char *const v2PositionsAndSearch[] = {
     R"(CREATE TABLE placed_entries (
     position INTEGER PRIMARY KEY, -- recorded_at * 32768 and what tells entries of one millisecond apart
     account_id INTEGER NOT NULL REFERENCES accounts,
@@ -220,13 +220,13 @@ WHEN (old.position, old.account_id, old.category, old.note)
 END)",
 };
 
-const char *const wishesAndRetention[] = {
+const char *const v3CancelFlag[] = {
     R"(ALTER TABLE offline_operations ADD COLUMN discard_wanted INTEGER NOT NULL DEFAULT 0)",
     // What is over, in the order of intents, with its age.
     R"(CREATE INDEX operations_to_purge ON offline_operations (account_id, seq, completed_at) WHERE state > 5)",
 };
 
-const char *const epochsOfServers[] = {
+const char *const v4ServerEpochs[] = {
     // Rises when the server turns out to have another database, whose versions say nothing about the former
     // ones; up to which epoch all entries were compared with it.
     R"(ALTER TABLE accounts ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)",
@@ -238,7 +238,7 @@ const char *const epochsOfServers[] = {
 
 /// All beginnings of words took three quarters of the index. Those of a few lengths are enough: others are
 /// found by way of the next longer ones (see searchExpression()).
-const char *const shortBeginnings[] = {
+const char *const v5FtsPrefixes[] = {
     R"(DROP TABLE entries_search)",
     R"(CREATE VIRTUAL TABLE entries_search USING fts5 (words,
     content = 'entry_words', content_rowid = 'position', detail = none, columnsize = 0, prefix = '2 4 7',
@@ -247,9 +247,9 @@ const char *const shortBeginnings[] = {
 };
 
 /// So that a clock that is set back ends a block as it ends any wait.
-const char *const beginningsOfBlocks[] = {R"(ALTER TABLE accounts ADD COLUMN blocked_at INTEGER)"};
+const char *const v6BlockStartTime[] = {R"(ALTER TABLE accounts ADD COLUMN blocked_at INTEGER)"};
 
-const char *const indexesToCountBy[] = {
+const char *const v7CountIndexes[] = {
     // Again and again while somebody signs out, however many were never sent.
     R"(CREATE INDEX operations_unanswered
 ON offline_operations (account_id, state) WHERE state <= 5
@@ -258,13 +258,13 @@ AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', '
     R"(CREATE INDEX history_by_time ON entry_history (account_id, recorded_at))"};
 
 /// Extends the index of the "Not synced" filter to entries whose deletion is pending.
-const char *const pendingDeletionsIndex[] = {
+const char *const v8PendingDeletionsIndex[] = {
     R"(DROP INDEX entries_not_synced)",
     R"(CREATE INDEX entries_not_synced ON entries (account_id) WHERE sync_state BETWEEN 1 AND 6)"};
 
 constexpr std::array<std::span<const char *const>, 8> allSchemaChanges = {
-    firstTables,     positionsAndSearch, wishesAndRetention, epochsOfServers,
-    shortBeginnings, beginningsOfBlocks, indexesToCountBy,   pendingDeletionsIndex};
+    v1Tables,      v2PositionsAndSearch, v3CancelFlag,   v4ServerEpochs,
+    v5FtsPrefixes, v6BlockStartTime,     v7CountIndexes, v8PendingDeletionsIndex};
 
 } // namespace
 

@@ -14,12 +14,12 @@ namespace daybook {
 namespace {
 
 /// Nobody looks back farther, and details are read anew with each change.
-constexpr int shownPast = 100;
+constexpr int maxRevisionsInDetails = 100;
 
 } // namespace
 
-Result<std::unique_ptr<AccountTables>> AccountTables::open(const QString &databasePath, AccountId account,
-                                                           Clock &clock, Random &random)
+Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &databasePath, AccountId account,
+                                                         Clock &clock, Random &random)
 {
     auto connection = Connection::open(databasePath);
     if (!connection)
@@ -27,13 +27,13 @@ Result<std::unique_ptr<AccountTables>> AccountTables::open(const QString &databa
     auto owner = AccountRepository(**connection).byId(account);
     if (!owner)
         return owner.error();
-    return std::unique_ptr<AccountTables>(
-        new AccountTables(*std::move(connection), *std::move(owner), clock, random));
+    return std::unique_ptr<StoreContext>(
+        new StoreContext(*std::move(connection), *std::move(owner), clock, random));
 }
 
-AccountTables::AccountTables(std::unique_ptr<Connection> opened, Account owner, Clock &clock_,
-                             Random &random_)
-    : connection(std::move(opened)),
+StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Account owner, Clock &clock_,
+                           Random &random_)
+    : connection(std::move(sqlConnection)),
       account(std::move(owner)),
       clock(clock_),
       random(random_),
@@ -44,9 +44,10 @@ AccountTables::AccountTables(std::unique_ptr<Connection> opened, Account owner, 
 {
 }
 
-AccountTables::~AccountTables() = default;
+StoreContext::~StoreContext() = default;
 
-Result<void> AccountTables::settle(Transaction &transaction, const ClientEntryId &id, HistoryReason reason)
+Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const ClientEntryId &id,
+                                            RevisionReason reason)
 {
     if (const auto promoted = queue.promoteHead(transaction, id); !promoted)
         return promoted;
@@ -54,88 +55,93 @@ Result<void> AccountTables::settle(Transaction &transaction, const ClientEntryId
     if (!head)
         return head.error();
     if (*head)
-        return settle(transaction, **head);
-    crashPoint(CrashPoint::OperationsMoved);
+        return updateSyncStatus(transaction, **head);
+    failpoint(Failpoint::OperationsMoved);
     const auto entry = entries.find(id);
     if (!entry)
         return entry.error();
-    return *entry ? showServerState(transaction, **entry, reason) : Result<void>();
+    return *entry ? applyServerState(transaction, **entry, reason) : Result<void>();
 }
 
 /// It decides the badge, since the others wait for it.
-Result<void> AccountTables::settle(Transaction &transaction, const Operation &head)
+Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Operation &head)
 {
-    crashPoint(CrashPoint::OperationsMoved);
-    const auto charged =
-        head.state == OperationState::RetryWaiting ? attempts.charged(head.id) : Result<qint64>(0);
-    return charged ? entries.setStatus(transaction, head.entryId, statusOf(head, *charged)) : charged.error();
+    failpoint(Failpoint::OperationsMoved);
+    const auto backoffAttempts = head.state == OperationState::RetryWaiting
+                                     ? attempts.backoffAttemptCount(head.id)
+                                     : Result<qint64>(0);
+    return backoffAttempts
+               ? entries.setStatus(transaction, head.entryId, syncStatusOf(head, *backoffAttempts))
+               : backoffAttempts.error();
 }
 
-Result<void> AccountTables::showServerState(Transaction &transaction, const Entry &entry,
-                                            HistoryReason reason)
+Result<void> StoreContext::applyServerState(Transaction &transaction, const Entry &entry,
+                                            RevisionReason reason)
 {
-    const bool remains = entry.server && !entry.server->deleted;
-    if (const auto shown =
-            show(transaction, entry, remains ? std::optional(entry.server->fields) : std::nullopt, reason);
-        !shown)
-        return shown;
-    return remains ? entries.setStatus(transaction, entry.id, deriveSyncStatus({}, false))
-                   : entries.remove(transaction, entry.id);
+    const bool existsRemotely = entry.server && !entry.server->deleted;
+    if (const auto updated = updateLocalState(
+            transaction, entry, existsRemotely ? std::optional(entry.server->fields) : std::nullopt, reason);
+        !updated)
+        return updated;
+    return existsRemotely ? entries.setStatus(transaction, entry.id, deriveSyncStatus({}, false))
+                          : entries.remove(transaction, entry.id);
 }
 
-Result<void> AccountTables::showWithout(Transaction &transaction, const Operation &givenUp,
-                                        const Entry &entry, HistoryReason reason)
+Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,
+                                            const Entry &entry, RevisionReason reason)
 {
-    const auto operations = queue.ofEntry(entry.id);
+    const auto operations = queue.operationsOf(entry.id);
     if (!operations)
         return operations.error();
-    return show(transaction, entry, shownWithout(givenUp, entry.server, tombstoneOf(*operations)), reason);
+    return updateLocalState(transaction, entry,
+                            stateWithout(canceled, entry.server, tombstoneOf(*operations)), reason);
 }
 
-Result<void> AccountTables::show(Transaction &transaction, const Entry &entry,
-                                 const std::optional<EntryFields> &fields, HistoryReason reason)
+Result<void> StoreContext::updateLocalState(Transaction &transaction, const Entry &entry,
+                                            const std::optional<EntryFields> &fields, RevisionReason reason)
 {
     if (!entry.deleted && fields != entry.fields)
-        if (const auto kept = history.keep(transaction, entry, reason, clock.now()); !kept)
-            return kept;
-    return entries.show(transaction, entry.id, fields.value_or(entry.fields), !fields);
+        if (const auto saved = history.append(transaction, entry, reason, clock.now()); !saved)
+            return saved;
+    return entries.updateLocalState(transaction, entry.id, fields.value_or(entry.fields), !fields);
 }
 
-Result<void> AccountTables::replaceOperations(Transaction &transaction, const ClientEntryId &id,
-                                              const Operation *successor)
+Result<void> StoreContext::replaceOperations(Transaction &transaction, const ClientEntryId &id,
+                                             const Operation *successor)
 {
-    const OperationId heir = successor == nullptr ? OperationId() : successor->id;
-    if (const auto done = queue.closeAll(transaction, id, OperationState::Superseded, heir, clock.now());
+    const OperationId successorId = successor == nullptr ? OperationId() : successor->id;
+    if (const auto done =
+            queue.closeAll(transaction, id, OperationState::Superseded, successorId, clock.now());
         !done)
         return done;
-    crashPoint(CrashPoint::OperationsReplaced);
+    failpoint(Failpoint::OperationsSuperseded);
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
 
-Result<EntryDetails> AccountTables::details(const ClientEntryId &id) const
+Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
 {
-    const auto moment = ReadTransaction::begin(*connection);
-    if (!moment)
-        return moment.error();
+    const auto snapshot = ReadTransaction::begin(*connection);
+    if (!snapshot)
+        return snapshot.error();
     const auto entry = entries.find(id);
     if (!entry)
         return entry.error();
     if (!*entry)
         return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
-    const auto operations = queue.ofEntry(id);
+    const auto operations = queue.operationsOf(id);
     if (!operations)
         return operations.error();
     EntryDetails details{**entry, {}};
     for (const Operation &operation : *operations) {
-        const auto made = attempts.of(operation.id);
-        if (!made)
-            return made.error();
-        details.operations.append({operation, *made});
+        const auto operationAttempts = attempts.attemptsOf(operation.id);
+        if (!operationAttempts)
+            return operationAttempts.error();
+        details.operations.append({operation, *operationAttempts});
     }
-    const auto past = history.of(id, shownPast);
-    if (!past)
-        return past.error();
-    details.past = *past;
+    const auto revisions = history.revisionsOf(id, maxRevisionsInDetails);
+    if (!revisions)
+        return revisions.error();
+    details.revisions = *revisions;
     return details;
 }
 

@@ -15,31 +15,31 @@ namespace daybook {
 class Connection;
 
 /// The tables of one account on one connection, with what both facades do to several of them at once.
-/// **Thread:** that of its connection. **Owner:** AccountStore or SyncJournal.
-struct AccountTables
+/// **Thread:** that of its connection. **Owner:** EntryStore or SyncStore.
+struct StoreContext
 {
     /// NotFound where the store has no such account.
-    static Result<std::unique_ptr<AccountTables>> open(const QString &databasePath, AccountId account,
-                                                       Clock &clock, Random &random);
-    ~AccountTables();
-    Q_DISABLE_COPY_MOVE(AccountTables)
+    static Result<std::unique_ptr<StoreContext>> open(const QString &databasePath, AccountId account,
+                                                      Clock &clock, Random &random);
+    ~StoreContext();
+    Q_DISABLE_COPY_MOVE(StoreContext)
 
     /// After any change of an entry's operations: gives the turn to its first unfinished one and writes the
     /// badge. Where none is unfinished, the server's state becomes what is shown; what that takes away is
     /// kept for \p reason.
-    Result<void> settle(Transaction &transaction, const ClientEntryId &id, HistoryReason reason);
+    Result<void> updateSyncStatus(Transaction &transaction, const ClientEntryId &id, RevisionReason reason);
     /// The same where \p head is known to be the first unfinished one: writes the badge.
-    Result<void> settle(Transaction &transaction, const Operation &head);
+    Result<void> updateSyncStatus(Transaction &transaction, const Operation &head);
     /// Shows an entry as the server has it, since nothing about it is unfinished; where that has none, it
     /// goes. What that takes away is kept for \p reason.
-    Result<void> showServerState(Transaction &transaction, const Entry &entry, HistoryReason reason);
+    Result<void> applyServerState(Transaction &transaction, const Entry &entry, RevisionReason reason);
     /// Shows \p fields of an entry, or nothing; what that takes away is kept for \p reason. The badge stays.
-    Result<void> show(Transaction &transaction, const Entry &entry, const std::optional<EntryFields> &fields,
-                      HistoryReason reason);
+    Result<void> updateLocalState(Transaction &transaction, const Entry &entry,
+                                  const std::optional<EntryFields> &fields, RevisionReason reason);
     /// Shows what would be there without a change that was given up, until it is known whether the server has
     /// it. The entry and its badge stay.
-    Result<void> showWithout(Transaction &transaction, const Operation &givenUp, const Entry &entry,
-                             HistoryReason reason);
+    Result<void> revertLocalState(Transaction &transaction, const Operation &canceled, const Entry &entry,
+                                  RevisionReason reason);
     /// Queues an operation of an entry, in place of all its unfinished ones; none takes over where it is
     /// null.
     Result<void> replaceOperations(Transaction &transaction, const ClientEntryId &id,
@@ -52,13 +52,13 @@ struct AccountTables
     Account account;
     Clock &clock;
     Random &random;
-    EntryRepository entries;
+    RecordTable entries;
     OperationQueue queue;
     AttemptLog attempts;
-    EntryHistory history;
+    RevisionLog history;
 
 private:
-    AccountTables(std::unique_ptr<Connection> opened, Account owner, Clock &clock, Random &random);
+    StoreContext(std::unique_ptr<Connection> sqlConnection, Account owner, Clock &clock, Random &random);
 };
 
 } // namespace daybook

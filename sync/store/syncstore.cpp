@@ -23,98 +23,100 @@ namespace daybook {
 namespace {
 
 /// How many waits one transaction ends, so that a Save in between never waits long.
-constexpr int waitsPerTransaction = 200;
+constexpr int backoffsPerTransaction = 200;
 
 } // namespace
 
-struct SyncJournal::Private
+struct SyncStore::Private
 {
-    Private(std::unique_ptr<AccountTables> opened, const QString &owner, DeadOwnerCheck isOwnerDead)
-        : tables(std::move(opened)),
-          leasing(*tables, owner, std::move(isOwnerDead)),
-          retention(*tables),
-          pulls(*tables)
+    Private(std::unique_ptr<StoreContext> storeContext, const QString &owner, DeadOwnerCheck isOwnerDead)
+        : context(std::move(storeContext)),
+          leases(*context, owner, std::move(isOwnerDead)),
+          retention(*context),
+          changeApplier(*context)
     {
     }
 
     template<typename Work>
     auto write(const Work &work)
     {
-        return open ? work(*open) : inTransaction(*tables->connection, work);
+        return activeTransaction ? work(*activeTransaction) : runInTransaction(*context->connection, work);
     }
 
     /// Writes what came of an attempt.
     template<typename Work>
-    Result<ChangedEntries> conclude(const Work &work)
+    Result<ChangedEntries> writeOutcome(const Work &work)
     {
-        const bool isCommitted = !open;
+        const bool ownsTransaction = !activeTransaction;
         auto changed = write(work);
-        if (changed && isCommitted)
-            crashPoint(CrashPoint::ReconcileCommitted);
+        if (changed && ownsTransaction)
+            failpoint(Failpoint::ReconcileCommitted);
         return changed;
     }
 
-    Result<ChangedEntries> end(const Lease &lease, const AttemptEnd &end, OperationState state,
-                               Milliseconds wait = {});
-    Result<ChangedEntries> giveUp(Transaction &transaction, const Operation &operation,
-                                  const AttemptEnd &end);
-    Result<ChangedEntries> contest(Transaction &transaction, const Lease &lease, const AttemptEnd &end,
-                                   const std::optional<ServerState> &server);
+    Result<ChangedEntries> finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
+                                         OperationState state, Milliseconds delay = {});
+    Result<ChangedEntries> finishCanceled(Transaction &transaction, const Operation &operation,
+                                          const AttemptOutcome &outcome);
+    Result<ChangedEntries> handleConflict(Transaction &transaction, const Lease &lease,
+                                          const AttemptOutcome &outcome,
+                                          const std::optional<ServerState> &server);
     Result<ChangedEntries> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
 
-    Result<Leased> lease(int limit, AttemptTrigger trigger, Leasing::Choice choice);
+    Result<LeaseResult> lease(int limit, AttemptTrigger trigger, OperationLeases::Selection selection);
 
-    std::unique_ptr<AccountTables> tables;
-    Transaction *open = nullptr; ///< what everything is written in at the moment
-    Leasing leasing;
+    std::unique_ptr<StoreContext> context;
+    Transaction *activeTransaction = nullptr; ///< what everything is written in at the moment
+    OperationLeases leases;
     Retention retention;
-    PullWriter pulls;
+    ChangeApplier changeApplier;
 };
 
-Result<std::unique_ptr<SyncJournal>> SyncJournal::open(const QString &databasePath, AccountId account,
-                                                       const QString &leaseOwner, Clock &clock,
-                                                       Random &random, DeadOwnerCheck isOwnerDead)
+Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, AccountId account,
+                                                   const QString &leaseOwner, Clock &clock, Random &random,
+                                                   DeadOwnerCheck isOwnerDead)
 {
-    auto tables = AccountTables::open(databasePath, account, clock, random);
-    if (!tables)
-        return tables.error();
-    const auto installId = AccountRepository(*(*tables)->connection).installId();
+    auto context = StoreContext::open(databasePath, account, clock, random);
+    if (!context)
+        return context.error();
+    const auto installId = AccountRepository(*(*context)->connection).installId();
     if (!installId)
         return installId.error();
-    return std::unique_ptr<SyncJournal>(new SyncJournal(std::make_unique<Private>(
-        *std::move(tables), *installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
+    return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
+        *std::move(context), *installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
 }
 
-SyncJournal::SyncJournal(std::unique_ptr<Private> opened) : d(std::move(opened)) {}
+SyncStore::SyncStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
 
-SyncJournal::~SyncJournal() = default;
+SyncStore::~SyncStore() = default;
 
-const Account &SyncJournal::account() const { return d->tables->account; }
+const Account &SyncStore::account() const { return d->context->account; }
 
-Result<Leased> SyncJournal::lease(int limit, AttemptTrigger trigger)
+Result<LeaseResult> SyncStore::lease(int limit, AttemptTrigger trigger)
 {
-    return d->lease(limit, trigger, Leasing::Choice::All);
+    return d->lease(limit, trigger, OperationLeases::Selection::All);
 }
 
-Result<Leased> SyncJournal::leaseBatch(int limit, AttemptTrigger trigger)
+Result<LeaseResult> SyncStore::leaseBatch(int limit, AttemptTrigger trigger)
 {
-    return d->lease(limit, trigger, Leasing::Choice::Sendable);
+    return d->lease(limit, trigger, OperationLeases::Selection::Batchable);
 }
 
-Result<Leased> SyncJournal::Private::lease(int limit, AttemptTrigger trigger, Leasing::Choice choice)
+Result<LeaseResult> SyncStore::Private::lease(int limit, AttemptTrigger trigger,
+                                              OperationLeases::Selection selection)
 {
-    const bool isCommitted = !open;
-    auto leased =
-        write([&](Transaction &transaction) { return leasing.take(transaction, limit, trigger, choice); });
-    if (leased && !leased->leases.isEmpty() && isCommitted)
-        crashPoint(CrashPoint::LeaseCommitted);
+    const bool ownsTransaction = !activeTransaction;
+    auto leased = write(
+        [&](Transaction &transaction) { return leases.acquire(transaction, limit, trigger, selection); });
+    if (leased && !leased->leases.isEmpty() && ownsTransaction)
+        failpoint(Failpoint::LeaseCommitted);
     return leased;
 }
 
-Result<ChangedEntries> SyncJournal::together(const std::function<Result<ChangedEntries>()> &work)
+Result<ChangedEntries> SyncStore::inTransaction(const std::function<Result<ChangedEntries>()> &work)
 {
-    return d->conclude([&](Transaction &transaction) {
-        const QScopedValueRollback<Transaction *> one(d->open, &transaction);
+    return d->writeOutcome([&](Transaction &transaction) {
+        const QScopedValueRollback<Transaction *> guard(d->activeTransaction, &transaction);
         return work();
     });
 }
@@ -122,199 +124,207 @@ Result<ChangedEntries> SyncJournal::together(const std::function<Result<ChangedE
 // --- Ends of attempts ------------------------------------------------------------------------------------
 
 /// Whoever holds the leases by now: the server has it.
-Result<ChangedEntries> SyncJournal::recordConfirmed(const QList<Confirmation> &confirmations)
+Result<ChangedEntries> SyncStore::recordAcknowledged(const QList<Acknowledgment> &acknowledgments)
 {
     ChangedEntries changed;
-    for (const auto &[lease, end, server] : confirmations) {
-        if (isMutant(Mutant::ReconcileInTwo))
-            (void)d->end(lease, end, OperationState::Done);
+    for (const auto &[lease, outcome, server] : acknowledgments) {
+        if (isMutant(Mutant::ReconcileInTwoTransactions))
+            (void)d->finishAttempt(lease, outcome, OperationState::Done);
         changed.append(lease.operation.entryId);
     }
-    return d->conclude([&](Transaction &transaction) -> Result<ChangedEntries> {
-        const auto confirmed = Reconciler(*d->tables).confirm(transaction, confirmations);
-        return confirmed ? Result<ChangedEntries>(changed) : Result<ChangedEntries>(confirmed.error());
+    return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
+        const auto acknowledged = Reconciler(*d->context).acknowledge(transaction, acknowledgments);
+        return acknowledged ? Result<ChangedEntries>(changed) : Result<ChangedEntries>(acknowledged.error());
     });
 }
 
-Result<ChangedEntries> SyncJournal::recordRetry(const Lease &lease, const AttemptEnd &end, Milliseconds wait)
+Result<ChangedEntries> SyncStore::recordRetry(const Lease &lease, const AttemptOutcome &outcome,
+                                              Milliseconds delay)
 {
-    return d->end(lease, end, OperationState::RetryWaiting, wait);
+    return d->finishAttempt(lease, outcome, OperationState::RetryWaiting, delay);
 }
 
-Result<ChangedEntries> SyncJournal::recordUncharged(const Lease &lease, const AttemptEnd &end)
+Result<ChangedEntries> SyncStore::recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome)
 {
-    AttemptEnd uncharged = end;
-    uncharged.charged = false;
-    return d->end(lease, uncharged, OperationState::Pending);
+    AttemptOutcome withoutBackoff = outcome;
+    withoutBackoff.countsTowardBackoff = false;
+    return d->finishAttempt(lease, withoutBackoff, OperationState::Pending);
 }
 
-Result<ChangedEntries> SyncJournal::recordRefused(const Lease &lease, const AttemptEnd &end)
+Result<ChangedEntries> SyncStore::recordRejected(const Lease &lease, const AttemptOutcome &outcome)
 {
-    return d->end(lease, end, OperationState::PermanentFailed);
+    return d->finishAttempt(lease, outcome, OperationState::PermanentFailed);
 }
 
-Result<ChangedEntries> SyncJournal::recordConflict(const Lease &lease, const AttemptEnd &end,
-                                                   const std::optional<ServerState> &server)
+Result<ChangedEntries> SyncStore::recordConflict(const Lease &lease, const AttemptOutcome &outcome,
+                                                 const std::optional<ServerState> &server)
 {
-    return d->conclude([&](Transaction &transaction) { return d->contest(transaction, lease, end, server); });
+    return d->writeOutcome(
+        [&](Transaction &transaction) { return d->handleConflict(transaction, lease, outcome, server); });
 }
 
-Result<ChangedEntries> SyncJournal::Private::end(const Lease &lease, const AttemptEnd &attemptEnd,
-                                                 OperationState state, Milliseconds wait)
+Result<ChangedEntries> SyncStore::Private::finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
+                                                         OperationState state, Milliseconds delay)
 {
-    return conclude([&](Transaction &transaction) -> Result<ChangedEntries> {
-        const auto operation = leasing.held(lease);
+    return writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
+        const auto operation = leases.leasedOperation(lease);
         if (!operation)
             return operation.error();
         if (!*operation)
             return ChangedEntries();
-        if (state == OperationState::PermanentFailed && (*operation)->discardWanted)
-            return giveUp(transaction, **operation, attemptEnd);
-        if (const auto ended = leasing.end(transaction, **operation, attemptEnd, state, wait); !ended)
-            return ended.error();
+        if (state == OperationState::PermanentFailed && (*operation)->cancelRequested)
+            return finishCanceled(transaction, **operation, outcome);
+        if (const auto finished = leases.finishAttempt(transaction, **operation, outcome, state, delay);
+            !finished)
+            return finished.error();
         if (state == OperationState::PermanentFailed)
             return unblockDeletion(transaction, lease.operation.entryId);
-        const bool isBlocked = attemptEnd.result == AttemptResult::Unexpected &&
+        const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
                                (*operation)->lastErrorCode == clientcode::unexpectedReply;
         if (isBlocked)
-            if (const auto withdrawn =
-                    HeldChanges(*tables).withdrawOutdated(transaction, lease.operation.entryId);
-                !withdrawn)
-                return withdrawn.error();
+            if (const auto canceled =
+                    FailedOperations(*context).cancelIfSuperseded(transaction, lease.operation.entryId);
+                !canceled)
+                return canceled.error();
         return ChangedEntries{lease.operation.entryId};
     });
 }
 
 /// Nobody wants what the server did not do. Where an earlier attempt may have arrived, it is still to be
 /// asked.
-Result<ChangedEntries> SyncJournal::Private::giveUp(Transaction &transaction, const Operation &operation,
-                                                    const AttemptEnd &attemptEnd)
+Result<ChangedEntries> SyncStore::Private::finishCanceled(Transaction &transaction,
+                                                          const Operation &operation,
+                                                          const AttemptOutcome &outcome)
 {
-    if (const auto ended = leasing.end(transaction, operation, attemptEnd, OperationState::PermanentFailed);
-        !ended)
-        return ended.error();
-    const auto resolved = HeldChanges(*tables).replaceGivenUp(transaction, operation.entryId);
+    if (const auto finished =
+            leases.finishAttempt(transaction, operation, outcome, OperationState::PermanentFailed);
+        !finished)
+        return finished.error();
+    const auto resolved = FailedOperations(*context).replaceCanceled(transaction, operation.entryId);
     return resolved ? Result<ChangedEntries>({operation.entryId}) : Result<ChangedEntries>(resolved.error());
 }
 
-Result<ChangedEntries> SyncJournal::Private::contest(Transaction &transaction, const Lease &lease,
-                                                     const AttemptEnd &attemptEnd,
-                                                     const std::optional<ServerState> &server)
+Result<ChangedEntries> SyncStore::Private::handleConflict(Transaction &transaction, const Lease &lease,
+                                                          const AttemptOutcome &outcome,
+                                                          const std::optional<ServerState> &server)
 {
-    const auto operation = leasing.held(lease);
+    const auto operation = leases.leasedOperation(lease);
     if (!operation)
         return operation.error();
     if (!*operation)
         return ChangedEntries();
-    if ((*operation)->discardWanted)
-        return giveUp(transaction, **operation, attemptEnd);
-    if (const auto closed = tables->attempts.close(transaction, lease.operation.id, lease.attemptNumber,
-                                                   attemptEnd, tables->clock.now());
+    if ((*operation)->cancelRequested)
+        return finishCanceled(transaction, **operation, outcome);
+    if (const auto closed = context->attempts.finish(transaction, lease.operation.id, lease.attemptNumber,
+                                                     outcome, context->clock.now());
         !closed)
         return closed.error();
-    if (const auto contested = Reconciler(*tables).contest(transaction, **operation, attemptEnd, server);
-        !contested)
-        return contested.error();
+    if (const auto handled = Reconciler(*context).handleConflict(transaction, **operation, outcome, server);
+        !handled)
+        return handled.error();
     return unblockDeletion(transaction, lease.operation.entryId);
 }
 
-Result<ChangedEntries> SyncJournal::Private::unblockDeletion(Transaction &transaction,
-                                                             const ClientEntryId &id)
+Result<ChangedEntries> SyncStore::Private::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    if (const auto unblocked = HeldChanges(*tables).unblockDeletion(transaction, id); !unblocked)
+    if (const auto unblocked = FailedOperations(*context).unblockDeletion(transaction, id); !unblocked)
         return unblocked.error();
     return ChangedEntries{id};
 }
 
 // --- Waits and counts ------------------------------------------------------------------------------------
 
-Result<ChangedEntries> SyncJournal::clearWaits()
+Result<ChangedEntries> SyncStore::clearBackoff()
 {
     const auto cleared = d->write([this](Transaction &transaction) {
-        return AccountRepository(*d->tables->connection).setWaits(transaction, account().id, {});
+        return AccountRepository(*d->context->connection).setBackoffState(transaction, account().id, {});
     });
     if (!cleared)
         return cleared.error();
     ChangedEntries changed;
     for (;;) {
-        const auto some = d->write([this](Transaction &transaction) {
-            return d->leasing.endWaits(transaction, waitsPerTransaction);
+        const auto batch = d->write([this](Transaction &transaction) {
+            return d->leases.expireBackoffs(transaction, backoffsPerTransaction);
         });
-        if (!some)
-            return some.error();
-        if (some->isEmpty())
+        if (!batch)
+            return batch.error();
+        if (batch->isEmpty())
             return changed;
-        changed += *some;
+        changed += *batch;
     }
 }
 
 /// Who quits does not wait long for another program: leases end by themselves, too.
-Result<ChangedEntries> SyncJournal::releaseLeases()
+Result<ChangedEntries> SyncStore::releaseLeases()
 {
-    Connection &connection = *d->tables->connection;
-    const Milliseconds patience = connection.patience();
-    connection.setPatience(std::min<Milliseconds>(patience, std::chrono::seconds(1)));
+    Connection &connection = *d->context->connection;
+    const Milliseconds timeout = connection.busyTimeout();
+    connection.setBusyTimeout(std::min<Milliseconds>(timeout, std::chrono::seconds(1)));
     const auto released =
-        d->write([this](Transaction &transaction) { return d->leasing.release(transaction); });
-    connection.setPatience(patience);
+        d->write([this](Transaction &transaction) { return d->leases.release(transaction); });
+    connection.setBusyTimeout(timeout);
     return released;
 }
 
-Result<bool> SyncJournal::setWaits(const AccountWaits &known, const AccountWaits &waits)
+Result<bool> SyncStore::setBackoffState(const BackoffState &expected, const BackoffState &state)
 {
     return d->write([&](Transaction &transaction) -> Result<bool> {
-        AccountRepository accounts(*d->tables->connection);
-        const auto stored = accounts.waits(account().id);
+        AccountRepository accounts(*d->context->connection);
+        const auto stored = accounts.backoffState(account().id);
         if (!stored)
             return stored.error();
-        if (*stored != known)
+        if (*stored != expected)
             return false;
-        const auto written = accounts.setWaits(transaction, account().id, waits);
+        const auto written = accounts.setBackoffState(transaction, account().id, state);
         return written ? Result<bool>(true) : Result<bool>(written.error());
     });
 }
 
-Result<AccountWaits> SyncJournal::waits() const
+Result<BackoffState> SyncStore::backoffState() const
 {
-    return AccountRepository(*d->tables->connection).waits(account().id);
+    return AccountRepository(*d->context->connection).backoffState(account().id);
 }
 
-Result<int> SyncJournal::chargedAttempts(const OperationId &id) const
+Result<int> SyncStore::backoffAttemptCount(const OperationId &id) const
 {
-    const auto charged = d->tables->attempts.charged(id);
-    return charged ? Result<int>(static_cast<int>(*charged)) : Result<int>(charged.error());
+    const auto count = d->context->attempts.backoffAttemptCount(id);
+    return count ? Result<int>(static_cast<int>(*count)) : Result<int>(count.error());
 }
 
-Result<std::optional<Instant>> SyncJournal::nextReadyAt() const { return d->leasing.nextReadyAt(); }
+Result<std::optional<Instant>> SyncStore::nextReadyAt() const { return d->leases.nextReadyAt(); }
 
-Result<QueueSummary> SyncJournal::summary() const
+Result<QueueSummary> SyncStore::summary() const
 {
-    return queueSummary(*d->tables->connection, account().id, d->tables->clock.now());
+    return queueSummary(*d->context->connection, account().id, d->context->clock.now());
 }
 
 // --- Changes on the server -------------------------------------------------------------------------------
 
-Result<PullPlace> SyncJournal::pullPlace() const { return d->pulls.place(); }
+Result<PullCheckpoint> SyncStore::pullCheckpoint() const { return d->changeApplier.checkpoint(); }
 
-Result<Pulled> SyncJournal::takeChanges(const PullPlace &place, const QList<RemoteEntry> &page,
-                                        const QString &cursor, bool isLast)
+Result<PullResult> SyncStore::applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
+                                           const QString &cursor, bool isLast)
 {
     if (isMutant(Mutant::CursorBeforePage))
-        (void)d->write([&](Transaction &transaction) { return d->pulls.move(transaction, place, cursor); });
-    auto pulled = d->write(
-        [&](Transaction &transaction) { return d->pulls.take(transaction, place, page, cursor, isLast); });
-    if (pulled)
-        crashPoint(CrashPoint::PullCommitted);
+        (void)d->write([&](Transaction &transaction) {
+            return d->changeApplier.advanceCursor(transaction, checkpoint, cursor);
+        });
+    auto result = d->write([&](Transaction &transaction) {
+        return d->changeApplier.apply(transaction, checkpoint, page, cursor, isLast);
+    });
+    if (result)
+        failpoint(Failpoint::PullCommitted);
     else
-        d->pulls.lookAnew();
-    return pulled;
+        d->changeApplier.resetScan();
+    return result;
 }
 
-Result<void> SyncJournal::startOver(const PullPlace &place)
+Result<void> SyncStore::beginFullResync(const PullCheckpoint &checkpoint)
 {
-    return d->write([&](Transaction &transaction) { return d->pulls.startOver(transaction, place); });
+    return d->write(
+        [&](Transaction &transaction) { return d->changeApplier.beginFullResync(transaction, checkpoint); });
 }
 
-Result<bool> SyncJournal::purge(int rows) { return d->retention.step(rows); }
+Result<bool> SyncStore::purge(int rows) { return d->retention.step(rows); }
 
 } // namespace daybook

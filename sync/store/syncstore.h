@@ -14,7 +14,7 @@
 
 namespace daybook {
 
-constexpr Milliseconds leaseLength = std::chrono::seconds(90);
+constexpr Milliseconds leaseDuration = std::chrono::seconds(90);
 
 /// Returns true if the given lease owner has provably ended.
 using DeadOwnerCheck = std::function<bool(const QString &owner)>;
@@ -27,22 +27,22 @@ struct Lease
 };
 
 /// What the transport and the classifier found out about an attempt; written to the attempt's row.
-struct AttemptEnd
+struct AttemptOutcome
 {
     AttemptResult result = AttemptResult::Unknown;
     int httpStatus = 0;
     QString errorCode;   ///< becomes last_error_code of the operation where the attempt did not succeed
     QString errorDetail; ///< what a person can be told (never a value or a note)
     bool replayed = false;
-    bool charged = true;
+    bool countsTowardBackoff = true;
     std::optional<int> receiptStatus{}; ///< the operation's original HTTP status, if a receipt confirmed it
 };
 
 /// The server has an operation.
-struct Confirmation
+struct Acknowledgment
 {
     Lease lease;
-    AttemptEnd end;
+    AttemptOutcome outcome;
     ServerState server; ///< what the server has now
 };
 
@@ -51,7 +51,7 @@ struct Confirmation
 using ChangedEntries = QList<ClientEntryId>;
 
 /// What taking leases did.
-struct Leased
+struct LeaseResult
 {
     QList<Lease> leases;
     ChangedEntries changed; ///< also those that were taken back or cannot be sent
@@ -65,113 +65,113 @@ struct RemoteEntry
 };
 
 /// From where on changes are asked for.
-struct PullPlace
+struct PullCheckpoint
 {
-    QString cursor;      ///< the server's; empty: from the beginning
-    qint64 removals = 0; ///< answers that said until then that an entry is gone
+    QString cursor;           ///< the server's; empty: from the beginning
+    qint64 deletionCount = 0; ///< answers that said until then that an entry is gone
 
-    bool operator==(const PullPlace &) const = default;
+    bool operator==(const PullCheckpoint &) const = default;
 };
 
 /// What taking a page of changes did.
-struct Pulled
+struct PullResult
 {
     ChangedEntries changed;
-    bool isTaken = true;     ///< false: nothing is written, since the account is not at that place any more
+    bool isApplied = true;   ///< false: nothing is written, since the account is not at that place any more
     bool isUpToDate = false; ///< nothing is left to be done about what the server has
 };
 
 /// Over when its time has passed, and also when the clock was set back to before its start.
-struct Wait
+struct BackoffPeriod
 {
     Instant startedAt;
     Milliseconds length{};
 
     Instant endsAt() const { return startedAt + length; }
-    bool isOver(Instant now) const { return now < startedAt || now >= endsAt(); }
-    bool operator==(const Wait &) const = default;
+    bool hasExpired(Instant now) const { return now < startedAt || now >= endsAt(); }
+    bool operator==(const BackoffPeriod &) const = default;
 };
 
 /// Where the account's waits stand, kept over restarts.
-struct AccountWaits
+struct BackoffState
 {
-    std::optional<Wait> block; ///< set by the server for the whole account
-    QString blockedReason;     ///< a protocol code, or empty
-    int probeStep = 0;         ///< how many probes in a row found the server unreachable
+    std::optional<BackoffPeriod> block; ///< set by the server for the whole account
+    QString blockedReason;              ///< a protocol code, or empty
+    int probeStep = 0;                  ///< how many probes in a row found the server unreachable
 
-    bool isBlocked(Instant now) const { return block && !block->isOver(now); }
+    bool isBlocked(Instant now) const { return block && !block->hasExpired(now); }
 
-    bool operator==(const AccountWaits &) const = default;
+    bool operator==(const BackoffState &) const = default;
 };
 
 /// The queue of one account as the sync worker uses it. Each method is one transaction; results of a lost
 /// lease are ignored unless they say that the server has the operation.
 /// **Thread:** the worker's (one SQLite connection of its own).
-class SyncJournal
+class SyncStore
 {
 public:
     /// \p leaseOwner identifies this process and connection, unique among all that are alive.
     /// Without \p isOwnerDead, the leases of other owners are reclaimed only after they expire.
-    static Result<std::unique_ptr<SyncJournal>> open(const QString &databasePath, AccountId account,
-                                                     const QString &leaseOwner, Clock &clock, Random &random,
-                                                     DeadOwnerCheck isOwnerDead = {});
-    ~SyncJournal();
+    static Result<std::unique_ptr<SyncStore>> open(const QString &databasePath, AccountId account,
+                                                   const QString &leaseOwner, Clock &clock, Random &random,
+                                                   DeadOwnerCheck isOwnerDead = {});
+    ~SyncStore();
 
     const Account &account() const;
 
     /// Leases up to \p limit ready operations, oldest first, counts the attempts and opens their rows.
     /// Expired leases are taken over (their attempts closed as lease_expired). Empty when nothing is ready or
     /// the account is blocked. What cannot be read is quarantined.
-    Result<Leased> lease(int limit, AttemptTrigger trigger);
+    Result<LeaseResult> lease(int limit, AttemptTrigger trigger);
     /// The same for one request with all of them: without those that were given up, since each of these is
     /// asked for alone. Operations whose last response was unexpected are also left out.
-    Result<Leased> leaseBatch(int limit, AttemptTrigger trigger);
+    Result<LeaseResult> leaseBatch(int limit, AttemptTrigger trigger);
 
     /// Commits everything that \p work records and leases at once, or nothing of it.
-    Result<ChangedEntries> together(const std::function<Result<ChangedEntries>()> &work);
+    Result<ChangedEntries> inTransaction(const std::function<Result<ChangedEntries>()> &work);
 
     /// The server has it (2xx or replay): server state by version, operation done, next operation of the
     /// entry gets its base_version; shown = server state where nothing is unfinished. Doing it twice changes
     /// nothing.
-    Result<ChangedEntries> recordConfirmed(const QList<Confirmation> &confirmations);
+    Result<ChangedEntries> recordAcknowledged(const QList<Acknowledgment> &acknowledgments);
     /// -> retry_waiting from now for \p wait.
     /// After a repeated unexpected response, an operation with a successor is withdrawn instead.
-    Result<ChangedEntries> recordRetry(const Lease &lease, const AttemptEnd &end, Milliseconds wait);
+    Result<ChangedEntries> recordRetry(const Lease &lease, const AttemptOutcome &outcome, Milliseconds delay);
     /// -> pending, ready at once; for ends that are nobody's fault (not reachable, session refresh, quit).
-    Result<ChangedEntries> recordUncharged(const Lease &lease, const AttemptEnd &end);
+    Result<ChangedEntries> recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome);
     /// -> permanent_failed; what was given up meanwhile is discarded, or what the person wants by now takes
     /// over from it. A deletion that is queued behind the rejected operation supersedes it.
-    Result<ChangedEntries> recordRefused(const Lease &lease, const AttemptEnd &end);
+    Result<ChangedEntries> recordRejected(const Lease &lease, const AttemptOutcome &outcome);
     /// The server's state is not what the edit started from: server state taken by version; fields changed on
     /// one side only merge into one new operation, else -> conflict. \p server is empty where the server has
     /// no such entry.
-    Result<ChangedEntries> recordConflict(const Lease &lease, const AttemptEnd &end,
+    Result<ChangedEntries> recordConflict(const Lease &lease, const AttemptOutcome &outcome,
                                           const std::optional<ServerState> &server);
 
     /// Ends every wait of the account (Sync now): all retries become due, block and probe step cleared.
-    Result<ChangedEntries> clearWaits();
+    Result<ChangedEntries> clearBackoff();
     /// Gives the leases of this owner back as pending, attempts closed as aborted: for quitting.
     Result<ChangedEntries> releaseLeases();
     /// False where the waits are not \p known any more: another process was told something meanwhile.
-    Result<bool> setWaits(const AccountWaits &known, const AccountWaits &waits);
-    Result<AccountWaits> waits() const;
+    Result<bool> setBackoffState(const BackoffState &expected, const BackoffState &state);
+    Result<BackoffState> backoffState() const;
 
     /// Charged attempts of an operation in a row without a success: the step of its backoff.
-    Result<int> chargedAttempts(const OperationId &id) const;
+    Result<int> backoffAttemptCount(const OperationId &id) const;
     /// When the next operation becomes ready: now or earlier when one is, empty when nothing is unfinished
     /// and sendable. If another process holds a lease, the result is no later than the expiry of that lease
     /// or the next check of whether that process is still running, unless the account is blocked for longer.
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 
-    Result<PullPlace> pullPlace() const;
+    Result<PullCheckpoint> pullCheckpoint() const;
     /// Takes a page of changes that was asked for from \p place, and moves on to \p cursor. What the person
     /// has changed and the server does not have yet stays as it is shown. \p isLast: there were no more.
-    Result<Pulled> takeChanges(const PullPlace &place, const QList<RemoteEntry> &page, const QString &cursor,
-                               bool isLast);
+    Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
+                                    const QString &cursor, bool isLast);
     /// The server does not know the cursor of \p place, since its database was restored: all is read again,
     /// and versions are compared anew.
-    Result<void> startOver(const PullPlace &place);
+    Result<void> beginFullResync(const PullCheckpoint &checkpoint);
 
     /// Forgets some of what is over and old, about \p rows operations and attempts, as `Retention` says; a
     /// transaction so short that no Save waits for it. Whether there is more to do.
@@ -179,7 +179,7 @@ public:
 
 private:
     struct Private;
-    explicit SyncJournal(std::unique_ptr<Private> opened);
+    explicit SyncStore(std::unique_ptr<Private> data);
 
     std::unique_ptr<Private> d;
 };

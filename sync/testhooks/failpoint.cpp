@@ -10,33 +10,33 @@
 
 namespace daybook {
 
-const char *crashPointName(CrashPoint point)
+const char *failpointName(Failpoint point)
 {
     switch (point) {
-    case CrashPoint::EntryInserted: return "entry-inserted";
-    case CrashPoint::OperationInserted: return "operation-inserted";
-    case CrashPoint::SaveCommitted: return "save-committed";
-    case CrashPoint::OperationsReplaced: return "operations-replaced";
-    case CrashPoint::OperationsMoved: return "operations-moved";
-    case CrashPoint::LeaseCommitted: return "lease-committed";
-    case CrashPoint::ReplyReceived: return "reply-received";
-    case CrashPoint::AttemptClosed: return "attempt-closed";
-    case CrashPoint::ReconcileHalfDone: return "reconcile-half-done";
-    case CrashPoint::ReconcileCommitted: return "reconcile-committed";
-    case CrashPoint::PullHalfDone: return "pull-half-done";
-    case CrashPoint::PullCommitted: return "pull-committed";
-    case CrashPoint::HalfForgotten: return "half-forgotten";
-    case CrashPoint::AccountMade: return "account-made";
-    case CrashPoint::SessionStarted: return "session-started";
-    case CrashPoint::SessionKept: return "session-kept";
-    case CrashPoint::AccountLeft: return "account-left";
-    case CrashPoint::TokensRenewed: return "tokens-renewed";
-    case CrashPoint::TokensStored: return "tokens-stored";
-    case CrashPoint::ServerClaimed: return "server-claimed";
-    case CrashPoint::ServerEntryWritten: return "server-entry-written";
-    case CrashPoint::ServerBeforeCommit: return "server-before-commit";
-    case CrashPoint::ServerCommitted: return "server-committed";
-    case CrashPoint::ServerHalfPurged: return "server-half-purged";
+    case Failpoint::EntryInserted: return "entry-inserted";
+    case Failpoint::OperationInserted: return "operation-inserted";
+    case Failpoint::SaveCommitted: return "save-committed";
+    case Failpoint::OperationsSuperseded: return "operations-replaced";
+    case Failpoint::OperationsMoved: return "operations-moved";
+    case Failpoint::LeaseCommitted: return "lease-committed";
+    case Failpoint::ReplyReceived: return "reply-received";
+    case Failpoint::AttemptClosed: return "attempt-closed";
+    case Failpoint::ReconcileHalfDone: return "reconcile-half-done";
+    case Failpoint::ReconcileCommitted: return "reconcile-committed";
+    case Failpoint::PullHalfDone: return "pull-half-done";
+    case Failpoint::PullCommitted: return "pull-committed";
+    case Failpoint::PurgeHalfDone: return "half-forgotten";
+    case Failpoint::AccountCreated: return "account-made";
+    case Failpoint::SessionStarted: return "session-started";
+    case Failpoint::SessionStored: return "session-kept";
+    case Failpoint::SignedOutLocally: return "account-left";
+    case Failpoint::TokensRefreshed: return "tokens-renewed";
+    case Failpoint::TokensStored: return "tokens-stored";
+    case Failpoint::ServerClaimed: return "server-claimed";
+    case Failpoint::ServerEntryWritten: return "server-entry-written";
+    case Failpoint::ServerBeforeCommit: return "server-before-commit";
+    case Failpoint::ServerCommitted: return "server-committed";
+    case Failpoint::ServerHalfPurged: return "server-half-purged";
     }
     return nullptr;
 }
@@ -44,13 +44,13 @@ const char *crashPointName(CrashPoint point)
 #ifdef DAYBOOK_CRASH_POINTS
 namespace {
 
-struct Target
+struct FailpointTrigger
 {
     std::string name;
-    int passage = 1;
+    int hitNumber = 1;
 };
 
-Target readTarget()
+FailpointTrigger failpointTriggerFromEnvironment()
 {
     const char *text = std::getenv("DAYBOOK_CRASH_AT");
     if (text == nullptr)
@@ -62,20 +62,20 @@ Target readTarget()
 }
 
 /// Only in builds that exist to be killed.
-std::function<void(CrashPoint)> crashHandler;
+std::function<void(Failpoint)> failpointHandler;
 
 } // namespace
 
-void setCrashHandler(std::function<void(CrashPoint)> handler) { crashHandler = std::move(handler); }
+void setFailpointHandler(std::function<void(Failpoint)> handler) { failpointHandler = std::move(handler); }
 
-void crashPoint(CrashPoint point)
+void failpoint(Failpoint point)
 {
-    if (crashHandler)
-        crashHandler(point);
-    static const Target target = readTarget();
-    static std::atomic<int> passages = 0;
-    if (target.name == crashPointName(point) && ++passages == target.passage)
-        std::_Exit(crashPointExitCode);
+    if (failpointHandler)
+        failpointHandler(point);
+    static const FailpointTrigger trigger = failpointTriggerFromEnvironment();
+    static std::atomic<int> hitCount = 0;
+    if (trigger.name == failpointName(point) && ++hitCount == trigger.hitNumber)
+        std::_Exit(failpointExitCode);
 }
 #endif
 

@@ -6,13 +6,13 @@ namespace daybook {
 namespace {
 
 /// Only in builds that exist to be tested for what they notice.
-Mutant current = Mutant::None;
+Mutant activeMutant = Mutant::None;
 
 } // namespace
 
-bool isMutant(Mutant mutant) { return mutant == current; }
+bool isMutant(Mutant mutant) { return mutant == activeMutant; }
 
-void setMutant(Mutant mutant) { current = mutant; }
+void setMutant(Mutant mutant) { activeMutant = mutant; }
 #endif
 
 const char *name(Mutant mutant)
@@ -24,16 +24,16 @@ const char *name(Mutant mutant)
     case Mutant::NoFencing: return "no-fencing";
     case Mutant::OlderReplyOverwrites: return "older-reply-overwrites";
     case Mutant::BaseVersionFromPull: return "base-version-from-pull";
-    case Mutant::ReconcileInTwo: return "reconcile-in-two";
+    case Mutant::ReconcileInTwoTransactions: return "reconcile-in-two";
     case Mutant::LeaseWithoutExpiry: return "lease-without-expiry";
-    case Mutant::ForeignRefusalBelieved: return "foreign-refusal-believed";
+    case Mutant::ProxyRejectionTrusted: return "foreign-refusal-believed";
     case Mutant::DiscardWithoutReceipt: return "discard-without-receipt";
-    case Mutant::WrongOwnerSent: return "wrong-owner-sent";
+    case Mutant::WrongAccountSent: return "wrong-owner-sent";
     case Mutant::CursorBeforePage: return "cursor-before-page";
     case Mutant::PullOverwritesUnsynced: return "pull-overwrites-unsynced";
-    case Mutant::AdoptedStaysBehind: return "adopted-stays-behind";
-    case Mutant::UnseenGivenUp: return "unseen-given-up";
-    case Mutant::MovedInTwice: return "moved-in-twice";
+    case Mutant::TransferKeepsSource: return "adopted-stays-behind";
+    case Mutant::UnexportedChangesDiscarded: return "unseen-given-up";
+    case Mutant::TransferredTwice: return "moved-in-twice";
     case Mutant::RestoredServerTrusted: return "restored-server-trusted";
     }
     return nullptr;

@@ -12,7 +12,7 @@ inline void addEntry(Application &application, const QString &note)
 }
 
 /// Those of the account that is current, the newest first.
-inline QStringList notesIn(Application &application)
+inline QStringList storedNotes(Application &application)
 {
     const auto entries = application.sessions().session()->store().entriesAfter({}, {}, 1000);
     QStringList notes;

@@ -43,42 +43,42 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void signOutAbortsRequestAndClearsWindow();
-    void whatIsGivenUpStaysSoWhereTheProgramEnds();
-    void aReplyThatComesLateChangesItsOwnAccountOnly();
-    void earlierEntriesMoveWhileTheWindowGoesOn();
-    void whoeverCameNextTakesAllEarlierEntries();
-    void whatComesAfterEarlierEntriesMovedIsAskedAbout();
-    void nothingIsSignedOutWhereTheExportFails();
-    void workingOfflineEndsWithSigningOut();
-    void whoCannotSignOutIsToldWhereTheyAsked();
-    void whoeverCameMeanwhileStaysSignedIn();
-    void whoeverSignsInWithAnotherProgramIsAskedAsWell();
-    void aStartWithoutAServerGoesOn();
-    void theChartFollowsWhatIsSavedAndIsThereAgain();
-    void aFileComesInWhileTheWindowIsUsed();
-    void copiedRowsComeBackWhole();
-    void startsWithoutItsSettings();
-    void aStartWritesNoSettings();
+    void discardCompletesBeforeExit();
+    void lateResponseAffectsOnlyItsAccount();
+    void adoptsLocalEntriesInBackground();
+    void laterAdoptionSupersedesEarlierOne();
+    void promptsAgainForNewLocalEntries();
+    void staysSignedInIfExportFails();
+    void signOutEndsOfflineMode();
+    void showsSignOutErrorInDialog();
+    void pendingSignOutIgnoresNewAccount();
+    void promptsAfterSignInByOtherProcess();
+    void startsWhileServerIsDown();
+    void chartUpdatesAndSurvivesRestart();
+    void importsInBackground();
+    void copyAndPastePreservesFields();
+    void startsWithInaccessibleSettings();
+    void startupWritesNoSettings();
 
 private:
     void signIn(const QString &username) { driver().signIn(m_server->url(), username, m_password); }
     void add(const QString &note) const { addEntry(*m_application, note); }
-    DataFolder data() const { return DataFolder(m_folder->filePath(QStringLiteral("data"))); }
+    ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(QStringLiteral("data"))); }
     Account current() const { return m_application->sessions().session()->account(); }
     MainWindow &window() const { return m_application->window(); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    AccountStore &store() const { return m_application->sessions().session()->store(); }
-    QStringList notes() const { return notesIn(*m_application); }
-    QString everythingOnTheScreen() const;
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    QStringList notes() const { return storedNotes(*m_application); }
+    QString allVisibleText() const;
 
-    static constexpr int patience = 30'000;
+    static constexpr int syncTimeoutMs = 30'000;
     const QString m_password = QStringLiteral("correct horse battery");
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ServerProcess> m_server;
     std::unique_ptr<Application> m_application;
 };
 
-QString TestApplication::everythingOnTheScreen() const
+QString TestApplication::allVisibleText() const
 {
     QStringList texts;
     for (const QWidget *widget : window().findChildren<QWidget *>()) {
@@ -90,10 +90,10 @@ QString TestApplication::everythingOnTheScreen() const
         else if (const auto *button = qobject_cast<const QAbstractButton *>(widget))
             texts << button->text();
     }
-    const QAbstractItemModel &list = *window().findChild<EntryTable *>()->model();
-    for (int row = 0; row < list.rowCount(); ++row)
-        for (int column = 0; column < list.columnCount(); ++column)
-            texts << list.index(row, column).data().toString();
+    const QAbstractItemModel &model = *window().findChild<EntryTableView *>()->model();
+    for (int row = 0; row < model.rowCount(); ++row)
+        for (int column = 0; column < model.columnCount(); ++column)
+            texts << model.index(row, column).data().toString();
     return texts.join(QLatin1Char('\n'));
 }
 
@@ -112,7 +112,7 @@ void TestApplication::init()
     for (const char *name : {"ana", "bob"})
         QVERIFY(m_server->addAccount(QString::fromLatin1(name), m_password));
     QVERIFY(m_server->start());
-    m_application = std::make_unique<Application>(DataFolder(m_folder->filePath(QStringLiteral("data"))));
+    m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(QStringLiteral("data"))));
     QVERIFY(m_application->start());
 }
 
@@ -120,7 +120,7 @@ void TestApplication::cleanup()
 {
     m_application.reset();
     const auto store = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
-    QVERIFY(store && audit(**store).value().clean());
+    QVERIFY(store && checkIntegrity(**store).value().isClean());
 }
 
 void TestApplication::signOutAbortsRequestAndClearsWindow()
@@ -129,29 +129,29 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     add(QStringLiteral("private-note"));
     QTest::keyClicks(window().findChild<FilterBar *>()->findChild<QLineEdit *>(), QStringLiteral("private"));
     const QString account = accountText(current());
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     m_server->suspend();
     add(QStringLiteral("private-second"));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
     QVERIFY(driver().showsText(account));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
-    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("private-second")));
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
+    WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
     for (QLineEdit *line : window().findChildren<QLineEdit *>())
-        line->undo();                             // whoever comes next may press Ctrl+Z
-    const QString left = everythingOnTheScreen(); // before anything else happens
+        line->undo();                            // whoever comes next may press Ctrl+Z
+    const QString screenText = allVisibleText(); // before anything else happens
     for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
-        QVERIFY2(!left.contains(text), qPrintable(left));
+        QVERIFY2(!screenText.contains(text), qPrintable(screenText));
     QVERIFY(!driver().action("undoAction").isEnabled());
-    const auto connection = Connection::open(data().databasePath());
-    QVERIFY(connection.ok());
+    const auto connection = Connection::open(paths().databasePath());
+    QVERIFY(connection.has_value());
     WAIT_COMPARE(countAbortedAttempts(**connection), 1);
     m_server->resume();
 }
 
 /// Else the next start would send what somebody has just given up.
-void TestApplication::whatIsGivenUpStaysSoWhereTheProgramEnds()
+void TestApplication::discardCompletesBeforeExit()
 {
     signIn(QStringLiteral("ana"));
     driver().setWorkingOffline(true);
@@ -161,56 +161,56 @@ void TestApplication::whatIsGivenUpStaysSoWhereTheProgramEnds()
     QCOMPARE(store().queueSummary().value().unfinished(), count);
     driver().discardAndSignOut();
     m_application.reset();
-    QVERIFY(currentAccount(data())->isLocalOnly());
-    QVERIFY(leftHere(data())->kept.isEmpty());
+    QVERIFY(currentAccount(paths())->isLocalOnly());
+    QVERIFY(profileSummary(paths())->unsyncedAccounts.isEmpty());
 }
 
-void TestApplication::aReplyThatComesLateChangesItsOwnAccountOnly()
+void TestApplication::lateResponseAffectsOnlyItsAccount()
 {
     signIn(QStringLiteral("ana"));
     m_server->suspend();
     add(QStringLiteral("of ana"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     driver().signOut();
     m_server->resume(); // now it acts on what it got
     signIn(QStringLiteral("bob"));
     add(QStringLiteral("of bob"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     QCOMPARE(notes(), QStringList{QStringLiteral("of bob")});
     signIn(QStringLiteral("ana")); // straight from the other one
     QCOMPARE(notes(), QStringList{QStringLiteral("of ana")});
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
 }
 
-void TestApplication::earlierEntriesMoveWhileTheWindowGoesOn()
+void TestApplication::adoptsLocalEntriesInBackground()
 {
     constexpr int count = 400;
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     signIn(QStringLiteral("ana"));
-    auto *question = window().findChild<QMessageBox *>();
-    QVERIFY(question && question->text().contains(QLocale().toString(count)));
-    const auto entries = [this] { return store().measure({}, {}, 2 * count).value().count; };
+    auto *messageBox = window().findChild<QMessageBox *>();
+    QVERIFY(messageBox && messageBox->text().contains(QLocale().toString(count)));
+    const auto entries = [this] { return store().countRange({}, {}, 2 * count).value().count; };
     {
-        const auto other = Connection::open(data().databasePath());
-        const auto nobodyWrites = Transaction::begin(**other);
-        driver().answer(QMessageBox::AcceptRole); // does not wait until they have moved
+        const auto other = Connection::open(paths().databasePath());
+        const auto writeLock = Transaction::begin(**other);
+        driver().clickMessageBoxButton(QMessageBox::AcceptRole); // does not wait until they have moved
         QCOMPARE(entries(), 0);
     }
-    QSet<qint64> seen; // by a window that is alive meanwhile
-    QTimer look;
-    connect(&look, &QTimer::timeout, this, [&] { seen.insert(entries()); });
-    look.start(1);
+    QSet<qint64> observedCounts; // by a window that is alive meanwhile
+    QTimer pollTimer;
+    connect(&pollTimer, &QTimer::timeout, this, [&] { observedCounts.insert(entries()); });
+    pollTimer.start(1);
     add(QStringLiteral("meanwhile"));
-    QTRY_COMPARE_WITH_TIMEOUT(entries(), count + 1, patience);
-    look.stop();
-    QVERIFY2(seen.size() >= testSize(3, 5), qPrintable(QString::number(seen.size())));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(entries(), count + 1, syncTimeoutMs);
+    pollTimer.stop();
+    QVERIFY2(observedCounts.size() >= testSize(3, 5), qPrintable(QString::number(observedCounts.size())));
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     driver().signOut();
     QVERIFY(notes().isEmpty());
 }
 
-void TestApplication::whoeverCameNextTakesAllEarlierEntries()
+void TestApplication::laterAdoptionSupersedesEarlierOne()
 {
     constexpr int count = 200; // several pieces
     for (int i = 0; i < count; ++i)
@@ -218,46 +218,46 @@ void TestApplication::whoeverCameNextTakesAllEarlierEntries()
     signIn(QStringLiteral("ana"));
     const Account ana = current();
     signIn(QStringLiteral("bob"));
-    HandoverWork work(data());
-    QSignalSpy adopted(&work, &HandoverWork::adopted);
-    work.adoptLocalEntries(ana.id);
-    work.adoptLocalEntries(current().id);
-    QTRY_COMPARE_WITH_TIMEOUT(leftHere(data()).value().localEntries, 0, patience);
+    AccountTransferJob job(paths());
+    QSignalSpy adopted(&job, &AccountTransferJob::adopted);
+    job.adoptLocalEntries(ana.id);
+    job.adoptLocalEntries(current().id);
+    QTRY_COMPARE_WITH_TIMEOUT(profileSummary(paths()).value().localEntryCount, 0, syncTimeoutMs);
     WAIT_VERIFY(adopted.size() >= 2);
 }
 
-void TestApplication::whatComesAfterEarlierEntriesMovedIsAskedAbout()
+void TestApplication::promptsAgainForNewLocalEntries()
 {
-    const auto question = [this] { return driver().dialog<QMessageBox>("localEntriesMessageBox"); };
+    const auto messageBox = [this] { return driver().dialog<QMessageBox>("localEntriesMessageBox"); };
     add(QStringLiteral("first"));
     add(QStringLiteral("second"));
     signIn(QStringLiteral("ana"));
-    QVERIFY(question() && question()->text().contains(u'2'));
-    driver().answer(QMessageBox::DestructiveRole); // Keep the entries out of the account.
+    QVERIFY(messageBox() && messageBox()->text().contains(u'2'));
+    driver().clickMessageBoxButton(QMessageBox::DestructiveRole); // Keep the entries out of the account.
     driver().signOut();
     signIn(QStringLiteral("ana"));
-    QVERIFY(!question());
+    QVERIFY(!messageBox());
     driver().adoptLocalEntries();
-    QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
     WAIT_VERIFY(!driver().action("adoptEntriesAction").isVisible());
     driver().signOut();
     add(QStringLiteral("third"));
     signIn(QStringLiteral("ana"));
-    QVERIFY(question() && question()->text().contains(u'1'));
+    QVERIFY(messageBox() && messageBox()->text().contains(u'1'));
 }
 
-void TestApplication::workingOfflineEndsWithSigningOut()
+void TestApplication::signOutEndsOfflineMode()
 {
     signIn(QStringLiteral("ana"));
     driver().setWorkingOffline(true);
     driver().signOut();
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("to be synced"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
 }
 
-void TestApplication::whoCannotSignOutIsToldWhereTheyAsked()
+void TestApplication::showsSignOutErrorInDialog()
 {
     signIn(QStringLiteral("ana"));
     m_server->suspend();
@@ -267,10 +267,10 @@ void TestApplication::whoCannotSignOutIsToldWhereTheyAsked()
     QVERIFY(dialog);
     auto *submit = childNamed<QPushButton>(*dialog, "signOutButton");
     {
-        const auto other = Connection::open(data().databasePath());
-        const auto writing = Transaction::begin(**other);
+        const auto other = Connection::open(paths().databasePath());
+        const auto writeLock = Transaction::begin(**other);
         submit->click();
-        QCOMPARE(dialog->findChild<MessageLine *>()->text(), errorText({ErrorKind::StoreBusy, {}}));
+        QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText({ErrorKind::StoreBusy, {}}));
     }
     m_server->resume();
     QVERIFY(submit->isEnabled());
@@ -278,13 +278,13 @@ void TestApplication::whoCannotSignOutIsToldWhereTheyAsked()
     QVERIFY(current().isLocalOnly());
 }
 
-void TestApplication::nothingIsSignedOutWhereTheExportFails()
+void TestApplication::staysSignedInIfExportFails()
 {
     signIn(QStringLiteral("ana"));
     m_server->kill();
     add(QStringLiteral("precious"));
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("no/such/folder.csv")));
-    WAIT_VERIFY(everythingOnTheScreen().contains(QStringLiteral("folder.csv")));
+    WAIT_VERIFY(allVisibleText().contains(QStringLiteral("folder.csv")));
     QCOMPARE(notes(), QStringList{QStringLiteral("precious")});
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     WAIT_VERIFY(m_application->sessions().session()->account().isLocalOnly());
@@ -292,7 +292,7 @@ void TestApplication::nothingIsSignedOutWhereTheExportFails()
     QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("precious"));
 }
 
-void TestApplication::whoeverCameMeanwhileStaysSignedIn()
+void TestApplication::pendingSignOutIgnoresNewAccount()
 {
     add(QStringLiteral("early"));
     signIn(QStringLiteral("bob"));
@@ -301,48 +301,48 @@ void TestApplication::whoeverCameMeanwhileStaysSignedIn()
     m_server->kill();
     add(QStringLiteral("of ana"));
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
-    QVERIFY(makeCurrent(data(), bob)); // by another program, before the window hears that it is done
-    QVERIFY(m_application->sessions().followCurrent());
+    QVERIFY(setCurrentAccount(paths(), bob)); // by another program, before the window hears that it is done
+    QVERIFY(m_application->sessions().reloadCurrent());
     driver().adoptLocalEntries(); // done after it
-    QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
     QCoreApplication::processEvents();
     QCOMPARE(current().username, QStringLiteral("bob"));
     QVERIFY(QFile::exists(m_folder->filePath(QStringLiteral("left.csv"))));
 }
 
-void TestApplication::whoeverSignsInWithAnotherProgramIsAskedAsWell()
+void TestApplication::promptsAfterSignInByOtherProcess()
 {
     signIn(QStringLiteral("ana"));
     const Account ana = current();
     driver().signOut();
     add(QStringLiteral("early"));
-    QVERIFY(makeCurrent(data(), ana));
-    Q_EMIT m_application->instanceLink().nudged();
-    const QPointer<QMessageBox> question = driver().dialog<QMessageBox>("localEntriesMessageBox");
-    QVERIFY(question && question->text().contains(u'1'));
-    question->reject();
-    WAIT_VERIFY(!question);
-    Q_EMIT m_application->instanceLink().nudged(); // by all that it does from now on
+    QVERIFY(setCurrentAccount(paths(), ana));
+    Q_EMIT m_application->singleInstance().dataChanged();
+    const QPointer<QMessageBox> messageBox = driver().dialog<QMessageBox>("localEntriesMessageBox");
+    QVERIFY(messageBox && messageBox->text().contains(u'1'));
+    messageBox->reject();
+    WAIT_VERIFY(!messageBox);
+    Q_EMIT m_application->singleInstance().dataChanged(); // by all that it does from now on
     QVERIFY(!window().findChild<QMessageBox *>());
 }
 
-void TestApplication::aStartWithoutAServerGoesOn()
+void TestApplication::startsWhileServerIsDown()
 {
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("before"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     m_server->kill();
     m_application.reset();
-    m_application = std::make_unique<Application>(DataFolder(m_folder->filePath(QStringLiteral("data"))));
+    m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(QStringLiteral("data"))));
     QVERIFY(m_application->start());
     QCOMPARE(notes(), QStringList{QStringLiteral("before")});
     add(QStringLiteral("offline"));
     QVERIFY(m_server->start());
     driver().trigger("syncNowAction");
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
 }
 
-void TestApplication::aFileComesInWhileTheWindowIsUsed()
+void TestApplication::importsInBackground()
 {
     signIn(QStringLiteral("ana"));
     QFile file(m_folder->filePath(QStringLiteral("bank.csv")));
@@ -351,7 +351,7 @@ void TestApplication::aFileComesInWhileTheWindowIsUsed()
     for (int i = 0; i < count; ++i)
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
-    window().files().importFrom(file.fileName());
+    window().importExport().importFile(file.fileName());
     auto *dialog = window().findChild<ImportDialog *>();
     const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("import")); };
     WAIT_VERIFY(button()->isEnabled());
@@ -362,34 +362,36 @@ void TestApplication::aFileComesInWhileTheWindowIsUsed()
     WAIT_COMPARE(notes().size(), count + 1);
     WAIT_VERIFY(!dialog->isImporting());
     QVERIFY(summary->text() != preview && summary->text().contains(QLocale().toString(count)));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, patience); // the server has them, too
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0,
+                              syncTimeoutMs); // the server has them, too
     const auto imported = store().entriesAfter({}, {}, count);
     for (const Entry &entry : *imported) {
         const auto details = store().details(entry.id);
         for (const OperationDetails &operation : details->operations)
             for (const Attempt &attempt : operation.attempts)
-                QVERIFY(attempt.trigger != AttemptTrigger::Nudge); // no other program had to do with it
+                QVERIFY(attempt.trigger !=
+                        AttemptTrigger::ExternalChange); // no other program had to do with it
     }
 
-    window().files().importFrom(QString()); // one after the other
+    window().importExport().importFile(QString()); // one after the other
     signIn(QStringLiteral("bob"));
     WAIT_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
 }
 
-void TestApplication::copiedRowsComeBackWhole()
+void TestApplication::copyAndPastePreservesFields()
 {
     const QStringList texts = {QStringLiteral("two\nlines,\ttab and \"quotes\""), QStringLiteral("=1+1"),
                                QStringLiteral("세 번째")};
     for (const QString &text : texts)
         add(text);
-    auto *list = window().findChild<EntryTable *>();
-    WAIT_COMPARE(list->model()->rowCount(), 3);
+    auto *table = window().findChild<EntryTableView *>();
+    WAIT_COMPARE(table->model()->rowCount(), 3);
     const auto before = store().entriesAfter({}, {}, 10);
     window().activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&window()));
-    list->setFocus();
-    QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
-    QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
+    table->setFocus();
+    QTest::keyClick(table, Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
     driver().deleteSelectedEntries();
     QVERIFY(notes().isEmpty());
 
@@ -407,13 +409,13 @@ void TestApplication::copiedRowsComeBackWhole()
 }
 
 /// Neither to be read nor to be written.
-void TestApplication::startsWithoutItsSettings()
+void TestApplication::startsWithInaccessibleSettings()
 {
     m_application.reset();
-    const QString settings = data().path() + QStringLiteral("/settings.ini");
+    const QString settings = paths().path() + QStringLiteral("/settings.ini");
     QFile::remove(settings);
     QVERIFY(QDir().mkdir(settings));
-    m_application = std::make_unique<Application>(data());
+    m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
     add(QStringLiteral("all the same"));
     window().close();
@@ -421,26 +423,26 @@ void TestApplication::startsWithoutItsSettings()
 }
 
 /// The window would wait for the disk.
-void TestApplication::aStartWritesNoSettings()
+void TestApplication::startupWritesNoSettings()
 {
     QCoreApplication::processEvents(); // which is when they are written
-    QVERIFY(!QFile::exists(data().path() + QStringLiteral("/settings.ini")));
+    QVERIFY(!QFile::exists(paths().path() + QStringLiteral("/settings.ini")));
 }
 
-void TestApplication::theChartFollowsWhatIsSavedAndIsThereAgain()
+void TestApplication::chartUpdatesAndSurvivesRestart()
 {
     const auto summary = [this] { return window().findChild<TrendChart *>()->summary(); };
-    constexpr int longestRest = 60'000 + patience; // of the chart, where it was slow once
+    constexpr int chartTimeoutMs = 60'000 + syncTimeoutMs; // of the chart, where it was slow once
     window().setChart(true, TrendSpan::Week);
     driver().addEntry(QStringLiteral("7.5"));
-    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), longestRest);
+    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), chartTimeoutMs);
     driver().addEntry(QStringLiteral("9.5"));
-    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("9.5")), longestRest);
+    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("9.5")), chartTimeoutMs);
     const QString twoValues = summary();
     QVERIFY(twoValues.contains(u'2') && twoValues.contains(QStringLiteral("7.5")));
 
     m_application.reset();
-    m_application = std::make_unique<Application>(data());
+    m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
     const auto *panel = window().findChild<TrendPanel *>();
     QVERIFY(panel->isVisible());

@@ -30,31 +30,31 @@ private Q_SLOTS:
         qputenv("XDG_CONFIG_HOME", m_folder.path().toUtf8());
         qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
     }
-    void nothingIsSentBeforeItIsTrusted_data();
-    void nothingIsSentBeforeItIsTrusted();
-    void theWindowAsksOnceAndGoesOn();
-    void theCommandLineWantsTheFingerprint();
+    void sendsNothingUntilCertificateIsTrusted_data();
+    void sendsNothingUntilCertificateIsTrusted();
+    void windowPromptsOncePerCertificate();
+    void cliRequiresMatchingFingerprint();
 
 private:
-    static QProcessEnvironment longAgo()
+    static QProcessEnvironment backdatedEnvironment()
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(QStringLiteral("LD_PRELOAD"), QStringLiteral(DAYBOOK_FAKETIME));
         environment.insert(QStringLiteral("FAKETIME"), QStringLiteral("-10d"));
         return environment;
     }
-    static HttpOptions options(const Certificate &certificate)
+    static server::HttpOptions options(const server::SelfSignedCertificate &certificate)
     {
-        return {.tlsCertificate = certificate.certificate(), .tlsKey = certificate.key()};
+        return {.tlsCertificate = certificate.certificatePath(), .tlsKey = certificate.keyPath()};
     }
     /// The end of one request with a credential in it.
-    static TransportReply ask(const QUrl &url, const TrustedCertificates &trusted)
+    static TransportReply sendRequest(const QUrl &url, const TrustedCertificates &trusted)
     {
         NetworkTransport transport(trusted);
         std::optional<TransportReply> reply;
         const auto call = transport.send(
             {"POST", url, {{"Authorization", "Bearer secret"}, {"Content-Type", "text/plain"}}, "body"},
-            [&reply](const TransportReply &end) { reply = end; });
+            [&reply](const TransportReply &response) { reply = response; });
         return QTest::qWaitFor([&reply] { return reply.has_value(); }, testTimeoutMs) ? *reply
                                                                                       : TransportReply();
     }
@@ -62,125 +62,126 @@ private:
     QTemporaryDir m_folder;
 };
 
-void TestCertificates::nothingIsSentBeforeItIsTrusted_data()
+void TestCertificates::sendsNothingUntilCertificateIsTrusted_data()
 {
     QTest::addColumn<QString>("address");
     QTest::addColumn<QProcessEnvironment>("environment");
     const auto now = QProcessEnvironment::systemEnvironment();
     QTest::newRow("self-signed") << QStringLiteral("127.0.0.1") << now;
-    QTest::newRow("expired") << QStringLiteral("127.0.0.1") << longAgo();
+    QTest::newRow("expired") << QStringLiteral("127.0.0.1") << backdatedEnvironment();
     QTest::newRow("wrong name") << QStringLiteral("127.0.0.2") << now;
 }
 
-void TestCertificates::nothingIsSentBeforeItIsTrusted()
+void TestCertificates::sendsNothingUntilCertificateIsTrusted()
 {
     QFETCH(QString, address);
     QFETCH(QProcessEnvironment, environment);
     const TrustedCertificates trusted(m_folder.filePath(QString::fromLatin1(QTest::currentDataTag())));
-    const EchoServer server(options(Certificate(address, environment)));
-    TransportReply reply = ask(server.url(), trusted);
-    QCOMPARE(reply.end, TransportReply::End::NotConnected);
-    QVERIFY(reply.untrusted && reply.untrusted->fingerprint.size() == 32 && !reply.untrusted->hasChanged);
-    QVERIFY(server.seen().isEmpty());
+    const server::EchoServer server(options(server::SelfSignedCertificate(address, environment)));
+    TransportReply reply = sendRequest(server.url(), trusted);
+    QCOMPARE(reply.completion, TransportReply::Completion::NotConnected);
+    QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->fingerprint.size() == 32 &&
+            !reply.untrustedCertificate->hasChanged);
+    QVERIFY(server.receivedRequests().isEmpty());
 
-    QVERIFY(trusted.trust(*reply.untrusted));
-    reply = ask(server.url(), trusted);
-    QCOMPARE(reply.end, TransportReply::End::Complete);
-    QCOMPARE(server.seen().size(), 1);
+    QVERIFY(trusted.trust(*reply.untrustedCertificate));
+    reply = sendRequest(server.url(), trusted);
+    QCOMPARE(reply.completion, TransportReply::Completion::Complete);
+    QCOMPARE(server.receivedRequests().size(), 1);
 
-    const EchoServer another(options(Certificate()));
-    ServerCertificate known = *ask(another.url(), trusted).untrusted;
-    known.fingerprint = QByteArray(32, 'a'); // what this server had until now
-    QVERIFY(trusted.trust(known));
-    reply = ask(another.url(), trusted);
-    QVERIFY(reply.untrusted && reply.untrusted->hasChanged);
-    QVERIFY(another.seen().isEmpty());
+    const server::EchoServer otherServer(options(server::SelfSignedCertificate()));
+    ServerCertificate previous = *sendRequest(otherServer.url(), trusted).untrustedCertificate;
+    previous.fingerprint = QByteArray(32, 'a'); // what this server had until now
+    QVERIFY(trusted.trust(previous));
+    reply = sendRequest(otherServer.url(), trusted);
+    QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->hasChanged);
+    QVERIFY(otherServer.receivedRequests().isEmpty());
 }
 
-void TestCertificates::theWindowAsksOnceAndGoesOn()
+void TestCertificates::windowPromptsOncePerCertificate()
 {
-    const Certificate first;
-    ServerProcess server(
-        m_folder.filePath(QStringLiteral("server.sqlite")),
-        {QStringLiteral("--tls-cert"), first.certificate(), QStringLiteral("--tls-key"), first.key()});
+    const server::SelfSignedCertificate first;
+    ServerProcess server(m_folder.filePath(QStringLiteral("server.sqlite")),
+                         {QStringLiteral("--tls-cert"), first.certificatePath(), QStringLiteral("--tls-key"),
+                          first.keyPath()});
     const QString password = QStringLiteral("correct horse battery");
     QVERIFY(server.addAccount(QStringLiteral("ana"), password) && server.start());
-    const DataFolder folder(m_folder.filePath(QStringLiteral("data")));
+    const ProfilePaths folder(m_folder.filePath(QStringLiteral("data")));
     Application application(folder);
     QVERIFY(application.start());
     MainWindow &window = application.window();
-    const auto question = [&window] { return window.findChild<QMessageBox *>(); };
+    const auto messageBox = [&window] { return window.findChild<QMessageBox *>(); };
     const WindowDriver driver(application);
-    const auto trust = [&driver] { driver.answer(QMessageBox::AcceptRole); };
-    const auto record = [&driver] { driver.addEntry(QStringLiteral("0")); };
+    const auto trust = [&driver] { driver.clickMessageBoxButton(QMessageBox::AcceptRole); };
+    const auto addTestEntry = [&driver] { driver.addEntry(QStringLiteral("0")); };
     const auto unsynced = [&application] {
         return application.sessions().session()->store().queueSummary()->unfinished();
     };
 
     driver.submitSignIn(server.url(), QStringLiteral("ana"), password);
-    WAIT_VERIFY(question());
-    const QString unknownCertificateText = question()->text();
+    WAIT_VERIFY(messageBox());
+    const QString unknownCertificateText = messageBox()->text();
     trust();
     WAIT_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
-    record();
+    addTestEntry();
     WAIT_COMPARE(unsynced(), 0);
 
     // Whoever answers there now has another one.
     server.kill();
-    const Certificate second;
-    for (const auto &[from, to] :
-         {std::pair(second.certificate(), first.certificate()), std::pair(second.key(), first.key())})
+    const server::SelfSignedCertificate second;
+    for (const auto &[from, to] : {std::pair(second.certificatePath(), first.certificatePath()),
+                                   std::pair(second.keyPath(), first.keyPath())})
         QVERIFY(QFile::remove(to) && QFile::copy(from, to));
     QVERIFY(server.start());
-    record();
+    addTestEntry();
     driver.trigger("syncNowAction");
     WAIT_VERIFY(driver.action("certificateAction").isVisible());
-    WindowFacts facts = application.sessions().session()->facts();
-    QVERIFY(facts.untrusted && facts.untrusted->hasChanged);
-    const QString untrustedStatus = stateText(facts).section(u'\n', 0, 0);
+    ViewState state = application.sessions().session()->viewState();
+    QVERIFY(state.untrustedCertificate && state.untrustedCertificate->hasChanged);
+    const QString untrustedStatus = statusSummary(state).section(u'\n', 0, 0);
     QVERIFY(driver.showsText(untrustedStatus));
-    facts.untrusted.reset();
-    QVERIFY(stateText(facts).section(u'\n', 0, 0) != untrustedStatus);
-    QSignalSpy ended(application.sessions().session()->service(), &SyncService::idle);
+    state.untrustedCertificate.reset();
+    QVERIFY(statusSummary(state).section(u'\n', 0, 0) != untrustedStatus);
+    QSignalSpy idleSpy(application.sessions().session()->service(), &SyncService::idle);
     for (int i = 0; i < 10; ++i) {
-        record();
-        ended.clear();
+        addTestEntry();
+        idleSpy.clear();
         driver.trigger("syncNowAction");
-        WAIT_VERIFY(!ended.isEmpty());
+        WAIT_VERIFY(!idleSpy.isEmpty());
     }
-    QVERIFY(!question());
+    QVERIFY(!messageBox());
     QCOMPARE(unsynced(), 11);
 
     driver.trigger("certificateAction");
-    QVERIFY(question() && question()->text() != unknownCertificateText);
+    QVERIFY(messageBox() && messageBox()->text() != unknownCertificateText);
     trust();
     QTRY_COMPARE_WITH_TIMEOUT(unsynced(), 0, 30'000);
     WAIT_VERIFY(!driver.showsText(untrustedStatus));
     QVERIFY(!driver.action("certificateAction").isVisible());
     const auto store = Connection::open(folder.databasePath());
-    QVERIFY(store && audit(**store).value().clean());
+    QVERIFY(store && checkIntegrity(**store).value().isClean());
 }
 
-void TestCertificates::theCommandLineWantsTheFingerprint()
+void TestCertificates::cliRequiresMatchingFingerprint()
 {
-    const Certificate own;
-    ServerProcess server(
-        m_folder.filePath(QStringLiteral("other.sqlite")),
-        {QStringLiteral("--tls-cert"), own.certificate(), QStringLiteral("--tls-key"), own.key()});
+    const server::SelfSignedCertificate certificate;
+    ServerProcess server(m_folder.filePath(QStringLiteral("other.sqlite")),
+                         {QStringLiteral("--tls-cert"), certificate.certificatePath(),
+                          QStringLiteral("--tls-key"), certificate.keyPath()});
     QVERIFY(server.addAccount(QStringLiteral("ana"), QStringLiteral("correct horse battery")) &&
             server.start());
-    const Installation here(m_folder.filePath(QStringLiteral("here")));
+    const Installation installation(m_folder.filePath(QStringLiteral("here")));
     QStringList command = {QStringLiteral("sign-in"), QStringLiteral("--server"),
                            server.url().toString(),   QStringLiteral("--username"),
                            QStringLiteral("ana"),     QStringLiteral("--keep-session-in-file"),
                            QStringLiteral("--trust"), QStringLiteral("AB:CD")};
-    const ProgramEnd refused = here.cli(command, "correct horse battery\n");
-    QCOMPARE(refused.exitCode, 1);
-    const QByteArray told = refused.errors.mid(refused.errors.indexOf("--trust ") + 8);
-    command.last() = QString::fromLatin1(told.left(32 * 3 - 1));
-    const ProgramEnd trusted = here.cli(command, "correct horse battery\n");
+    const ProcessResult rejected = installation.runCli(command, "correct horse battery\n");
+    QCOMPARE(rejected.exitCode, 1);
+    const QByteArray fingerprint = rejected.errorOutput.mid(rejected.errorOutput.indexOf("--trust ") + 8);
+    command.last() = QString::fromLatin1(fingerprint.left(32 * 3 - 1));
+    const ProcessResult trusted = installation.runCli(command, "correct horse battery\n");
     QVERIFY2(trusted.exitCode == 0, trusted.description());
-    const ProgramEnd synced = here.cli({QStringLiteral("sync")});
+    const ProcessResult synced = installation.runCli({QStringLiteral("sync")});
     QVERIFY2(synced.exitCode == 0, synced.description());
 }
 

@@ -27,25 +27,25 @@ private Q_SLOTS:
     void undoesDeletionAfterRestart()
     {
         QFETCH(bool, usesButton);
-        SignedIn client;
-        QVERIFY(client.ready());
-        const QString id = client.addedId(u"1"_s);
+        SystemFixture client;
+        QVERIFY(client.isReady());
+        const QString id = client.addEntry(u"1"_s);
         QCOMPARE(client.sync().exitCode, 0);
         client.server.kill();
-        QCOMPARE(client.here.cli({u"delete"_s, id}).exitCode, 0);
+        QCOMPARE(client.client.runCli({u"delete"_s, id}).exitCode, 0);
 
         // The application finds no session tokens here, so it cannot send the deletion.
         qputenv("XDG_CONFIG_HOME", client.path(u"config"_s).toUtf8());
         qunsetenv("DBUS_SESSION_BUS_ADDRESS");
-        Application application(DataFolder(client.here.dataFolder()));
+        Application application(ProfilePaths(client.client.dataFolder()));
         QVERIFY(application.start());
-        const AccountStore &store = application.sessions().session()->store();
-        QCOMPARE(store.queueSummary().value().waiting(), 1);
+        const EntryStore &store = application.sessions().session()->store();
+        QCOMPARE(store.queueSummary().value().queued(), 1);
         QCOMPARE(store.entryCounts().value().notSynced, 1);
 
         const MainWindow &window = application.window();
-        window.findChild<FilterBar *>()->setSync(EntryFilter::Sync::NotSynced);
-        auto *table = window.findChild<EntryTable *>();
+        window.findChild<FilterBar *>()->setSyncFilter(EntryFilter::Sync::NotSynced);
+        auto *table = window.findChild<EntryTableView *>();
         WAIT_COMPARE(table->model()->rowCount(), 1);
         const QModelIndex value = table->model()->index(0, EntryTableModel::Value);
         QVERIFY(value.data(Qt::FontRole).value<QFont>().strikeOut());

@@ -30,7 +30,7 @@ private Q_SLOTS:
         QVERIFY(m_server->addAccount(u"ana"_s, m_password) && m_server->start());
         QVERIFY(restart());
         QVERIFY(signIn());
-        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
     }
 
     void cleanup()
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void offlineModeSurvivesRestart()
     {
         setWorkingOffline(true);
-        WAIT_COMPARE(facts().connection, WindowFacts::Connection::WorkingOffline);
+        WAIT_COMPARE(viewState().connection, ViewState::Connection::WorkingOffline);
         addEntry(*m_application, u"unsent"_s);
         m_application.reset();
         m_server->kill();
@@ -51,8 +51,8 @@ private Q_SLOTS:
 
         QVERIFY(restart());
         WAIT_VERIFY(listener.hasPendingConnections() ||
-                    facts().connection == WindowFacts::Connection::WorkingOffline);
-        QCOMPARE(facts().queue.pending, 1);
+                    viewState().connection == ViewState::Connection::WorkingOffline);
+        QCOMPARE(viewState().queue.pending, 1);
         m_application.reset();
         QVERIFY(!listener.hasPendingConnections() && !listener.waitForNewConnection(0));
 
@@ -60,25 +60,25 @@ private Q_SLOTS:
         QVERIFY(m_server->start());
         QVERIFY(restart());
         setWorkingOffline(false);
-        WAIT_COMPARE(facts().queue.unfinished(), 0);
+        WAIT_COMPARE(viewState().queue.unfinished(), 0);
         QVERIFY(restart());
-        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
     }
 
     void offlineModeDefersInterruptedSignOut()
     {
         setWorkingOffline(true);
-        Account other = facts().account;
+        Account other = viewState().account;
         other.username = other.serverAccountId = u"other"_s;
         m_application.reset();
         // Simulates a process that was killed while it switched accounts.
-        QVERIFY(makeCurrent(dataFolder(), other));
+        QVERIFY(setCurrentAccount(dataFolder(), other));
 
         QVERIFY(restart());
-        QVERIFY(!m_application->sessions().findChild<SessionEnd *>());
-        QCOMPARE(sessionsToEnd(dataFolder()).value().size(), 1);
+        QVERIFY(!m_application->sessions().findChild<SignOutJob *>());
+        QCOMPARE(accountsWithPendingSignOut(dataFolder()).value().size(), 1);
         setWorkingOffline(false);
-        WAIT_VERIFY(sessionsToEnd(dataFolder()).value().isEmpty());
+        WAIT_VERIFY(accountsWithPendingSignOut(dataFolder()).value().isEmpty());
     }
 
     void signOutResetsStoredOfflineMode()
@@ -87,7 +87,7 @@ private Q_SLOTS:
         m_application->sessions().signOut();
         QVERIFY(signIn());
         QVERIFY(restart());
-        WAIT_COMPARE(facts().connection, WindowFacts::Connection::Online);
+        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
     }
 
     void signOutWarnsOnlyIfRevocationFails_data()
@@ -103,24 +103,24 @@ private Q_SLOTS:
         if (isServerDown)
             m_server->kill();
         m_application->sessions().signOut();
-        QVERIFY(facts().account.isLocalOnly());
-        WAIT_VERIFY(!m_application->sessions().findChild<SessionEnd *>());
-        const auto *message = m_application->window().centralWidget()->findChild<MessageLine *>(
+        QVERIFY(viewState().account.isLocalOnly());
+        WAIT_VERIFY(!m_application->sessions().findChild<SignOutJob *>());
+        const auto *message = m_application->window().centralWidget()->findChild<InlineMessage *>(
             QString(), Qt::FindDirectChildrenOnly);
         QVERIFY(message);
         QCOMPARE(message->isVisible(), isServerDown);
     }
 
 private:
-    DataFolder dataFolder() const { return DataFolder(m_folder->filePath(u"data"_s)); }
-    WindowFacts facts() const { return m_application->sessions().session()->facts(); }
+    ProfilePaths dataFolder() const { return ProfilePaths(m_folder->filePath(u"data"_s)); }
+    ViewState viewState() const { return m_application->sessions().session()->viewState(); }
     void setWorkingOffline(bool offline) { Q_EMIT m_application->window().workOfflineRequested(offline); }
 
     bool restart()
     {
         m_application.reset();
         m_application = std::make_unique<Application>(dataFolder());
-        return m_application->start().ok();
+        return m_application->start().has_value();
     }
 
     bool signIn()

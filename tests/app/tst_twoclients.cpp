@@ -22,13 +22,13 @@ namespace daybook::tst_twoclients {
 
 namespace {
 
-constexpr int patience = 30'000;
+constexpr int longTimeoutMs = 30'000;
 
 /// The window of one computer, used as a person does who sees only that.
-class Desk
+class Client
 {
 public:
-    explicit Desk(const QString &path) : m_path(path), m_application(DataFolder(path))
+    explicit Client(const QString &path) : m_path(path), m_application(ProfilePaths(path))
     {
         QVERIFY(m_application.start());
     }
@@ -62,7 +62,7 @@ public:
     }
 
     /// `72 note`, with the badge where it is not synced; empty where there is none.
-    QString shown(const ClientEntryId &id)
+    QString describe(const ClientEntryId &id)
     {
         const auto entry = store().entry(id);
         if (!entry || entry->deleted)
@@ -71,28 +71,28 @@ public:
         return entry->sync.state == SyncState::Conflict ? text + QStringLiteral(" conflict") : text;
     }
     /// The server has all that is here.
-    bool isDone() { return store().queueSummary()->unfinished() == 0; }
+    bool isSynced() { return store().queueSummary()->unfinished() == 0; }
 
-    bool offers(const QString &category)
+    bool offersCategory(const QString &category)
     {
         return window().findChild<FilterBar *>()->findChild<QComboBox *>()->findText(category) > 0;
     }
 
     bool showsSessionExpired()
     {
-        const WindowFacts facts = m_application.sessions().session()->facts();
-        return facts.connection == WindowFacts::Connection::SignInAgain &&
-               driver().showsText(stateText(facts).section(u'\n', 0, 0));
+        const ViewState state = m_application.sessions().session()->viewState();
+        return state.connection == ViewState::Connection::SignInAgain &&
+               driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 
     /// Opens the dialog of the only conflict as the menu does.
-    ConflictDialog *conflict()
+    ConflictDialog *openConflictDialog()
     {
         driver().trigger("conflictsFilterAction");
-        auto &table = *window().findChild<EntryTable *>();
-        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, patience))
+        auto &table = *window().findChild<EntryTableView *>();
+        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, longTimeoutMs))
             return nullptr;
-        table.selectAt(0, {});
+        table.selectRowAt(0, {});
         if (!QTest::qWaitFor([this] { return driver().action("decideAction").isEnabled(); }, testTimeoutMs))
             return nullptr;
         driver().trigger("decideAction");
@@ -101,11 +101,11 @@ public:
 
     MainWindow &window() { return m_application.window(); }
     WindowDriver driver() { return WindowDriver(m_application); }
-    AccountStore &store() { return m_application.sessions().session()->store(); }
-    bool isSound() const
+    EntryStore &store() { return m_application.sessions().session()->store(); }
+    bool passesIntegrityCheck() const
     {
         const auto connection = Connection::open(m_path + QStringLiteral("/daybook.sqlite"));
-        return connection && audit(**connection)->clean();
+        return connection && checkIntegrity(**connection)->isClean();
     }
 
 private:
@@ -116,7 +116,7 @@ private:
 } // namespace
 
 /// Two computers of one person and a real server, each with the whole program behind its window.
-class TestTwoDesks : public QObject
+class TestTwoClients : public QObject
 {
     Q_OBJECT
 
@@ -124,49 +124,49 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void aConflictIsDecidedOnceForBoth_data();
-    void aConflictIsDecidedOnceForBoth();
-    void aDeletionIsDecidedOnceForBoth_data();
-    void aDeletionIsDecidedOnceForBoth();
-    void aChangeWhileDecidingIsSeen();
-    void undoOfADeletionBringsTheEntryBackForBoth();
-    void undoLeavesWhatTheOtherDid();
-    void aRemovedAccountStopsNobody();
+    void conflictResolutionReachesBothClients_data();
+    void conflictResolutionReachesBothClients();
+    void deletionConflictResolutionReachesBothClients_data();
+    void deletionConflictResolutionReachesBothClients();
+    void conflictDialogShowsConcurrentChange();
+    void undoRestoresDeletedEntryOnBothClients();
+    void undoPreservesRemoteEdit();
+    void removedAccountDoesNotBlockEditing();
 
 private:
-    using Act = std::function<void(Desk &, const ClientEntryId &)>;
+    using Action = std::function<void(Client &, const ClientEntryId &)>;
     /// Both changed it, and what was done at home arrived first.
-    ClientEntryId contested(const Act &atHome, const Act &atWork);
-    ClientEntryId contested()
+    ClientEntryId createConflict(const Action &homeAction, const Action &workAction);
+    ClientEntryId createConflict()
     {
-        return contested(
-            [](Desk &desk, const ClientEntryId &id) { desk.edit(id, 74, QStringLiteral("home")); },
-            [](Desk &desk, const ClientEntryId &id) { desk.edit(id, 73); });
+        return createConflict(
+            [](Client &client, const ClientEntryId &id) { client.edit(id, 74, QStringLiteral("home")); },
+            [](Client &client, const ClientEntryId &id) { client.edit(id, 73); });
     }
-    bool agree(const ClientEntryId &id, const QString &text)
+    bool waitForConvergence(const ClientEntryId &id, const QString &text)
     {
         return QTest::qWaitFor(
             [&] {
-                return m_home->isDone() && m_work->isDone() && m_home->shown(id) == text &&
-                       m_work->shown(id) == text;
+                return m_home->isSynced() && m_work->isSynced() && m_home->describe(id) == text &&
+                       m_work->describe(id) == text;
             },
-            patience);
+            longTimeoutMs);
     }
 
     const QString m_password = QStringLiteral("correct horse battery");
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ServerProcess> m_server;
-    std::unique_ptr<Desk> m_home;
-    std::unique_ptr<Desk> m_work;
+    std::unique_ptr<Client> m_home;
+    std::unique_ptr<Client> m_work;
 };
 
-void TestTwoDesks::initTestCase()
+void TestTwoClients::initTestCase()
 {
     qputenv("TZ", "UTC");
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
 }
 
-void TestTwoDesks::init()
+void TestTwoClients::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
@@ -174,36 +174,36 @@ void TestTwoDesks::init()
     m_server = std::make_unique<ServerProcess>(m_folder->filePath(QStringLiteral("server.sqlite")));
     QVERIFY(m_server->addAccount(QStringLiteral("ana"), m_password));
     QVERIFY(m_server->start());
-    m_home = std::make_unique<Desk>(m_folder->filePath(QStringLiteral("home")));
-    m_work = std::make_unique<Desk>(m_folder->filePath(QStringLiteral("work")));
+    m_home = std::make_unique<Client>(m_folder->filePath(QStringLiteral("home")));
+    m_work = std::make_unique<Client>(m_folder->filePath(QStringLiteral("work")));
     m_home->signIn(m_server->url(), m_password);
     m_work->signIn(m_server->url(), m_password);
 }
 
-void TestTwoDesks::cleanup()
+void TestTwoClients::cleanup()
 {
-    QVERIFY(m_home->isSound() && m_work->isSound());
+    QVERIFY(m_home->passesIntegrityCheck() && m_work->passesIntegrityCheck());
     m_home.reset();
     m_work.reset();
 }
 
-ClientEntryId TestTwoDesks::contested(const Act &atHome, const Act &atWork)
+ClientEntryId TestTwoClients::createConflict(const Action &homeAction, const Action &workAction)
 {
     const ClientEntryId id = m_home->add(72);
-    if (!agree(id, QStringLiteral("72 ")))
+    if (!waitForConvergence(id, QStringLiteral("72 ")))
         qFatal("the entry did not reach the other computer");
     m_work->workOffline(true);
-    atWork(*m_work, id);
-    atHome(*m_home, id);
-    if (!QTest::qWaitFor([this] { return m_home->isDone(); }, patience))
+    workAction(*m_work, id);
+    homeAction(*m_home, id);
+    if (!QTest::qWaitFor([this] { return m_home->isSynced(); }, longTimeoutMs))
         qFatal("the first change did not arrive");
     m_work->workOffline(false);
-    if (!QTest::qWaitFor([&] { return m_work->store().entryCounts()->conflicts == 1; }, patience))
+    if (!QTest::qWaitFor([&] { return m_work->store().entryCounts()->conflicts == 1; }, longTimeoutMs))
         qFatal("there is no conflict");
     return id;
 }
 
-void TestTwoDesks::aConflictIsDecidedOnceForBoth_data()
+void TestTwoClients::conflictResolutionReachesBothClients_data()
 {
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
@@ -213,25 +213,25 @@ void TestTwoDesks::aConflictIsDecidedOnceForBoth_data()
     QTest::newRow("both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
 }
 
-void TestTwoDesks::aConflictIsDecidedOnceForBoth()
+void TestTwoClients::conflictResolutionReachesBothClients()
 {
     QFETCH(QString, choice);
     QFETCH(QString, entry);
     QFETCH(int, entries);
-    const ClientEntryId id = contested();
-    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    const ClientEntryId id = createConflict();
+    const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, qPrintable(choice));
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
-    QVERIFY(agree(id, entry));
-    QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, patience);
+    QVERIFY(waitForConvergence(id, entry));
+    QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, longTimeoutMs);
     QCOMPARE(m_work->store().entriesAfter({}, {}, 10)->size(), entries);
 }
 
-void TestTwoDesks::aDeletionIsDecidedOnceForBoth_data()
+void TestTwoClients::deletionConflictResolutionReachesBothClients_data()
 {
-    QTest::addColumn<bool>("isGoneAtHome");
+    QTest::addColumn<bool>("isDeletedAtHome");
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::newRow("bring back") << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
@@ -240,89 +240,90 @@ void TestTwoDesks::aDeletionIsDecidedOnceForBoth_data()
     QTest::newRow("keep") << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
 }
 
-void TestTwoDesks::aDeletionIsDecidedOnceForBoth()
+void TestTwoClients::deletionConflictResolutionReachesBothClients()
 {
-    QFETCH(bool, isGoneAtHome);
+    QFETCH(bool, isDeletedAtHome);
     QFETCH(QString, choice);
     QFETCH(QString, entry);
-    const Act remove = [](Desk &desk, const ClientEntryId &id) { desk.remove(id); };
+    const Action remove = [](Client &client, const ClientEntryId &id) { client.remove(id); };
     const auto edit = [](qint64 value) {
-        return [value](Desk &desk, const ClientEntryId &id) { desk.edit(id, value); };
+        return [value](Client &client, const ClientEntryId &id) { client.edit(id, value); };
     };
-    const ClientEntryId id = isGoneAtHome ? contested(remove, edit(73)) : contested(edit(74), remove);
-    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    const ClientEntryId id =
+        isDeletedAtHome ? createConflict(remove, edit(73)) : createConflict(edit(74), remove);
+    const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, qPrintable(choice));
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
-    QVERIFY(agree(id, entry));
+    QVERIFY(waitForConvergence(id, entry));
 }
 
-void TestTwoDesks::aChangeWhileDecidingIsSeen()
+void TestTwoClients::conflictDialogShowsConcurrentChange()
 {
-    const ClientEntryId id = contested();
-    const QPointer<ConflictDialog> dialog = m_work->conflict();
+    const ClientEntryId id = createConflict();
+    const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, "keepMineButton");
-    const auto *message = dialog->findChild<MessageLine *>();
+    const auto *message = dialog->findChild<InlineMessage *>();
     QVERIFY(!message->isVisible());
     m_home->edit(id, 75, QStringLiteral("home"));
     WAIT_VERIFY(message->isVisible());
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
-    QVERIFY(agree(id, QStringLiteral("73 ")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("73 ")));
 }
 
-void TestTwoDesks::undoOfADeletionBringsTheEntryBackForBoth()
+void TestTwoClients::undoRestoresDeletedEntryOnBothClients()
 {
     const ClientEntryId id = m_home->add(72);
-    QVERIFY(agree(id, QStringLiteral("72 ")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
     m_home->remove(id);
-    QVERIFY(agree(id, {}));
-    m_home->trigger("undoAction", undoText(IntentKind::Delete));
-    QVERIFY(agree(id, QStringLiteral("72 ")));
+    QVERIFY(waitForConvergence(id, {}));
+    m_home->trigger("undoAction", undoText(MutationKind::Delete));
+    QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
 }
 
-void TestTwoDesks::undoLeavesWhatTheOtherDid()
+void TestTwoClients::undoPreservesRemoteEdit()
 {
     const ClientEntryId id = m_home->add(72);
-    QVERIFY(agree(id, QStringLiteral("72 ")));
-    QTRY_VERIFY_WITH_TIMEOUT(m_work->offers(QStringLiteral("Weight")), patience);
+    QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
+    QTRY_VERIFY_WITH_TIMEOUT(m_work->offersCategory(QStringLiteral("Weight")), longTimeoutMs);
     m_home->edit(id, 73);
-    QVERIFY(agree(id, QStringLiteral("73 ")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("73 ")));
     m_work->edit(id, 73, QStringLiteral("work"));
-    QVERIFY(agree(id, QStringLiteral("73 work")));
-    m_home->trigger("undoAction", undoText(IntentKind::Edit));
-    QVERIFY(agree(id, QStringLiteral("72 work")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("73 work")));
+    m_home->trigger("undoAction", undoText(MutationKind::Edit));
+    QVERIFY(waitForConvergence(id, QStringLiteral("72 work")));
     m_work->edit(id, 74, QStringLiteral("work"));
-    QVERIFY(agree(id, QStringLiteral("74 work")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));
     m_home->trigger("redoAction",
-                    redoText(IntentKind::Edit)); // of the same value: that is for the person to decide
-    QTRY_COMPARE_WITH_TIMEOUT(m_home->shown(id), QStringLiteral("73 work conflict"), patience);
-    const QPointer<ConflictDialog> dialog = m_home->conflict();
+                    redoText(MutationKind::Edit)); // of the same value: that is for the person to decide
+    QTRY_COMPARE_WITH_TIMEOUT(m_home->describe(id), QStringLiteral("73 work conflict"), longTimeoutMs);
+    const QPointer<ConflictDialog> dialog = m_home->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, "keepTheirsButton");
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
-    QVERIFY(agree(id, QStringLiteral("74 work")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));
 }
 
 /// The window says it, and nothing has to be answered before people go on.
-void TestTwoDesks::aRemovedAccountStopsNobody()
+void TestTwoClients::removedAccountDoesNotBlockEditing()
 {
-    QVERIFY(agree(m_home->add(72), QStringLiteral("72 ")));
+    QVERIFY(waitForConvergence(m_home->add(72), QStringLiteral("72 ")));
     QCOMPARE(m_server->run({QStringLiteral("account"), QStringLiteral("remove"), QStringLiteral("--username"),
                             QStringLiteral("ana"), QStringLiteral("--yes")}),
              0);
     const ClientEntryId id = m_home->add(73);
-    QTRY_VERIFY_WITH_TIMEOUT(m_home->showsSessionExpired(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_home->showsSessionExpired(), longTimeoutMs);
     QVERIFY(!QApplication::activeModalWidget());
     m_home->edit(id, 74);
-    QCOMPARE(m_home->shown(id), QStringLiteral("74 "));
+    QCOMPARE(m_home->describe(id), QStringLiteral("74 "));
     QCOMPARE(m_home->store().entriesAfter({}, {}, 10)->size(), 2);
 }
 
-DAYBOOK_TEST(TestTwoDesks)
+DAYBOOK_TEST(TestTwoClients)
 
 } // namespace daybook::tst_twoclients
 

@@ -67,7 +67,7 @@ public:
     }
 
     /// Clicks the button that has \p role in the visible message box.
-    void answer(QMessageBox::ButtonRole role) const
+    void clickMessageBoxButton(QMessageBox::ButtonRole role) const
     {
         const auto *box = dialog<QMessageBox>();
         QVERIFY(box);
@@ -91,16 +91,16 @@ public:
     {
         int row = -1;
         WAIT_VERIFY((row = upToDateRow(id)) >= 0);
-        table().selectAt(row, {});
+        table().selectRowAt(row, {});
     }
 
     /// Waits for the entry, then changes it in the editor. The editor stays open if saving fails.
     void editEntry(const ClientEntryId &id, const QString &value, const QString &note) const
     {
-        WAIT_VERIFY(!window().findChild<EntryEditor *>());
+        WAIT_VERIFY(!window().findChild<EntryEditDialog *>());
         selectEntry(id);
         trigger("editAction");
-        const auto *editor = dialog<EntryEditor>();
+        const auto *editor = dialog<EntryEditDialog>();
         QVERIFY(editor);
         auto *valueEdit = childNamed<QLineEdit>(*editor, "valueEdit");
         valueEdit->selectAll();
@@ -114,7 +114,7 @@ public:
     void deleteSelectedEntries() const
     {
         trigger("removeAction");
-        answer(QMessageBox::AcceptRole);
+        clickMessageBoxButton(QMessageBox::AcceptRole);
     }
 
     /// Toggles offline mode and waits until the sync service reports the new mode.
@@ -122,7 +122,7 @@ public:
     {
         WAIT_COMPARE(action("workOfflineAction").isChecked(), !offline);
         trigger("workOfflineAction");
-        WAIT_COMPARE(session().facts().connection == WindowFacts::Connection::WorkingOffline, offline);
+        WAIT_COMPARE(session().viewState().connection == ViewState::Connection::WorkingOffline, offline);
     }
 
     /// Opens the sign-in dialog, fills it in and submits it. Switches accounts if a user is signed in.
@@ -181,22 +181,22 @@ public:
     void adoptLocalEntries() const
     {
         trigger("adoptEntriesAction");
-        answer(QMessageBox::AcceptRole);
+        clickMessageBoxButton(QMessageBox::AcceptRole);
     }
 
 private:
     MainWindow &window() const { return m_application.window(); }
     AccountSession &session() const { return *m_application.sessions().session(); }
-    EntryTable &table() const { return *window().findChild<EntryTable *>(); }
+    EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
 
     /// Dismisses an open message box, triggers the action and accepts the confirmations that follow.
     void triggerAndConfirm(const char *name) const
     {
         if (dialog<QMessageBox>())
-            answer(QMessageBox::RejectRole);
+            clickMessageBoxButton(QMessageBox::RejectRole);
         trigger(name);
         while (dialog<QMessageBox>() && !QTest::currentTestFailed())
-            answer(QMessageBox::AcceptRole);
+            clickMessageBoxButton(QMessageBox::AcceptRole);
     }
 
     /// Returns the sign-out dialog, or null if signing out did not need it.

@@ -9,13 +9,13 @@ namespace daybook {
 
 namespace {
 
-constexpr qint64 onlyAccount = 1;
-constexpr qint64 aMonth = 30LL * 24 * 3600 * 1000;
+constexpr qint64 serverAccountId = 1;
+constexpr qint64 monthMs = 30LL * 24 * 3600 * 1000;
 
-enum ClientStatement { InsertAttempt, FinishOperation, TakeServerState };
-enum ServerStatement { InsertRecord, InsertEntry, CountChanges };
+enum ClientStatement { InsertAttempt, FinishOperation, UpdateServerState };
+enum ServerStatement { InsertRecord, InsertEntry, UpdateChangeCounter };
 
-Utf8 textOf(const QString &text) { return {text.toUtf8()}; }
+Utf8 toUtf8Value(const QString &text) { return {text.toUtf8()}; }
 
 } // namespace
 
@@ -31,7 +31,7 @@ SampleCreate sampleCreate(const Operation &operation)
     return {operation, fields, encodeEntry(resource)};
 }
 
-Result<ClientRows> ClientRows::open(const QString &databasePath, AccountId account)
+Result<ClientBaselineWriter> ClientBaselineWriter::open(const QString &databasePath, AccountId account)
 {
     auto database = CApiDatabase::open(
         databasePath, "",
@@ -43,22 +43,22 @@ WHERE operation_id = ?)",
 WHERE account_id = ? AND local_id = ?)"});
     if (!database)
         return database.error();
-    ClientRows rows;
+    ClientBaselineWriter rows;
     rows.m_database = *std::move(database);
     rows.m_account = account;
     return rows;
 }
 
-Result<void> ClientRows::write(const QList<SampleCreate> &group)
+Result<void> ClientBaselineWriter::write(const QList<SampleCreate> &batch)
 {
     if (const auto begun = m_database->begin(); !begun)
         return begun;
-    for (const auto &[operation, fields, response] : group) {
-        const qint64 at = toEpochMilliseconds(operation.createdAt);
+    for (const auto &[operation, fields, response] : batch) {
+        const qint64 timestamp = toEpochMilliseconds(operation.createdAt);
         const QByteArray id = operation.id.uuid().toRfc4122();
-        for (const auto &written : {m_database->run(InsertAttempt, id, m_account.key(), at, at),
-                                    m_database->run(FinishOperation, at, at, id),
-                                    m_database->run(TakeServerState, textOf(operation.id.toString()),
+        for (const auto &written : {m_database->run(InsertAttempt, id, m_account.key(), timestamp, timestamp),
+                                    m_database->run(FinishOperation, timestamp, timestamp, id),
+                                    m_database->run(UpdateServerState, toUtf8Value(operation.id.toString()),
                                                     m_account.key(), operation.entryId.uuid().toRfc4122())})
             if (!written)
                 return written;
@@ -66,7 +66,7 @@ Result<void> ClientRows::write(const QList<SampleCreate> &group)
     return m_database->commit();
 }
 
-Result<ServerRows> ServerRows::open(const QString &databasePath)
+Result<ServerBaselineWriter> ServerBaselineWriter::open(const QString &databasePath)
 {
     auto database = CApiDatabase::open(
         databasePath, "",
@@ -80,33 +80,34 @@ VALUES (?, ?, ?, 1, 0, ?, ?, ?, ?, ?, ?, ?, ?, ?))",
          "UPDATE accounts SET last_change = ? WHERE actor_id = ?"});
     if (!database)
         return database.error();
-    ServerRows rows;
+    ServerBaselineWriter rows;
     rows.m_database = *std::move(database);
     return rows;
 }
 
-Result<void> ServerRows::write(const QList<SampleCreate> &group)
+Result<void> ServerBaselineWriter::write(const QList<SampleCreate> &batch)
 {
     if (const auto begun = m_database->begin(); !begun)
         return begun;
-    for (const auto &[operation, fields, response] : group) {
-        const qint64 at = toEpochMilliseconds(operation.createdAt);
-        const Utf8 id = textOf(operation.id.toString());
-        const Utf8 entryId = textOf(operation.entryId.toString());
+    for (const auto &[operation, fields, response] : batch) {
+        const qint64 timestamp = toEpochMilliseconds(operation.createdAt);
+        const Utf8 id = toUtf8Value(operation.id.toString());
+        const Utf8 entryId = toUtf8Value(operation.entryId.toString());
         const QByteArray headers =
             "Content-Type: application/json\nLocation: " + path::entry(operation.entryId) + "\nETag: \"1\"\n";
-        const Utf8 category = textOf(fields.category);
-        const Utf8 note = textOf(fields.note);
+        const Utf8 category = toUtf8Value(fields.category);
+        const Utf8 note = toUtf8Value(fields.note);
         for (const auto &written :
-             {m_database->run(InsertRecord, onlyAccount, id, operation.fingerprint, headers, response,
-                              entryId, id, at, at, at + aMonth, at + aMonth),
-              m_database->run(InsertEntry, onlyAccount, entryId, id, fields.value.thousandths(),
+             {m_database->run(InsertRecord, serverAccountId, id, operation.fingerprint, headers, response,
+                              entryId, id, timestamp, timestamp, timestamp + monthMs, timestamp + monthMs),
+              m_database->run(InsertEntry, serverAccountId, entryId, id, fields.value.thousandths(),
                               toEpochMilliseconds(fields.recordedAt.instant),
-                              fields.recordedAt.utcOffset.count(), category, note, at, at, ++m_written, id)})
+                              fields.recordedAt.utcOffset.count(), category, note, timestamp, timestamp,
+                              ++m_changeCount, id)})
             if (!written)
                 return written;
     }
-    if (const auto counted = m_database->run(CountChanges, m_written, onlyAccount); !counted)
+    if (const auto counted = m_database->run(UpdateChangeCounter, m_changeCount, serverAccountId); !counted)
         return counted;
     return m_database->commit();
 }
@@ -115,20 +116,20 @@ QList<SampleCreate> sampleCreates(int first, int count)
 {
     SystemRandom random;
     const Instant now = SystemClock().now();
-    QList<SampleCreate> group;
+    QList<SampleCreate> batch;
     for (int number = first; number < first + count; ++number)
-        group.append(sampleCreate(sampleOperation(number, random, now)));
-    return group;
+        batch.append(sampleCreate(sampleOperation(number, random, now)));
+    return batch;
 }
 
 Result<void> fillServer(const QString &databasePath, int entries)
 {
-    constexpr int filledAtOnce = 200;
-    auto rows = ServerRows::open(databasePath);
+    constexpr int batchSize = 200;
+    auto rows = ServerBaselineWriter::open(databasePath);
     if (!rows)
         return rows.error();
-    for (int first = 0; first < entries; first += filledAtOnce)
-        if (const auto written = rows->write(sampleCreates(first, filledAtOnce)); !written)
+    for (int first = 0; first < entries; first += batchSize)
+        if (const auto written = rows->write(sampleCreates(first, batchSize)); !written)
             return written;
     return {};
 }

@@ -19,28 +19,28 @@ QList<SampleCreate> sampleCreates(int first, int count);
 
 /// The least that syncing new entries costs: the rows that stand on both sides in the end, a group in a
 /// transaction through the SQLite C API.
-class ClientRows
+class ClientBaselineWriter
 {
 public:
     /// \p databasePath must be a store with the operations that are to be written as done.
-    static Result<ClientRows> open(const QString &databasePath, AccountId account);
-    Result<void> write(const QList<SampleCreate> &group);
+    static Result<ClientBaselineWriter> open(const QString &databasePath, AccountId account);
+    Result<void> write(const QList<SampleCreate> &batch);
 
 private:
     std::unique_ptr<CApiDatabase> m_database;
     AccountId m_account;
 };
 
-class ServerRows
+class ServerBaselineWriter
 {
 public:
     /// \p databasePath must be a server's database with one account.
-    static Result<ServerRows> open(const QString &databasePath);
-    Result<void> write(const QList<SampleCreate> &group);
+    static Result<ServerBaselineWriter> open(const QString &databasePath);
+    Result<void> write(const QList<SampleCreate> &batch);
 
 private:
     std::unique_ptr<CApiDatabase> m_database;
-    qint64 m_written = 0;
+    qint64 m_changeCount = 0;
 };
 
 /// Gives the one account of a server's database new entries.

@@ -12,15 +12,15 @@ struct Scale
 {
     int saves = 2'000;
     QList<qint64> entries = {10'000, 100'000, 1'000'000};
-    int openings = 21;
+    int startupRuns = 21;
     QList<qint64> operations = {100'000, 1'000'000};
     int leases = 500;
-    qint64 drained = 10'000;
-    int read = 100'000;
-    qint64 imported = 100'000;
-    qint64 sent = 5'000;
+    qint64 drainedOperations = 10'000;
+    int pulledEntries = 100'000;
+    qint64 importedRows = 100'000;
+    qint64 pushedOperations = 5'000;
     int requests = 10'000;
-    qint64 waiting = 1'000;
+    qint64 pendingOperations = 1'000;
 
     static Scale quick()
     {
@@ -29,17 +29,17 @@ struct Scale
 };
 
 // Each measures into stores of its own inside \p folder and gives the rows of the table.
-Result<QList<TableRow>> measureSaves(const QDir &folder, const Scale &scale);           ///< P1
-Result<QList<TableRow>> measureDrains(const QDir &folder, const Scale &scale);          ///< P2
-Result<QList<TableRow>> measureFirstRows(const QDir &folder, const Scale &scale);       ///< P3
-Result<QList<TableRow>> measureLeases(const QDir &folder, const Scale &scale);          ///< P4
-Result<QList<TableRow>> measureResponsiveness(const QDir &folder, const Scale &scale);  ///< P5
-Result<QList<TableRow>> measureServer(const QDir &folder, const Scale &scale);          ///< P6
-Result<QList<TableRow>> measureServerProcesses(const QDir &folder, const Scale &scale); ///< P7
-Result<QList<TableRow>> measureSpace(const QDir &folder, const Scale &scale);           ///< P8
-Result<QList<TableRow>> measureIdle(const QDir &folder, const Scale &scale);            ///< P9
-Result<QList<TableRow>> measurePulls(const QDir &folder, const Scale &scale);           ///< P10
-Result<QList<TableRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
-Result<QList<TableRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
+Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale);           ///< P1
+Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale);            ///< P2
+Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale);         ///< P3
+Result<QList<ReportRow>> measureLeases(const QDir &folder, const Scale &scale);          ///< P4
+Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &scale);  ///< P5
+Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale);          ///< P6
+Result<QList<ReportRow>> measureServerScaling(const QDir &folder, const Scale &scale);   ///< P7
+Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale);       ///< P8
+Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale);            ///< P9
+Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale);            ///< P10
+Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
+Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 
 } // namespace daybook

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-Result<std::unique_ptr<CApiDatabase>> CApiDatabase::open(const QString &path, const char *preparation,
+Result<std::unique_ptr<CApiDatabase>> CApiDatabase::open(const QString &path, const char *setupSql,
                                                          std::initializer_list<const char *> statements)
 {
     std::unique_ptr<CApiDatabase> database(new CApiDatabase);
@@ -15,7 +15,7 @@ Result<std::unique_ptr<CApiDatabase>> CApiDatabase::open(const QString &path, co
         return database->lastError();
     constexpr const char *pragmas =
         "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON";
-    for (const char *sql : {pragmas, preparation})
+    for (const char *sql : {pragmas, setupSql})
         if (sqlite3_exec(database->m_database, sql, nullptr, nullptr, nullptr) != SQLITE_OK)
             return database->lastError();
     database->m_statements.resize(statements.size());
@@ -65,8 +65,8 @@ Result<void> CApiDatabase::prepare(const char *sql, sqlite3_stmt *&statement)
 
 Result<void> CApiDatabase::step(sqlite3_stmt *statement)
 {
-    const bool done = sqlite3_step(statement) == SQLITE_DONE;
-    if (sqlite3_reset(statement) != SQLITE_OK || !done)
+    const bool isDone = sqlite3_step(statement) == SQLITE_DONE;
+    if (sqlite3_reset(statement) != SQLITE_OK || !isDone)
         return lastError();
     return {};
 }

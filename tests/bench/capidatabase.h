@@ -25,7 +25,7 @@ class CApiDatabase
 {
 public:
     /// \p path must exist. \p preparation is run once; run() knows \p statements by their place.
-    static Result<std::unique_ptr<CApiDatabase>> open(const QString &path, const char *preparation,
+    static Result<std::unique_ptr<CApiDatabase>> open(const QString &path, const char *setupSql,
                                                       std::initializer_list<const char *> statements);
     ~CApiDatabase();
     Q_DISABLE_COPY_MOVE(CApiDatabase)

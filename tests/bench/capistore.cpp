@@ -9,10 +9,10 @@ enum Statement { InsertEntry, InsertOperation };
 } // namespace
 
 Result<std::unique_ptr<CApiStore>> CApiStore::open(const QString &databasePath, AccountId account,
-                                                   Search search)
+                                                   SearchIndex searchIndex)
 {
     auto database = CApiDatabase::open(
-        databasePath, search == Search::LeftOut ? "DROP TRIGGER entry_inserted" : "",
+        databasePath, searchIndex == SearchIndex::Disabled ? "DROP TRIGGER entry_inserted" : "",
         {R"(INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_offset, category, note,
     position, deleted, sync_state, sync_error) VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 1, ''))",
          R"(INSERT INTO offline_operations (operation_id, account_id, local_entity_id, operation_type,
@@ -30,8 +30,8 @@ Result<void> CApiStore::addEntry(const EntryFields &fields, const Operation &ope
     const Utf8 category{fields.category.toUtf8()};
     const Utf8 note{fields.note.toUtf8()};
     const qint64 recordedAt = toEpochMilliseconds(fields.recordedAt.instant);
-    constexpr qint64 placesInAMillisecond = 32768;
-    const qint64 position = recordedAt * placesInAMillisecond + m_added++ % placesInAMillisecond;
+    constexpr qint64 positionsPerMs = 32768;
+    const qint64 position = recordedAt * positionsPerMs + m_addedCount++ % positionsPerMs;
 
     if (const auto begun = m_database->begin(); !begun)
         return begun;

@@ -13,25 +13,25 @@ class CApiStore
 {
 public:
     /// Whether the schema's search index is kept up to date. Without it nothing would be found.
-    enum class Search { Kept, LeftOut };
+    enum class SearchIndex { Enabled, Disabled };
 
     /// \p databasePath must be a store that exists.
     static Result<std::unique_ptr<CApiStore>> open(const QString &databasePath, AccountId account,
-                                                   Search search);
+                                                   SearchIndex searchIndex);
 
     /// Durable when it returns.
     Result<void> addEntry(const EntryFields &fields, const Operation &operation);
 
 private:
-    CApiStore(std::unique_ptr<CApiDatabase> opened, AccountId account)
-        : m_database(std::move(opened)),
+    CApiStore(std::unique_ptr<CApiDatabase> database, AccountId account)
+        : m_database(std::move(database)),
           m_account(account)
     {
     }
 
     std::unique_ptr<CApiDatabase> m_database;
     AccountId m_account;
-    qint64 m_added = 0;
+    qint64 m_addedCount = 0;
 };
 
 } // namespace daybook

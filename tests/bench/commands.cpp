@@ -18,12 +18,12 @@ constexpr int firstRowCount = 50;
 
 } // namespace
 
-Result<QByteArray> fill(const DataFolder &folder, qint64 count)
+Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count)
 {
     const auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
-    const auto account = measuredAccount(**connection);
+    const auto account = benchmarkAccount(**connection);
     if (!account)
         return account.error();
     const auto filled = fillEntries(**connection, account->id, count);
@@ -32,18 +32,18 @@ Result<QByteArray> fill(const DataFolder &folder, qint64 count)
     return toJsonLine(count, filled->total(), *filled);
 }
 
-Result<QByteArray> save(const DataFolder &folder, qint64 count)
+Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count)
 {
     auto connection = Connection::open(folder.databasePath());
     if (!connection)
         return connection.error();
-    const auto account = measuredAccount(**connection);
+    const auto account = benchmarkAccount(**connection);
     if (!account)
         return account.error();
     connection->reset();
     SystemClock clock;
     SystemRandom random;
-    const auto store = AccountStore::open(folder.databasePath(), account->id, clock, random);
+    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
     if (!store)
         return store.error();
     Durations saves;
@@ -53,12 +53,12 @@ Result<QByteArray> save(const DataFolder &folder, qint64 count)
         timer.start();
         if (const auto added = (*store)->addEntry(fields); !added)
             return added.error();
-        saves.add(millisecondsOf(timer));
+        saves.add(elapsedMs(timer));
     }
     return toJsonLine(count, saves.total(), saves);
 }
 
-Result<QByteArray> firstRows(const DataFolder &folder)
+Result<QByteArray> runFirstRows(const ProfilePaths &folder)
 {
     QElapsedTimer timer;
     timer.start();
@@ -71,15 +71,15 @@ Result<QByteArray> firstRows(const DataFolder &folder)
     connection->reset();
     SystemClock clock;
     SystemRandom random;
-    const auto store = AccountStore::open(folder.databasePath(), account->id, clock, random);
+    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
     if (!store)
         return store.error();
     const auto entries = (*store)->entriesAfter({}, std::nullopt, firstRowCount);
     if (!entries)
         return entries.error();
-    Durations opening;
-    opening.add(millisecondsOf(timer));
-    return toJsonLine(entries->size(), opening.total(), opening);
+    Durations durations;
+    durations.add(elapsedMs(timer));
+    return toJsonLine(entries->size(), durations.total(), durations);
 }
 
 } // namespace daybook

@@ -7,11 +7,11 @@
 
 namespace daybook {
 
-class DataFolder;
+class ProfilePaths;
 
 // Single measures on a data folder, which is made where it is missing. Each gives the line to print.
-Result<QByteArray> fill(const DataFolder &folder, qint64 count);
-Result<QByteArray> save(const DataFolder &folder, qint64 count);
-Result<QByteArray> firstRows(const DataFolder &folder);
+Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count);
+Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count);
+Result<QByteArray> runFirstRows(const ProfilePaths &folder);
 
 } // namespace daybook

@@ -15,13 +15,13 @@ namespace daybook {
 
 namespace {
 
-constexpr double bytesOfQueued = 640;
+constexpr double queuedBytesGoal = 640;
 constexpr double retainedGoal = 1.5;
-constexpr int groupSize = 1'000;
-constexpr std::chrono::hours untilForgotten(8 * 24);
+constexpr int diskUsageBatchSize = 1'000;
+constexpr std::chrono::hours pastRetention(8 * 24);
 
 /// Once all that was written stands in the file itself.
-Result<double> bytesOf(Connection &connection, const QString &path)
+Result<double> checkpointedSize(Connection &connection, const QString &path)
 {
     const auto written = execute(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
     return written ? Result<double>(static_cast<double>(QFileInfo(path).size())) : written.error();
@@ -30,87 +30,92 @@ Result<double> bytesOf(Connection &connection, const QString &path)
 /// All that is queued becomes what it is once the server has confirmed it.
 Result<void> confirmAll(Connection &connection, AccountId account, const QString &path)
 {
-    auto rows = ClientRows::open(path, account);
+    auto rows = ClientBaselineWriter::open(path, account);
     if (!rows)
         return rows.error();
     for (;;) {
-        const auto ready = OperationQueue(connection, account).ready(SystemClock().now(), groupSize);
+        const auto ready = OperationQueue(connection, account).ready(SystemClock().now(), diskUsageBatchSize);
         if (!ready)
             return ready.error();
         if (ready->isEmpty())
             return {};
-        QList<SampleCreate> group;
+        QList<SampleCreate> batch;
         for (const Operation &operation : *ready)
-            group.append(sampleCreate(operation));
-        if (const auto written = rows->write(group); !written)
+            batch.append(sampleCreate(operation));
+        if (const auto written = rows->write(batch); !written)
             return written;
     }
 }
 
-Result<void> forgetWhatIsOver(AccountId account, const QString &path)
+Result<void> purgeExpiredOperations(AccountId account, const QString &path)
 {
     FakeClock clock;
-    clock.setNow(SystemClock().now() + untilForgotten);
+    clock.setNow(SystemClock().now() + pastRetention);
     SystemRandom random;
-    const auto journal = SyncJournal::open(path, account, QStringLiteral("bench"), clock, random);
-    if (!journal)
-        return journal.error();
+    const auto syncStore = SyncStore::open(path, account, QStringLiteral("bench"), clock, random);
+    if (!syncStore)
+        return syncStore.error();
     for (;;) {
-        const auto goesOn = (*journal)->purge(groupSize);
-        if (!goesOn || !*goesOn)
-            return goesOn ? Result<void>() : goesOn.error();
+        const auto hasMore = (*syncStore)->purge(diskUsageBatchSize);
+        if (!hasMore || !*hasMore)
+            return hasMore ? Result<void>() : hasMore.error();
     }
 }
 
 /// The same entries, as they are read, in a file with nothing else.
-Result<double> bytesOfEntriesAlone(Connection &connection, const QString &path)
+Result<double> entriesOnlySize(Connection &connection, const QString &path)
 {
     for (const QString &sql :
          {QStringLiteral("ATTACH '%1' AS alone").arg(path),
           QStringLiteral("CREATE TABLE alone.entries AS SELECT account_id, %1 FROM main.entries")
               .arg(entryColumns()),
           QStringLiteral("DETACH alone")})
-        if (const auto done = execute(connection, sql); !done)
-            return done.error();
+        if (const auto result = execute(connection, sql); !result)
+            return result.error();
     return static_cast<double>(QFileInfo(path).size());
 }
 
 } // namespace
 
-Result<QList<TableRow>> measureSpace(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale)
 {
     const QString path = folder.filePath(QStringLiteral("space.sqlite"));
     const auto connection = Connection::open(path);
     if (!connection)
         return connection.error();
-    const auto account = measuredAccount(**connection);
+    const auto account = benchmarkAccount(**connection);
     if (!account)
         return account.error();
     const auto count = static_cast<double>(scale.operations.first());
     if (const auto filled = fillQueue(**connection, account->id, scale.operations.first()); !filled)
         return filled.error();
-    const auto queued = bytesOf(**connection, path);
+    const auto queued = checkpointedSize(**connection, path);
     if (const auto confirmed = confirmAll(**connection, account->id, path); !confirmed)
         return confirmed.error();
-    const auto synced = bytesOf(**connection, path);
-    if (const auto forgotten = forgetWhatIsOver(account->id, path); !forgotten)
-        return forgotten.error();
-    const auto retained = bytesOf(**connection, path);
-    const auto alone = bytesOfEntriesAlone(**connection, folder.filePath(QStringLiteral("alone.sqlite")));
-    for (const auto *bytes : {&queued, &synced, &retained, &alone})
+    const auto synced = checkpointedSize(**connection, path);
+    if (const auto purged = purgeExpiredOperations(account->id, path); !purged)
+        return purged.error();
+    const auto retained = checkpointedSize(**connection, path);
+    const auto entriesOnly = entriesOnlySize(**connection, folder.filePath(QStringLiteral("alone.sqlite")));
+    for (const auto *bytes : {&queued, &synced, &retained, &entriesOnly})
         if (!*bytes)
             return bytes->error();
-    const auto row = [&](const QString &work, double bytes, double baseline, double goal) {
-        return TableRow{
-            QStringLiteral("P8"), work, QStringLiteral("B"), bytes / count, bytes / count, baseline, goal};
+    const auto row = [&](const QString &description, double bytes, double baseline, double goal) {
+        return ReportRow{QStringLiteral("P8"),
+                         description,
+                         QStringLiteral("B"),
+                         bytes / count,
+                         bytes / count,
+                         baseline,
+                         goal};
     };
     const QString entries = QStringLiteral(" of %L1 ").arg(scale.operations.first());
-    return QList<TableRow>{
+    return QList<ReportRow>{
         row(QStringLiteral("one") + entries + QStringLiteral("queued entries on the disk"), *queued,
-            bytesOfQueued, 1),
+            queuedBytesGoal, 1),
         row(QStringLiteral("one") + entries + QStringLiteral("just synced, against the entries alone"),
-            *synced, *alone / count, *synced / *alone),
-        row(QStringLiteral("the same when operations are forgotten"), *retained, *alone / count,
+            *synced, *entriesOnly / count, *synced / *entriesOnly),
+        row(QStringLiteral("the same when operations are forgotten"), *retained, *entriesOnly / count,
             retainedGoal),
     };
 }

@@ -15,9 +15,9 @@ double Durations::percentile(double percent) const
     const auto size = static_cast<double>(m_values.size());
     const double rank = std::clamp(std::ceil(percent / 100 * size), 1.0, size);
     std::vector<double> sorted = m_values;
-    const auto place = sorted.begin() + static_cast<std::ptrdiff_t>(rank) - 1;
-    std::nth_element(sorted.begin(), place, sorted.end());
-    return *place;
+    const auto nth = sorted.begin() + static_cast<std::ptrdiff_t>(rank) - 1;
+    std::nth_element(sorted.begin(), nth, sorted.end());
+    return *nth;
 }
 
 } // namespace daybook

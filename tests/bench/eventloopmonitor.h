@@ -9,14 +9,14 @@ namespace daybook {
 
 /// Beats each millisecond while the event loop is free for it; what lies between two beats is how long a key
 /// or a click could have had to wait.
-class Heartbeat
+class EventLoopMonitor
 {
 public:
-    Heartbeat()
+    EventLoopMonitor()
     {
         m_timer.setTimerType(Qt::PreciseTimer);
         QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] {
-            m_waits.add(millisecondsOf(m_sinceLast));
+            m_intervals.add(elapsedMs(m_sinceLast));
             m_sinceLast.start();
         });
     }
@@ -27,12 +27,12 @@ public:
         m_timer.start(1);
     }
 
-    const Durations &waits() const { return m_waits; }
+    const Durations &intervals() const { return m_intervals; }
 
 private:
     QTimer m_timer;
     QElapsedTimer m_sinceLast;
-    Durations m_waits;
+    Durations m_intervals;
 };
 
 } // namespace daybook

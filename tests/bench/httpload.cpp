@@ -14,26 +14,26 @@ namespace daybook {
 
 namespace {
 
-constexpr int patienceMilliseconds = 30'000;
+constexpr int pollTimeoutMs = 30'000;
 
 /// One connection. Plain sockets: what measures should cost as little as can be beside what is measured.
-class Caller
+class LoadConnection
 {
 public:
-    Caller() : m_socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {}
-    ~Caller() { ::close(m_socket); }
-    Q_DISABLE_COPY_MOVE(Caller)
+    LoadConnection() : m_socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {}
+    ~LoadConnection() { ::close(m_socket); }
+    Q_DISABLE_COPY_MOVE(LoadConnection)
 
     int socket() const { return m_socket; }
 
     bool connect(quint16 port) const
     {
-        const int atOnce = 1;
+        const int enabled = 1;
         sockaddr_in address{};
         address.sin_family = AF_INET;
         address.sin_port = htons(port);
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        return ::setsockopt(m_socket, IPPROTO_TCP, TCP_NODELAY, &atOnce, sizeof atOnce) == 0 &&
+        return ::setsockopt(m_socket, IPPROTO_TCP, TCP_NODELAY, &enabled, sizeof enabled) == 0 &&
                ::connect(m_socket, reinterpret_cast<sockaddr *>(&address), sizeof address) == 0;
     }
 
@@ -53,7 +53,7 @@ public:
         m_reply.append(bytes, static_cast<qsizetype>(qMax<ssize_t>(count, 0)));
         if (count <= 0 || !QByteArray("HTTP/1.1 2").startsWith(m_reply.left(10)))
             return Error{ErrorKind::Network, QStringLiteral("no success: ") + QString::fromLatin1(m_reply)};
-        return isComplete() ? std::optional(millisecondsOf(m_timer)) : std::nullopt;
+        return isComplete() ? std::optional(elapsedMs(m_timer)) : std::nullopt;
     }
 
 private:
@@ -73,40 +73,41 @@ private:
 
 } // namespace
 
-Result<Load> loadServer(const QList<quint16> &ports, int connections, const QList<QByteArray> &requests)
+Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
+                                const QList<QByteArray> &requests)
 {
-    const Error cut{ErrorKind::Network, QStringLiteral("the server does not answer")};
-    std::vector<Caller> callers(static_cast<std::size_t>(connections));
+    const Error noResponse{ErrorKind::Network, QStringLiteral("the server does not answer")};
+    std::vector<LoadConnection> clients(static_cast<std::size_t>(connections));
     std::vector<pollfd> sockets;
-    for (const Caller &caller : callers) {
-        if (!caller.connect(ports[static_cast<qsizetype>(sockets.size()) % ports.size()]))
-            return cut;
-        sockets.push_back({caller.socket(), POLLIN, 0});
+    for (const LoadConnection &client : clients) {
+        if (!client.connect(ports[static_cast<qsizetype>(sockets.size()) % ports.size()]))
+            return noResponse;
+        sockets.push_back({client.socket(), POLLIN, 0});
     }
-    Load load;
+    LoadResult load;
     QElapsedTimer timer;
     timer.start();
     qsizetype sent = 0;
-    for (Caller &caller : callers)
-        if (sent < requests.size() && !caller.send(requests[sent++]))
-            return cut;
+    for (LoadConnection &client : clients)
+        if (sent < requests.size() && !client.send(requests[sent++]))
+            return noResponse;
     while (load.requests.count() < requests.size()) {
-        if (::poll(sockets.data(), sockets.size(), patienceMilliseconds) <= 0)
-            return cut;
-        for (std::size_t i = 0; i < callers.size(); ++i) {
+        if (::poll(sockets.data(), sockets.size(), pollTimeoutMs) <= 0)
+            return noResponse;
+        for (std::size_t i = 0; i < clients.size(); ++i) {
             if (sockets[i].revents == 0)
                 continue;
-            const auto took = callers[i].receive();
-            if (!took)
-                return took.error();
-            if (!*took)
+            const auto elapsed = clients[i].receive();
+            if (!elapsed)
+                return elapsed.error();
+            if (!*elapsed)
                 continue;
-            load.requests.add(**took);
-            if (sent < requests.size() && !callers[i].send(requests[sent++]))
-                return cut;
+            load.requests.add(**elapsed);
+            if (sent < requests.size() && !clients[i].send(requests[sent++]))
+                return noResponse;
         }
     }
-    load.milliseconds = millisecondsOf(timer);
+    load.milliseconds = elapsedMs(timer);
     return load;
 }
 

@@ -16,58 +16,58 @@ namespace daybook {
 
 namespace {
 
-constexpr std::chrono::seconds openingTime(5);
-constexpr std::chrono::seconds watchedTime(20);
-constexpr double percentGoal = 1;
+constexpr std::chrono::seconds idleWarmUpTime(5);
+constexpr std::chrono::seconds idleSampleTime(20);
+constexpr double cpuPercentGoal = 1;
 constexpr double wakeUpsGoal = 20; ///< a second: what a blinking cursor and a few timers take
 constexpr double attemptsGoal = 8; ///< waits of at least 0.5, 1, 2, 4 ... seconds
 
 /// What a process has used so far.
-struct Usage
+struct ProcessUsage
 {
     double milliseconds = 0;
     double wakeUps = 0;
 };
 
-Usage usageOf(qint64 process)
+ProcessUsage readProcessUsage(qint64 process)
 {
     const QString folder = QStringLiteral("/proc/%1/").arg(process);
-    const QByteArray stat = contents(folder + QStringLiteral("stat"));
-    const QList<QByteArray> words = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
-    Usage usage;
-    usage.milliseconds = (words.value(11).toDouble() + words.value(12).toDouble()) * 1000 /
+    const QByteArray stat = fileContents(folder + QStringLiteral("stat"));
+    const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
+    ProcessUsage usage;
+    usage.milliseconds = (fields.value(11).toDouble() + fields.value(12).toDouble()) * 1000 /
                          static_cast<double>(::sysconf(_SC_CLK_TCK));
     for (const QString &thread :
          QDir(folder + QStringLiteral("task")).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
         for (const QByteArray &line :
-             contents(folder + QStringLiteral("task/%1/status").arg(thread)).split('\n'))
+             fileContents(folder + QStringLiteral("task/%1/status").arg(thread)).split('\n'))
             if (line.startsWith("voluntary_ctxt_switches:"))
                 usage.wakeUps += line.mid(line.indexOf(':') + 1).trimmed().toDouble();
     return usage;
 }
 
-Result<QList<TableRow>> watch(const Installation &installation, const QString &work)
+Result<QList<ReportRow>> measureIdleProcess(const Installation &installation, const QString &description)
 {
     const auto app = installation.startApp();
     if (!app->waitForStarted())
         return Error{ErrorKind::Internal, QStringLiteral("the app does not start")};
-    QThread::sleep(openingTime.count());
-    const Usage before = usageOf(app->processId());
-    QThread::sleep(watchedTime.count());
-    const Usage after = usageOf(app->processId());
+    QThread::sleep(idleWarmUpTime.count());
+    const ProcessUsage before = readProcessUsage(app->processId());
+    QThread::sleep(idleSampleTime.count());
+    const ProcessUsage after = readProcessUsage(app->processId());
     const bool isRunning = app->state() == QProcess::Running;
     app->terminate();
     app->waitForFinished();
     if (!isRunning)
         return Error{ErrorKind::Internal, QString::fromLocal8Bit(app->readAllStandardError())};
-    constexpr double seconds = watchedTime.count();
+    constexpr double seconds = idleSampleTime.count();
     const double percent = (after.milliseconds - before.milliseconds) / (seconds * 10);
     const double wakeUps = (after.wakeUps - before.wakeUps) / seconds;
-    const QString p9 = QStringLiteral("P9");
-    return QList<TableRow>{
-        {p9, work + QStringLiteral(": processor time"), QStringLiteral("%"), percent, percent, percentGoal,
-         1},
-        {p9, work + QStringLiteral(": wake-ups a second"), {}, wakeUps, wakeUps, wakeUpsGoal, 1}};
+    const QString id = QStringLiteral("P9");
+    return QList<ReportRow>{
+        {id, description + QStringLiteral(": processor time"), QStringLiteral("%"), percent, percent,
+         cpuPercentGoal, 1},
+        {id, description + QStringLiteral(": wake-ups a second"), {}, wakeUps, wakeUps, wakeUpsGoal, 1}};
 }
 
 Result<double> countAttempts(const QString &databasePath)
@@ -82,40 +82,41 @@ Result<double> countAttempts(const QString &databasePath)
 
 } // namespace
 
-Result<QList<TableRow>> measureIdle(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale)
 {
     Installation installation(folder.filePath(QStringLiteral("idle")));
     installation.setEnvironment(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
     ServerProcess server(folder.filePath(QStringLiteral("idle.sqlite")));
     if (!server.addAccount(sampleUsername, samplePassword) || !server.start())
         return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
-    const ProgramEnd signedIn = installation.cli({QStringLiteral("sign-in"), QStringLiteral("--server"),
-                                                  server.url().toString(), QStringLiteral("--username"),
-                                                  sampleUsername, QStringLiteral("--keep-session-in-file")},
-                                                 samplePassword.toUtf8() + '\n');
+    const ProcessResult signedIn = installation.runCli(
+        {QStringLiteral("sign-in"), QStringLiteral("--server"), server.url().toString(),
+         QStringLiteral("--username"), sampleUsername, QStringLiteral("--keep-session-in-file")},
+        samplePassword.toUtf8() + '\n');
     if (signedIn.exitCode != 0)
         return Error{ErrorKind::Internal, QString::fromLocal8Bit(signedIn.description())};
-    const auto empty = watch(installation, QStringLiteral("idle with an empty queue"));
+    const auto empty = measureIdleProcess(installation, QStringLiteral("idle with an empty queue"));
     if (!empty)
         return empty;
 
     server.kill();
-    const QString databasePath = DataFolder(installation.dataFolder()).databasePath();
-    if (const auto queued = fillQueue(databasePath, scale.waiting); !queued)
+    const QString databasePath = ProfilePaths(installation.dataFolder()).databasePath();
+    if (const auto queued = fillQueue(databasePath, scale.pendingOperations); !queued)
         return queued.error();
-    const QString work = QStringLiteral("%L1 operations and a dead server").arg(scale.waiting);
-    const auto waiting = watch(installation, work);
+    const QString description =
+        QStringLiteral("%L1 operations and a dead server").arg(scale.pendingOperations);
+    const auto withBacklog = measureIdleProcess(installation, description);
     const auto attempts = countAttempts(databasePath);
-    if (!waiting || !attempts)
-        return waiting ? attempts.error() : waiting.error();
-    return *empty + *waiting +
-           QList<TableRow>{{QStringLiteral("P9"),
-                            work + QStringLiteral(": attempts"),
-                            {},
-                            *attempts,
-                            *attempts,
-                            attemptsGoal,
-                            1}};
+    if (!withBacklog || !attempts)
+        return withBacklog ? attempts.error() : withBacklog.error();
+    return *empty + *withBacklog +
+           QList<ReportRow>{{QStringLiteral("P9"),
+                             description + QStringLiteral(": attempts"),
+                             {},
+                             *attempts,
+                             *attempts,
+                             attemptsGoal,
+                             1}};
 }
 
 } // namespace daybook

@@ -17,11 +17,11 @@ namespace daybook {
 
 namespace {
 
-bool waitForSyncState(const SignedIn &device, const QString &entryId, const char *state)
+bool waitForSyncState(const SystemFixture &device, const QString &entryId, const char *state)
 {
     const QDeadlineTimer timeout(std::chrono::minutes(1));
     while (!timeout.hasExpired()) {
-        if (device.stateOf(entryId) == QLatin1StringView(state))
+        if (device.syncState(entryId) == QLatin1StringView(state))
             return true;
     }
     return false;
@@ -30,13 +30,13 @@ bool waitForSyncState(const SignedIn &device, const QString &entryId, const char
 /// Returns the milliseconds that the app takes to quit with a request in flight to a suspended server.
 Result<double> timeQuit(bool isStoreLocked)
 {
-    SignedIn device;
-    const auto connection = Connection::open(DataFolder(device.here.dataFolder()).databasePath());
-    if (!device.ready() || !connection)
+    SystemFixture device;
+    const auto connection = Connection::open(ProfilePaths(device.client.dataFolder()).databasePath());
+    if (!device.isReady() || !connection)
         return Error{ErrorKind::Internal, QStringLiteral("cannot set up the device")};
     device.server.suspend();
-    const QString id = device.addedId(QStringLiteral("1"));
-    const auto app = device.here.startApp();
+    const QString id = device.addEntry(QStringLiteral("1"));
+    const auto app = device.client.startApp();
     if (!waitForSyncState(device, id, "sending"))
         return Error{ErrorKind::Internal, QStringLiteral("the app does not send the entry")};
     const auto quit = [&app]() -> Result<double> {
@@ -44,9 +44,9 @@ Result<double> timeQuit(bool isStoreLocked)
         timer.start();
         app->terminate();
         app->waitForFinished();
-        return millisecondsOf(timer);
+        return elapsedMs(timer);
     };
-    return isStoreLocked ? inTransaction(**connection, [&quit](Transaction &) { return quit(); }) : quit();
+    return isStoreLocked ? runInTransaction(**connection, [&quit](Transaction &) { return quit(); }) : quit();
 }
 
 /// Returns the milliseconds of the slowest save while another thread purges finished operations.
@@ -55,36 +55,36 @@ Result<double> timeSaveDuringPurge(const QString &path)
     const auto connection = Connection::open(path);
     if (!connection)
         return connection.error();
-    const auto account = measuredAccount(**connection);
+    const auto account = benchmarkAccount(**connection);
     if (!account)
         return account.error();
     SystemClock clock;
     SystemRandom random;
     const auto filled =
-        fillOperations(**connection, account->id, operationsKept + 3'000, OperationState::Done);
-    const auto store = AccountStore::open(path, account->id, clock, random);
+        fillOperations(**connection, account->id, maxFinishedOperations + 3'000, OperationState::Done);
+    const auto store = EntryStore::open(path, account->id, clock, random);
     if (!filled || !store)
         return filled ? store.error() : filled.error();
-    auto purge = std::async(std::launch::async, [&]() -> Result<bool> {
+    auto purgeResult = std::async(std::launch::async, [&]() -> Result<bool> {
         SystemRandom threadRandom;
-        const auto journal =
-            SyncJournal::open(path, account->id, QStringLiteral("bench"), clock, threadRandom);
-        if (!journal)
-            return journal.error();
+        const auto syncStore =
+            SyncStore::open(path, account->id, QStringLiteral("bench"), clock, threadRandom);
+        if (!syncStore)
+            return syncStore.error();
         Result<bool> hasMore = true;
-        while (hasMore.ok() && *hasMore)
-            hasMore = (*journal)->purge(50);
+        while (hasMore.has_value() && *hasMore)
+            hasMore = (*syncStore)->purge(50);
         return hasMore;
     });
     Durations saves;
-    while (purge.wait_for(Milliseconds(5)) == std::future_status::timeout) {
+    while (purgeResult.wait_for(Milliseconds(5)) == std::future_status::timeout) {
         QElapsedTimer timer;
         timer.start();
         if (const auto saved = (*store)->addEntry(sampleFields(saves.count(), clock.now())); !saved)
             return saved.error();
-        saves.add(millisecondsOf(timer));
+        saves.add(elapsedMs(timer));
     }
-    if (const auto purged = purge.get(); !purged)
+    if (const auto purged = purgeResult.get(); !purged)
         return purged.error();
     if (saves.count() == 0)
         return Error{ErrorKind::Internal, QStringLiteral("the purge ended before the first save")};
@@ -93,7 +93,7 @@ Result<double> timeSaveDuringPurge(const QString &path)
 
 } // namespace
 
-Result<QList<TableRow>> measureClientLatencies(const QDir &folder, const Scale &)
+Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &)
 {
     const auto quit = timeQuit(false);
     const auto lockedQuit = timeQuit(true);
@@ -103,29 +103,29 @@ Result<QList<TableRow>> measureClientLatencies(const QDir &folder, const Scale &
             return result.error();
     }
 
-    SignedIn device;
+    SystemFixture device;
     const Installation other(device.path(QStringLiteral("other")));
-    if (!device.ready() || !device.signInOn(other))
+    if (!device.isReady() || !device.signInOn(other))
         return Error{ErrorKind::Internal, QStringLiteral("cannot set up the devices")};
-    const auto app = device.here.startApp();
+    const auto app = device.client.startApp();
     QElapsedTimer timer;
     Durations arrivals;
     for (int i = 0; i < 3; ++i) {
-        const ProgramEnd added =
-            other.cli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")});
-        other.cli({QStringLiteral("sync")});
+        const ProcessResult added =
+            other.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")});
+        other.runCli({QStringLiteral("sync")});
         timer.start();
-        if (!waitForSyncState(device, field(added.json(), "clientEntryId"), "synced"))
+        if (!waitForSyncState(device, stringField(added.json(), "clientEntryId"), "synced"))
             return Error{ErrorKind::Internal, QStringLiteral("the app does not receive the entry")};
-        arrivals.add(millisecondsOf(timer));
+        arrivals.add(elapsedMs(timer));
     }
     device.server.suspend();
     timer.start();
-    device.here.cli({QStringLiteral("sign-out")});
-    const double signOut = millisecondsOf(timer);
+    device.client.runCli({QStringLiteral("sign-out")});
+    const double signOut = elapsedMs(timer);
     app->terminate();
     app->waitForFinished();
-    return QList<TableRow>{
+    return QList<ReportRow>{
         latencyRow("L1", "receive another device's entry, slowest", arrivals.percentile(100), 5000),
         latencyRow("L1", "quit while the server hangs", *quit, 1000),
         latencyRow("L1", "quit while the server hangs and the store is locked", *lockedQuit, 5000),

@@ -11,11 +11,11 @@
 
 namespace {
 
-[[noreturn]] void become(char **program)
+[[noreturn]] void execProgram(char **program)
 {
-    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    if (nowhere >= 0)
-        dup2(nowhere, STDOUT_FILENO);
+    const int devNull = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    if (devNull >= 0)
+        dup2(devNull, STDOUT_FILENO);
     execv(program[0], program);
     std::perror(program[0]);
     _exit(127);
@@ -23,19 +23,19 @@ namespace {
 
 } // namespace
 
-int main(int count, char **arguments)
+int main(int argc, char **argv)
 {
-    if (count < 2)
+    if (argc < 2)
         return 2;
     const auto start = std::chrono::steady_clock::now();
     const pid_t child = fork();
     if (child == 0)
-        become(arguments + 1);
+        execProgram(argv + 1);
     int status = 0;
     rusage usage{};
     if (child < 0 || wait4(child, &status, 0, &usage) != child)
         return 1;
-    const std::chrono::duration<double, std::milli> took = std::chrono::steady_clock::now() - start;
-    std::printf("%.3f %ld\n", took.count(), usage.ru_maxrss * 1024L);
+    const std::chrono::duration<double, std::milli> elapsed = std::chrono::steady_clock::now() - start;
+    std::printf("%.3f %ld\n", elapsed.count(), usage.ru_maxrss * 1024L);
     return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
 }

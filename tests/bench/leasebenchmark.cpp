@@ -13,48 +13,49 @@ namespace daybook {
 
 namespace {
 
-constexpr double growthGoal = 1.5;
+constexpr double leaseScalingGoal = 1.5;
 
 /// A store whose oldest operation is ready, and behind it \p count others in \p state.
-Result<std::unique_ptr<SyncJournal>> makeQueue(const QString &path, qint64 count, OperationState state,
+Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count, OperationState state,
                                                Clock &clock, Random &random)
 {
     auto connection = Connection::open(path);
     if (!connection)
         return connection.error();
-    const auto account = measuredAccount(**connection);
+    const auto account = benchmarkAccount(**connection);
     if (!account)
         return account.error();
-    const auto store = AccountStore::open(path, account->id, clock, random);
+    const auto store = EntryStore::open(path, account->id, clock, random);
     if (!store)
         return store.error();
     if (const auto added = (*store)->addEntry(sampleFields(0, clock.now())); !added)
         return added.error();
     if (const auto filled = fillOperations(**connection, account->id, count, state); !filled)
         return filled.error();
-    return SyncJournal::open(path, account->id, QStringLiteral("bench"), clock, random);
+    return SyncStore::open(path, account->id, QStringLiteral("bench"), clock, random);
 }
 
 /// Takes a lease, adds how long that took, and gives it back.
-Result<void> takeOne(SyncJournal &journal, Durations &durations)
+Result<void> timeLease(SyncStore &syncStore, Durations &durations)
 {
     QElapsedTimer timer;
     timer.start();
-    const auto leased = journal.lease(1, AttemptTrigger::Scheduled);
-    durations.add(millisecondsOf(timer));
+    const auto leased = syncStore.lease(1, AttemptTrigger::Scheduled);
+    durations.add(elapsedMs(timer));
     if (!leased)
         return leased.error();
     if (leased->leases.size() != 1)
         return Error{ErrorKind::Internal, QStringLiteral("nothing was ready")};
-    AttemptEnd end;
-    end.result = AttemptResult::NotReachable;
-    end.charged = false;
-    const auto recorded = journal.recordUncharged(leased->leases.first(), end);
+    AttemptOutcome outcome;
+    outcome.result = AttemptResult::NotReachable;
+    outcome.countsTowardBackoff = false;
+    const auto recorded = syncStore.recordImmediateRetry(leased->leases.first(), outcome);
     return recorded ? Result<void>() : recorded.error();
 }
 
 /// Leases from an empty queue and from a long one in turns.
-Result<TableRow> compare(const QDir &folder, const Scale &scale, qint64 count, OperationState state)
+Result<ReportRow> compareLeaseTimes(const QDir &folder, const Scale &scale, qint64 count,
+                                    OperationState state)
 {
     SystemClock clock;
     SystemRandom random;
@@ -63,35 +64,34 @@ Result<TableRow> compare(const QDir &folder, const Scale &scale, qint64 count, O
     Durations leases;
     Durations emptyLeases;
     {
-        const auto journal = makeQueue(path, count, state, clock, random);
-        const auto empty = makeQueue(emptyPath, 0, state, clock, random);
-        if (!journal || !empty)
-            return journal ? empty.error() : journal.error();
+        const auto syncStore = createQueue(path, count, state, clock, random);
+        const auto empty = createQueue(emptyPath, 0, state, clock, random);
+        if (!syncStore || !empty)
+            return syncStore ? empty.error() : syncStore.error();
         for (int number = 0; number < scale.leases; ++number) {
-            if (const auto taken = takeOne(**empty, emptyLeases); !taken)
-                return taken.error();
-            if (const auto taken = takeOne(**journal, leases); !taken)
-                return taken.error();
+            if (const auto result = timeLease(**empty, emptyLeases); !result)
+                return result.error();
+            if (const auto result = timeLease(**syncStore, leases); !result)
+                return result.error();
         }
     }
     QFile::remove(path);
     QFile::remove(emptyPath);
-    const QString work =
+    const QString description =
         QStringLiteral("take a lease among %L1 %2, against none").arg(count).arg(name(state));
-    return TableRow{
-        QStringLiteral("P4"), work,      QStringLiteral("ms"), leases.median(), leases.percentile(99),
-        emptyLeases.median(), growthGoal};
+    return ReportRow{QStringLiteral("P4"),  description,          QStringLiteral("ms"), leases.median(),
+                     leases.percentile(99), emptyLeases.median(), leaseScalingGoal};
 }
 
 } // namespace
 
-Result<QList<TableRow>> measureLeases(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureLeases(const QDir &folder, const Scale &scale)
 {
-    QList<TableRow> rows;
+    QList<ReportRow> rows;
     for (const OperationState state : {OperationState::Pending, OperationState::RetryWaiting,
                                        OperationState::PermanentFailed, OperationState::Done})
         for (const qint64 count : scale.operations) {
-            const auto row = compare(folder, scale, count, state);
+            const auto row = compareLeaseTimes(folder, scale, count, state);
             if (!row)
                 return row.error();
             rows.append(*row);

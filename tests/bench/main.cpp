@@ -17,13 +17,13 @@ using namespace daybook;
 
 namespace {
 
-int fail(const QString &why)
+int fail(const QString &message)
 {
-    QTextStream(stderr) << "daybook-bench: " << why << Qt::endl;
+    QTextStream(stderr) << "daybook-bench: " << message << Qt::endl;
     return EXIT_FAILURE;
 }
 
-int finish(const Result<QByteArray> &line)
+int printResult(const Result<QByteArray> &line)
 {
     if (!line)
         return fail(line.error().detail);
@@ -32,7 +32,7 @@ int finish(const Result<QByteArray> &line)
 }
 
 /// The table, or its rows of the measure \p only. Everything is made in \p parent and removed at the end.
-int measureAll(const QString &parent, const Scale &scale, const QString &only, bool json)
+int runBenchmarks(const QString &parent, const Scale &scale, const QString &only, bool json)
 {
     const QTemporaryDir temporary(parent + QStringLiteral("/daybook-bench-XXXXXX"));
     if (!temporary.isValid())
@@ -41,17 +41,25 @@ int measureAll(const QString &parent, const Scale &scale, const QString &only, b
         QTextStream(stderr) << "daybook-bench: " << parent
                             << " is in memory, so nothing here is durable; choose a disk with --folder"
                             << Qt::endl;
-    QList<TableRow> rows;
-    using Measure = Result<QList<TableRow>> (*)(const QDir &, const Scale &);
-    const std::initializer_list<std::pair<const char *, Measure>> measures = {
-        {"P1", measureSaves},           {"P2", measureDrains},          {"P3", measureFirstRows},
-        {"P4", measureLeases},          {"P5", measureResponsiveness},  {"P6", measureServer},
-        {"P7", measureServerProcesses}, {"P8", measureSpace},           {"P9", measureIdle},
-        {"P10", measurePulls},          {"L1", measureClientLatencies}, {"L2", measureServerLatencies}};
-    for (const auto &[name, measure] : measures) {
+    QList<ReportRow> rows;
+    using Benchmark = Result<QList<ReportRow>> (*)(const QDir &, const Scale &);
+    const std::initializer_list<std::pair<const char *, Benchmark>> benchmarks = {
+        {"P1", measureSaves},
+        {"P2", measurePush},
+        {"P3", measureStartup},
+        {"P4", measureLeases},
+        {"P5", measureResponsiveness},
+        {"P6", measureServer},
+        {"P7", measureServerScaling},
+        {"P8", measureDiskUsage},
+        {"P9", measureIdle},
+        {"P10", measurePull},
+        {"L1", measureClientLatencies},
+        {"L2", measureServerLatencies}};
+    for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;
-        const auto measured = measure(QDir(temporary.path()), scale);
+        const auto measured = benchmark(QDir(temporary.path()), scale);
         if (!measured)
             return fail(measured.error().detail);
         rows += *measured;
@@ -60,21 +68,21 @@ int measureAll(const QString &parent, const Scale &scale, const QString &only, b
     return EXIT_SUCCESS;
 }
 
-int drain(const DataFolder &folder, qint64 most, const QString &server, const QString &username)
+int runDrain(const ProfilePaths &folder, qint64 maxOperations, const QString &server, const QString &username)
 {
     const QString password = QTextStream(stdin).readLine();
-    Drain drain(folder, most);
-    QObject::connect(&drain, &Drain::finished, &drain,
-                     [](const Result<QByteArray> &line) { QCoreApplication::exit(finish(line)); });
-    drain.start(server, username, password);
+    SyncRunner runner(folder, maxOperations);
+    QObject::connect(&runner, &SyncRunner::finished, &runner,
+                     [](const Result<QByteArray> &line) { QCoreApplication::exit(printResult(line)); });
+    runner.start(server, username, password);
     return QCoreApplication::exec();
 }
 
 } // namespace
 
-int main(int count, char **arguments)
+int main(int argc, char **argv)
 {
-    const QCoreApplication application(count, arguments);
+    const QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
     QCommandLineParser parser;
     parser.setApplicationDescription(QStringLiteral("Without a measure: the table of all. With "
@@ -85,10 +93,10 @@ int main(int count, char **arguments)
     parser.addPositionalArgument(QStringLiteral("measure"), QStringLiteral("fill, save, first-rows or drain"),
                                  QStringLiteral("[measure]"));
     const auto option = [&parser](const char *name, const char *description, const char *value = "") {
-        const QCommandLineOption made(QString::fromLatin1(name), QString::fromLatin1(description),
-                                      QString::fromLatin1(value));
-        parser.addOption(made);
-        return made;
+        const QCommandLineOption result(QString::fromLatin1(name), QString::fromLatin1(description),
+                                        QString::fromLatin1(value));
+        parser.addOption(result);
+        return result;
     };
     const auto json = option("json", "the table as JSON");
     const auto quick = option("quick", "the table with smaller sizes");
@@ -101,27 +109,27 @@ int main(int count, char **arguments)
         option("username", "whom to sign in; the password is read from standard input", "NAME");
     parser.process(application);
 
-    const QStringList measures = parser.positionalArguments();
-    if (measures.isEmpty())
-        return measureAll(parser.isSet(parent) ? parser.value(parent) : QDir::tempPath(),
-                          parser.isSet(quick) ? Scale::quick() : Scale(), parser.value(only),
-                          parser.isSet(json));
-    const QString measure = measures.first();
-    if (measures.size() > 1 || !parser.isSet(data))
+    const QStringList commands = parser.positionalArguments();
+    if (commands.isEmpty())
+        return runBenchmarks(parser.isSet(parent) ? parser.value(parent) : QDir::tempPath(),
+                             parser.isSet(quick) ? Scale::quick() : Scale(), parser.value(only),
+                             parser.isSet(json));
+    const QString command = commands.first();
+    if (commands.size() > 1 || !parser.isSet(data))
         return fail(QStringLiteral("one measure and --data DIR are needed"));
-    const DataFolder folder(parser.value(data));
-    if (measure == QLatin1String("first-rows"))
-        return finish(firstRows(folder));
-    const qint64 wanted = parser.value(number).toLongLong();
-    if (measure == QLatin1String("drain") && !(parser.isSet(server) && parser.isSet(username)))
+    const ProfilePaths folder(parser.value(data));
+    if (command == QLatin1String("first-rows"))
+        return printResult(runFirstRows(folder));
+    const qint64 count = parser.value(number).toLongLong();
+    if (command == QLatin1String("drain") && !(parser.isSet(server) && parser.isSet(username)))
         return fail(QStringLiteral("drain needs --server URL and --username NAME"));
-    if (measure == QLatin1String("drain"))
-        return drain(folder, wanted, parser.value(server), parser.value(username));
-    if (wanted <= 0)
+    if (command == QLatin1String("drain"))
+        return runDrain(folder, count, parser.value(server), parser.value(username));
+    if (count <= 0)
         return fail(QStringLiteral("--n takes a number of at least 1"));
-    if (measure == QLatin1String("fill"))
-        return finish(fill(folder, wanted));
-    if (measure == QLatin1String("save"))
-        return finish(save(folder, wanted));
-    return fail(QStringLiteral("there is no measure called %1").arg(measure));
+    if (command == QLatin1String("fill"))
+        return printResult(runFill(folder, count));
+    if (command == QLatin1String("save"))
+        return printResult(runSave(folder, count));
+    return fail(QStringLiteral("there is no measure called %1").arg(command));
 }

@@ -13,18 +13,18 @@ namespace daybook {
 
 namespace {
 
-constexpr double goal = 1.5; ///< two thirds of its speed
-constexpr int rounds = 3;
-constexpr int groupSize = 200; ///< as many changes as a page has
-constexpr qint64 placesInAMillisecond = 32768;
-constexpr int patienceMilliseconds = 300'000;
+constexpr double pullGoal = 1.5; ///< two thirds of its speed
+constexpr int pullRounds = 3;
+constexpr int pullPageSize = 200; ///< as many changes as a page has
+constexpr qint64 pullPositionsPerMs = 32768;
+constexpr int pullTimeoutMs = 300'000;
 
 /// What reading all changes leaves in the client's store, written through the SQLite C API.
-Result<double> writeRows(const QString &folder, int entries)
+Result<double> timePullBaseline(const QString &folder, int entries)
 {
-    const QString path = DataFolder(folder).databasePath();
+    const QString path = ProfilePaths(folder).databasePath();
     const auto connection = Connection::open(path);
-    const auto account = connection ? measuredAccount(**connection) : connection.error();
+    const auto account = connection ? benchmarkAccount(**connection) : connection.error();
     if (!account)
         return account.error();
     const auto rows = CApiDatabase::open(
@@ -35,16 +35,16 @@ VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, 1, 0, ''))"});
     if (!rows)
         return rows.error();
     double milliseconds = 0;
-    for (int first = 0; first < entries; first += groupSize) {
-        const QList<SampleCreate> group = sampleCreates(first, groupSize);
+    for (int first = 0; first < entries; first += pullPageSize) {
+        const QList<SampleCreate> batch = sampleCreates(first, pullPageSize);
         QElapsedTimer timer;
         timer.start();
         if (const auto begun = (*rows)->begin(); !begun)
             return begun.error();
-        for (const auto &[operation, fields, response] : group) {
+        for (const auto &[operation, fields, response] : batch) {
             const qint64 recordedAt = toEpochMilliseconds(fields.recordedAt.instant);
             const auto written =
-                (*rows)->run(0, recordedAt * placesInAMillisecond, account->id.key(),
+                (*rows)->run(0, recordedAt * pullPositionsPerMs, account->id.key(),
                              operation.entryId.uuid().toRfc4122(), fields.value.thousandths(), recordedAt,
                              fields.recordedAt.utcOffset.count(), Utf8{fields.category.toUtf8()},
                              Utf8{fields.note.toUtf8()}, Utf8{operation.id.toString().toUtf8()});
@@ -53,13 +53,13 @@ VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, 1, 0, ''))"});
         }
         if (const auto committed = (*rows)->commit(); !committed)
             return committed.error();
-        milliseconds += millisecondsOf(timer);
+        milliseconds += elapsedMs(timer);
     }
     return milliseconds;
 }
 
 /// A client in a process of its own, which signs in on a new computer.
-Result<double> pull(const QString &folder, const ServerProcess &server)
+Result<double> timePull(const QString &folder, const ServerProcess &server)
 {
     QProcess client;
     client.start(QCoreApplication::applicationFilePath(),
@@ -67,7 +67,7 @@ Result<double> pull(const QString &folder, const ServerProcess &server)
                   server.url().toString(), QStringLiteral("--username"), sampleUsername});
     client.write(samplePassword.toUtf8() + '\n');
     client.closeWriteChannel();
-    client.waitForFinished(patienceMilliseconds);
+    client.waitForFinished(pullTimeoutMs);
     const QJsonObject line = QJsonDocument::fromJson(client.readAllStandardOutput()).object();
     const double milliseconds = line.value(QLatin1String("milliseconds")).toDouble();
     return milliseconds > 0
@@ -78,7 +78,7 @@ Result<double> pull(const QString &folder, const ServerProcess &server)
 } // namespace
 
 /// In turns, so that a noisy machine meets both alike.
-Result<QList<TableRow>> measurePulls(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
 {
     const int entries = static_cast<int>(scale.operations.first());
     const QString path = folder.filePath(QStringLiteral("pulled.sqlite"));
@@ -91,20 +91,21 @@ Result<QList<TableRow>> measurePulls(const QDir &folder, const Scale &scale)
         return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
     Durations pulled;
     Durations rows;
-    for (int round = 0; round < rounds; ++round) {
+    for (int round = 0; round < pullRounds; ++round) {
         for (const bool isBaseline : {true, false}) {
-            const QString computer = folder.filePath(QStringLiteral("computer"));
-            const auto taken = isBaseline ? writeRows(computer, entries) : pull(computer, server);
-            if (!taken)
-                return taken.error();
-            (isBaseline ? rows : pulled).add(*taken);
-            QDir(computer).removeRecursively();
+            const QString deviceFolder = folder.filePath(QStringLiteral("computer"));
+            const auto result =
+                isBaseline ? timePullBaseline(deviceFolder, entries) : timePull(deviceFolder, server);
+            if (!result)
+                return result.error();
+            (isBaseline ? rows : pulled).add(*result);
+            QDir(deviceFolder).removeRecursively();
         }
     }
-    return QList<TableRow>{
+    return QList<ReportRow>{
         {QStringLiteral("P10"),
          QStringLiteral("a new computer reads %L1 entries, against their rows by the C API").arg(entries),
-         QStringLiteral("ms"), pulled.median(), pulled.percentile(99), rows.median(), goal}};
+         QStringLiteral("ms"), pulled.median(), pulled.percentile(99), rows.median(), pullGoal}};
 }
 
 } // namespace daybook

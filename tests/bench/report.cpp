@@ -12,9 +12,9 @@ namespace daybook {
 
 namespace {
 
-QString number(double value) { return QString::number(value, 'f', 2); }
+QString formatNumber(double value) { return QString::number(value, 'f', 2); }
 
-double rounded(double value) { return number(value).toDouble(); }
+double rounded(double value) { return formatNumber(value).toDouble(); }
 
 /// The most memory this process ever had, in bytes. 0 where the system does not say.
 qint64 peakMemoryBytes()
@@ -28,33 +28,34 @@ qint64 peakMemoryBytes()
     return 0;
 }
 
-QJsonObject toObject(const TableRow &row)
+QJsonObject toObject(const ReportRow &row)
 {
-    return {{QStringLiteral("measure"), row.measure},
-            {QStringLiteral("work"), row.work},
+    return {{QStringLiteral("measure"), row.benchmark},
+            {QStringLiteral("work"), row.description},
             {QStringLiteral("unit"), row.unit},
             {QStringLiteral("median"), rounded(row.median)},
             {QStringLiteral("p99"), rounded(row.p99)},
             {QStringLiteral("baseline"), rounded(row.baseline)},
             {QStringLiteral("ratio"), rounded(row.ratio())},
             {QStringLiteral("goal"), row.goal},
-            {QStringLiteral("met"), row.met()}};
+            {QStringLiteral("met"), row.meetsGoal()}};
 }
 
 } // namespace
 
-QString toTable(const QList<TableRow> &rows)
+QString toTable(const QList<ReportRow> &rows)
 {
     constexpr int columns = 8;
     using Line = std::array<QString, columns>;
     QList<Line> lines{{QStringLiteral("#"), QStringLiteral("work"), QStringLiteral("median"),
                        QStringLiteral("p99"), QStringLiteral("baseline"), QStringLiteral("ratio"),
                        QStringLiteral("goal"), QString()}};
-    for (const TableRow &row : rows) {
+    for (const ReportRow &row : rows) {
         const QString unit = QLatin1Char(' ') + row.unit;
-        lines.append({row.measure, row.work, number(row.median) + unit, number(row.p99) + unit,
-                      number(row.baseline) + unit, number(row.ratio()), number(row.goal),
-                      row.met() ? QStringLiteral("met") : QStringLiteral("missed")});
+        lines.append({row.benchmark, row.description, formatNumber(row.median) + unit,
+                      formatNumber(row.p99) + unit, formatNumber(row.baseline) + unit,
+                      formatNumber(row.ratio()), formatNumber(row.goal),
+                      row.meetsGoal() ? QStringLiteral("met") : QStringLiteral("missed")});
     }
     std::array<qsizetype, columns> widths{};
     for (const Line &line : lines)
@@ -65,8 +66,8 @@ QString toTable(const QList<TableRow> &rows)
         QString joined;
         for (size_t column = 0; column < line.size(); ++column) {
             const auto width = static_cast<int>(widths.at(column));
-            const bool words = column < 2 || column + 1 == line.size();
-            joined += words ? line.at(column).leftJustified(width) : line.at(column).rightJustified(width);
+            const bool isText = column < 2 || column + 1 == line.size();
+            joined += isText ? line.at(column).leftJustified(width) : line.at(column).rightJustified(width);
             joined += QLatin1String("  ");
         }
         text += joined.trimmed() + QLatin1Char('\n');
@@ -74,10 +75,10 @@ QString toTable(const QList<TableRow> &rows)
     return text;
 }
 
-QByteArray toJson(const QList<TableRow> &rows)
+QByteArray toJson(const QList<ReportRow> &rows)
 {
     QJsonArray array;
-    for (const TableRow &row : rows)
+    for (const ReportRow &row : rows)
         array.append(toObject(row));
     return QJsonDocument(QJsonObject{{QStringLiteral("rows"), array}}).toJson();
 }

@@ -11,7 +11,7 @@ inline const QString samplePassword = QStringLiteral("correct horse battery stap
 /// An entry as people make them, another one for each \p number.
 inline EntryFields sampleFields(int number, Instant now)
 {
-    return {*DecimalValue::fromThousandths(60'000 + number % 20'000), recordedHere(now),
+    return {*Decimal::fromThousandths(60'000 + number % 20'000), withLocalOffset(now),
             QStringLiteral("category %1").arg(number % 12),
             QStringLiteral("measured in the morning, number %1").arg(number)};
 }

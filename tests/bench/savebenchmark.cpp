@@ -13,18 +13,19 @@ namespace daybook {
 namespace {
 
 constexpr double saveGoal = 1.25;
-constexpr double worstSaveMilliseconds = 16; ///< one frame
+constexpr double maxSaveMs = 16; ///< one frame
 
-Result<Account> makeStore(const QString &databasePath)
+Result<Account> createBenchmarkStore(const QString &databasePath)
 {
     const auto connection = Connection::open(databasePath);
-    return connection ? measuredAccount(**connection) : connection.error();
+    return connection ? benchmarkAccount(**connection) : connection.error();
 }
 
-Result<std::unique_ptr<CApiStore>> makeBaseline(const QString &databasePath, CApiStore::Search search)
+Result<std::unique_ptr<CApiStore>> createBaselineStore(const QString &databasePath,
+                                                       CApiStore::SearchIndex searchIndex)
 {
-    const auto account = makeStore(databasePath);
-    return account ? CApiStore::open(databasePath, account->id, search) : account.error();
+    const auto account = createBenchmarkStore(databasePath);
+    return account ? CApiStore::open(databasePath, account->id, searchIndex) : account.error();
 }
 
 Result<void> saveTimed(CApiStore &store, const EntryFields &fields, const Operation &operation,
@@ -33,62 +34,61 @@ Result<void> saveTimed(CApiStore &store, const EntryFields &fields, const Operat
     QElapsedTimer timer;
     timer.start();
     const auto added = store.addEntry(fields, operation);
-    durations.add(millisecondsOf(timer));
+    durations.add(elapsedMs(timer));
     return added;
 }
 
 } // namespace
 
 /// One by one in turns, so that whatever else the disk does meets all alike.
-Result<QList<TableRow>> measureSaves(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
 {
     SystemClock clock;
     SystemRandom random;
     const QString path = folder.filePath(QStringLiteral("saves.sqlite"));
-    const auto account = makeStore(path);
+    const auto account = createBenchmarkStore(path);
     if (!account)
         return account.error();
-    const auto store = AccountStore::open(path, account->id, clock, random);
-    const auto same =
-        makeBaseline(folder.filePath(QStringLiteral("saves-same.sqlite")), CApiStore::Search::Kept);
-    const auto bare =
-        makeBaseline(folder.filePath(QStringLiteral("saves-bare.sqlite")), CApiStore::Search::LeftOut);
-    if (!store || !same || !bare)
-        return !store ? store.error() : !same ? same.error() : bare.error();
+    const auto store = EntryStore::open(path, account->id, clock, random);
+    const auto indexed = createBaselineStore(folder.filePath(QStringLiteral("saves-same.sqlite")),
+                                             CApiStore::SearchIndex::Enabled);
+    const auto unindexed = createBaselineStore(folder.filePath(QStringLiteral("saves-bare.sqlite")),
+                                               CApiStore::SearchIndex::Disabled);
+    if (!store || !indexed || !unindexed)
+        return !store ? store.error() : !indexed ? indexed.error() : unindexed.error();
 
     Durations saves;
-    Durations sameSaves;
-    Durations bareSaves;
+    Durations indexedSaves;
+    Durations unindexedSaves;
     QElapsedTimer timer;
     for (int number = 0; number < scale.saves; ++number) {
         const EntryFields fields = sampleFields(number, clock.now());
         const Operation operation = makeOperation(OperationType::CreateEntry, ClientEntryId::random(random),
                                                   &fields, std::nullopt, std::nullopt, random, clock.now());
-        if (const auto saved = saveTimed(**same, fields, operation, sameSaves); !saved)
+        if (const auto saved = saveTimed(**indexed, fields, operation, indexedSaves); !saved)
             return saved.error();
-        if (const auto saved = saveTimed(**bare, fields, operation, bareSaves); !saved)
+        if (const auto saved = saveTimed(**unindexed, fields, operation, unindexedSaves); !saved)
             return saved.error();
         timer.start();
         if (const auto added = (*store)->addEntry(fields); !added)
             return added.error();
-        saves.add(millisecondsOf(timer));
+        saves.add(elapsedMs(timer));
     }
-    const auto row = [&saves](const char *work, double measured, double baseline, double goal) {
-        return TableRow{QStringLiteral("P1"),
-                        QLatin1StringView(work),
-                        QStringLiteral("ms"),
-                        measured,
-                        saves.percentile(99),
-                        baseline,
-                        goal};
+    const auto row = [&saves](const char *description, double measured, double baseline, double goal) {
+        return ReportRow{QStringLiteral("P1"),
+                         QLatin1StringView(description),
+                         QStringLiteral("ms"),
+                         measured,
+                         saves.percentile(99),
+                         baseline,
+                         goal};
     };
-    return QList<TableRow>{
-        row("save an entry and its operation, against the C API", saves.median(), sameSaves.median(),
+    return QList<ReportRow>{
+        row("save an entry and its operation, against the C API", saves.median(), indexedSaves.median(),
             saveGoal),
-        row("the same, against the C API without a search index", saves.median(), bareSaves.median(),
+        row("the same, against the C API without a search index", saves.median(), unindexedSaves.median(),
             saveGoal),
-        row("the slowest hundredth of saves, against one frame", saves.percentile(99), worstSaveMilliseconds,
-            1),
+        row("the slowest hundredth of saves, against one frame", saves.percentile(99), maxSaveMs, 1),
     };
 }
 

@@ -25,17 +25,17 @@ namespace daybook {
 
 namespace {
 
-constexpr double halfAsFast = 2;
-constexpr double slowestGoal = 10; ///< times the median
-constexpr double memoryGoal = 1.2; ///< flat
+constexpr double throughputGoal = 2;
+constexpr double tailLatencyGoal = 10;   ///< times the median
+constexpr double serverMemoryGoal = 1.2; ///< flat
 constexpr int connections = 64;
-constexpr qsizetype groupSize = 100;
-constexpr int rounds = 3;
-constexpr int peopleAtOnce = connections;
-constexpr double neverSlower = 1;
-const Error notStarted{ErrorKind::Internal, QStringLiteral("the server does not start")};
+constexpr qsizetype serverBatchSize = 100;
+constexpr int serverRounds = 3;
+constexpr int userCount = connections;
+constexpr double processScalingGoal = 1;
+const Error serverStartError{ErrorKind::Internal, QStringLiteral("the server does not start")};
 
-QByteArray message(const QByteArray &path, const QByteArray &headers, const QByteArray &body)
+QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const QByteArray &body)
 {
     return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n" + headers +
            "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
@@ -56,18 +56,18 @@ QList<QByteArray> requestsFor(const QList<SampleCreate> &samples, const QList<QB
 {
     QList<QByteArray> requests;
     for (const SampleCreate &sample : samples)
-        requests.append(message(path::entries,
-                                headers[requests.size() % headers.size()] + header::idempotencyKey + ": " +
-                                    sample.operation.id.toString().toLatin1() + "\r\n",
-                                sample.operation.payload));
+        requests.append(postMessage(path::entries,
+                                    headers[requests.size() % headers.size()] + header::idempotencyKey +
+                                        ": " + sample.operation.id.toString().toLatin1() + "\r\n",
+                                    sample.operation.payload));
     return requests;
 }
 
 /// The headers that say who asks.
 Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUsername)
 {
-    RawClient client(server);
-    client.send(message(path::sessions, {}, encodeSignIn({username, samplePassword, {}})));
+    server::RawClient client(server);
+    client.send(postMessage(path::sessions, {}, encodeSignIn({username, samplePassword, {}})));
     const auto session = decodeSession(client.receive().body);
     if (!session)
         return Error{ErrorKind::Network, QStringLiteral("the server gives no session")};
@@ -76,69 +76,70 @@ Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUs
 }
 
 /// The same sockets and the same replies without anything behind them.
-Result<Load> loadWithoutStorage(const QList<SampleCreate> &samples)
+Result<LoadResult> loadWithoutStorage(const QList<SampleCreate> &samples)
 {
-    ServerReply reply = jsonReply(201, samples.first().response);
+    server::ServerResponse reply = server::jsonResponse(201, samples.first().response);
     reply.headers.emplaceBack("Location", path::entry(samples.first().operation.entryId));
-    reply.headers.emplaceBack("ETag", entityTag(1));
+    reply.headers.emplaceBack("ETag", server::entityTag(1));
     const auto server =
-        HttpServer::listen({}, [reply](const ServerRequest &, const ReplyHandler &done) { done(reply); });
+        server::HttpServer::listen({}, [reply](const server::ServerRequest &,
+                                               const server::ResponseCallback &result) { result(reply); });
     if (!server)
         return server.error();
-    return loadServer({static_cast<quint16>(QUrl((*server)->url()).port())}, connections,
-                      requestsFor(samples, {QByteArray()}));
+    return generateLoad({static_cast<quint16>(QUrl((*server)->url()).port())}, connections,
+                        requestsFor(samples, {QByteArray()}));
 }
 
-Result<double> writeInGroups(ServerRows &rows, const QList<SampleCreate> &samples)
+Result<double> writeInBatches(ServerBaselineWriter &rows, const QList<SampleCreate> &samples)
 {
     QElapsedTimer timer;
     timer.start();
-    for (qsizetype first = 0; first < samples.size(); first += groupSize)
-        if (const auto written = rows.write(samples.mid(first, groupSize)); !written)
+    for (qsizetype first = 0; first < samples.size(); first += serverBatchSize)
+        if (const auto written = rows.write(samples.mid(first, serverBatchSize)); !written)
             return written.error();
-    return millisecondsOf(timer);
+    return elapsedMs(timer);
 }
 
 /// The headers of so many new accounts.
-Result<QList<QByteArray>> signPeopleIn(const ServerProcess &server)
+Result<QList<QByteArray>> signInUsers(const ServerProcess &server)
 {
-    QList<QByteArray> people;
-    while (people.size() < peopleAtOnce) {
-        const QString name = sampleUsername + QString::number(people.size());
+    QList<QByteArray> users;
+    while (users.size() < userCount) {
+        const QString name = sampleUsername + QString::number(users.size());
         server.addAccount(name, samplePassword);
         const auto headers = signIn(server.url(), name);
         if (!headers)
             return headers.error();
-        people.append(*headers);
+        users.append(*headers);
     }
-    return people;
+    return users;
 }
 
 /// By so many processes, which are started for it and have had the first tenth to warm up.
-Result<Load> loadProcesses(const QString &database, int count, const QList<QByteArray> &requests)
+Result<LoadResult> loadProcesses(const QString &database, int count, const QList<QByteArray> &requests)
 {
     std::vector<std::unique_ptr<ServerProcess>> servers;
     QList<quint16> ports;
     for (; count > 0; --count) {
         servers.push_back(std::make_unique<ServerProcess>(database));
         if (!servers.back()->start())
-            return notStarted;
+            return serverStartError;
         ports.append(static_cast<quint16>(servers.back()->url().port()));
     }
-    const qsizetype first = requests.size() / 10;
-    const auto warmedUp = loadServer(ports, connections, requests.first(first));
-    return warmedUp ? loadServer(ports, connections, requests.mid(first)) : warmedUp;
+    const qsizetype warmUpCount = requests.size() / 10;
+    const auto warmedUp = generateLoad(ports, connections, requests.first(warmUpCount));
+    return warmedUp ? generateLoad(ports, connections, requests.mid(warmUpCount)) : warmedUp;
 }
 
 /// All that they have, as a new device reads it.
-qsizetype countEntries(const QUrl &server, const QList<QByteArray> &people)
+qsizetype countEntries(const QUrl &server, const QList<QByteArray> &users)
 {
     qsizetype count = 0;
-    for (const QByteArray &headers : people) {
+    for (const QByteArray &headers : users) {
         ChangePage page;
         do {
-            RawClient client(server);
-            client.send(get("/v1/changes?cursor=" + page.nextCursor.toLatin1(), headers));
+            server::RawClient client(server);
+            client.send(server::get("/v1/changes?cursor=" + page.nextCursor.toLatin1(), headers));
             page = decodeChangePage(client.receive().body).value_or(ChangePage());
             count += static_cast<qsizetype>(page.changes.size());
         } while (page.hasMore);
@@ -146,137 +147,138 @@ qsizetype countEntries(const QUrl &server, const QList<QByteArray> &people)
     return count;
 }
 
-double megabytesOf(qint64 process)
+double residentMegabytes(qint64 process)
 {
     QFile file(QStringLiteral("/proc/%1/statm").arg(process));
     if (!file.open(QIODevice::ReadOnly))
         return 0;
-    constexpr double pagesInAMegabyte = 1e6 / 4096;
-    return file.readAll().split(' ').value(1).toDouble() / pagesInAMegabyte;
+    constexpr double pagesPerMegabyte = 1e6 / 4096;
+    return file.readAll().split(' ').value(1).toDouble() / pagesPerMegabyte;
 }
 
 } // namespace
 
 /// In turns, so that a noisy machine meets all alike.
-Result<QList<TableRow>> measureServer(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
 {
     const QString rowsPath = folder.filePath(QStringLiteral("rows.sqlite"));
     ServerProcess server(folder.filePath(QStringLiteral("load.sqlite")));
     if (!ServerProcess(rowsPath).addAccount(sampleUsername, samplePassword) ||
         !server.addAccount(sampleUsername, samplePassword) || !server.start())
-        return notStarted;
+        return serverStartError;
     const auto headers = signIn(server.url());
-    auto rows = ServerRows::open(rowsPath);
+    auto rows = ServerBaselineWriter::open(rowsPath);
     if (!headers || !rows)
         return headers ? rows.error() : headers.error();
 
     Durations loads;
-    Durations answers;
+    Durations latencies;
     Durations withoutStorage;
-    Durations inGroups;
-    double afterFirst = 0;
-    double after = 0;
-    for (int round = 0; round < rounds; ++round) {
+    Durations baselineWrites;
+    double memoryAfterFirstRound = 0;
+    double memoryAfterLastRound = 0;
+    for (int round = 0; round < serverRounds; ++round) {
         const QList<SampleCreate> samples = makeSamples(scale.requests);
-        const auto load = loadServer({static_cast<quint16>(server.url().port())}, connections,
-                                     requestsFor(samples, {*headers}));
-        const auto bare = loadWithoutStorage(samples);
-        const auto written = writeInGroups(*rows, samples);
-        if (!load || !bare || !written)
-            return !load ? load.error() : !bare ? bare.error() : written.error();
+        const auto load = generateLoad({static_cast<quint16>(server.url().port())}, connections,
+                                       requestsFor(samples, {*headers}));
+        const auto echoLoad = loadWithoutStorage(samples);
+        const auto written = writeInBatches(*rows, samples);
+        if (!load || !echoLoad || !written)
+            return !load ? load.error() : !echoLoad ? echoLoad.error() : written.error();
         loads.add(load->milliseconds);
-        answers = load->requests;
-        withoutStorage.add(bare->milliseconds);
-        inGroups.add(*written);
-        after = megabytesOf(server.processId());
+        latencies = load->requests;
+        withoutStorage.add(echoLoad->milliseconds);
+        baselineWrites.add(*written);
+        memoryAfterLastRound = residentMegabytes(server.processId());
         if (round == 0)
-            afterFirst = after;
+            memoryAfterFirstRound = memoryAfterLastRound;
     }
-    const auto row = [&](const QString &work, const char *unit, const Durations &measured, double value,
-                         double baseline, double goal) {
-        return TableRow{QStringLiteral("P6"),
-                        work,
-                        QLatin1StringView(unit),
-                        value,
-                        measured.percentile(99),
-                        baseline,
-                        goal};
+    const auto row = [&](const QString &description, const char *unit, const Durations &measured,
+                         double value, double baseline, double goal) {
+        return ReportRow{QStringLiteral("P6"),
+                         description,
+                         QLatin1StringView(unit),
+                         value,
+                         measured.percentile(99),
+                         baseline,
+                         goal};
     };
-    const QString work =
+    const QString description =
         QStringLiteral("%L1 operations over %2 connections, against ").arg(scale.requests).arg(connections);
-    return QList<TableRow>{
-        row(work + QStringLiteral("the slower of the next two"), "ms", loads, loads.median(),
-            std::max(withoutStorage.median(), inGroups.median()), halfAsFast),
-        row(work + QStringLiteral("the same sockets without a database"), "ms", loads, loads.median(),
-            withoutStorage.median(), halfAsFast),
-        row(work + QStringLiteral("their rows by the C API"), "ms", loads, loads.median(), inGroups.median(),
-            halfAsFast),
-        row(QStringLiteral("the slowest hundredth of the answers, against their median"), "ms", answers,
-            answers.percentile(99), answers.median(), slowestGoal),
-        TableRow{QStringLiteral("P6"),
-                 QStringLiteral("memory of the server after all, against after a third"),
-                 QStringLiteral("MB"), after, after, afterFirst, memoryGoal},
+    return QList<ReportRow>{
+        row(description + QStringLiteral("the slower of the next two"), "ms", loads, loads.median(),
+            std::max(withoutStorage.median(), baselineWrites.median()), throughputGoal),
+        row(description + QStringLiteral("the same sockets without a database"), "ms", loads, loads.median(),
+            withoutStorage.median(), throughputGoal),
+        row(description + QStringLiteral("their rows by the C API"), "ms", loads, loads.median(),
+            baselineWrites.median(), throughputGoal),
+        row(QStringLiteral("the slowest hundredth of the answers, against their median"), "ms", latencies,
+            latencies.percentile(99), latencies.median(), tailLatencyGoal),
+        ReportRow{QStringLiteral("P6"),
+                  QStringLiteral("memory of the server after all, against after a third"),
+                  QStringLiteral("MB"), memoryAfterLastRound, memoryAfterLastRound, memoryAfterFirstRound,
+                  serverMemoryGoal},
     };
 }
 
 /// Everybody is served by all processes.
-Result<QList<TableRow>> measureServerProcesses(const QDir &, const Scale &scale)
+Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
 {
     PostgresqlServer postgresql({QStringLiteral("fsync=on"), QStringLiteral("full_page_writes=on")});
-    const QString database = postgresql.newDatabase();
+    const QString database = postgresql.createDatabase();
     ServerProcess server(database);
     if (!server.start())
-        return notStarted;
-    const auto people = signPeopleIn(server);
-    if (!people)
-        return people.error();
+        return serverStartError;
+    const auto users = signInUsers(server);
+    if (!users)
+        return users.error();
     server.terminate();
 
     std::map<int, Durations> loads = {{1, {}}, {2, {}}, {4, {}}}; // by the number of processes
-    for (int round = 0; round < rounds; ++round) {
+    for (int round = 0; round < serverRounds; ++round) {
         for (auto &[processes, durations] : loads) {
             const auto load =
-                loadProcesses(database, processes, requestsFor(makeSamples(scale.requests), *people));
+                loadProcesses(database, processes, requestsFor(makeSamples(scale.requests), *users));
             if (!load)
                 return load.error();
             durations.add(load->milliseconds);
         }
     }
     if (!server.start() ||
-        countEntries(server.url(), *people) != qsizetype(loads.size()) * rounds * scale.requests ||
+        countEntries(server.url(), *users) != qsizetype(loads.size()) * serverRounds * scale.requests ||
         server.run({QStringLiteral("check")}) != 0)
         return Error{ErrorKind::Internal, QStringLiteral("something is lost or doubled")};
-    QList<TableRow> rows;
+    QList<ReportRow> rows;
     for (const int processes : {2, 4})
         rows.append({QStringLiteral("P7"),
                      QStringLiteral("%L1 operations to %2 processes over one PostgreSQL, against one process")
                          .arg(scale.requests - scale.requests / 10)
                          .arg(processes),
                      QStringLiteral("ms"), loads[processes].median(), loads[processes].percentile(99),
-                     loads[1].median(), neverSlower});
+                     loads[1].median(), processScalingGoal});
     return rows;
 }
 
-Result<QList<TableRow>> measureServerLatencies(const QDir &, const Scale &)
+Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
 {
     PostgresqlServer postgresql;
-    const QString database = postgresql.newDatabase();
+    const QString database = postgresql.createDatabase();
     ServerProcess server(database);
     ServerProcess other(database);
     if (!server.addAccount(sampleUsername, samplePassword) || !server.start() || !other.start())
-        return notStarted;
+        return serverStartError;
     const auto headers = signIn(server.url());
     if (!headers)
         return headers.error();
     const auto send = [](const ServerProcess &target, const QList<QByteArray> &requests, int parallel = 1) {
-        return loadServer({static_cast<quint16>(target.url().port())}, parallel, requests);
+        return generateLoad({static_cast<quint16>(target.url().port())}, parallel, requests);
     };
 
-    QByteArray longPoll = get("/v1/changes?wait=30", *headers);
+    QByteArray longPoll = server::get("/v1/changes?wait=30", *headers);
     const QList<QByteArray> writes = requestsFor(makeSamples(10), {*headers});
     Durations wakeUps;
     for (const QByteArray &write : writes) {
-        RawClient reader(server.url());
+        server::RawClient reader(server.url());
         reader.send(longPoll);
         reader.waitForInput(300); // lets the server register the long poll
         if (const auto written = send(other, {write}); !written)
@@ -284,24 +286,24 @@ Result<QList<TableRow>> measureServerLatencies(const QDir &, const Scale &)
         QElapsedTimer timer;
         timer.start();
         const auto page = decodeChangePage(reader.receive().body);
-        wakeUps.add(millisecondsOf(timer));
+        wakeUps.add(elapsedMs(timer));
         if (!page)
             return Error{ErrorKind::Network, QStringLiteral("the long poll failed")};
-        longPoll = get("/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), *headers);
+        longPoll = server::get("/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), *headers);
     }
 
-    std::vector<RawClient> waiting;
+    std::vector<server::RawClient> idleClients;
     for (int i = 0; i < connections; ++i)
-        waiting.emplace_back(server.url()).send(longPoll);
+        idleClients.emplace_back(server.url()).send(longPoll);
     if (const auto replayed = send(server, QList<QByteArray>(1000, writes.first()), 16); !replayed)
         return replayed.error();
-    const auto amongPolls = send(server, {get("/v1/changes", *headers)});
+    const auto amongPolls = send(server, {server::get("/v1/changes", *headers)});
     for (int i = 0; i < 100; ++i)
-        waiting.emplace_back(other.url()).send("GET / HT");
-    const auto amongStalled = send(other, QList<QByteArray>(200, get("/livez")));
+        idleClients.emplace_back(other.url()).send("GET / HT");
+    const auto amongStalled = send(other, QList<QByteArray>(200, server::get("/livez")));
     if (!amongPolls || !amongStalled)
         return amongPolls ? amongStalled.error() : amongPolls.error();
-    return QList<TableRow>{
+    return QList<ReportRow>{
         latencyRow("L2", "wake a long poll from another process, mean", wakeUps.total() / wakeUps.count(),
                    200),
         latencyRow("L2", "read after 1,000 replays with 64 long polls", amongPolls->milliseconds, 1000),

@@ -26,17 +26,17 @@ namespace {
 
 constexpr QSize windowSize(1000, 700);
 constexpr Milliseconds keyInterval(150); ///< somebody who types fast
-constexpr Milliseconds lookInterval(50);
-constexpr Milliseconds openingTime(500); ///< the first paint is P3
+constexpr Milliseconds scrollStartDelay(50);
+constexpr Milliseconds startupDelay(500); ///< the first paint is P3
 constexpr int scrollSteps = 4'000;
 constexpr Milliseconds saveInterval(200);
-constexpr int offeredCategories = 200;
+constexpr int maxCategories = 200;
 
 /// One account in the main window, as the app wires them, without its service.
-class Scene final : public QObject
+class WindowFixture final : public QObject
 {
 public:
-    explicit Scene(const QString &dataFolder) : m_folder(dataFolder), m_window(m_clock) {}
+    explicit WindowFixture(const QString &dataFolder) : m_folder(dataFolder), m_window(m_clock) {}
 
     Result<void> showCurrent()
     {
@@ -49,15 +49,15 @@ public:
 
     Result<void> show(const Account &account)
     {
-        CredentialPlace nowhere;
-        auto session = AccountSession::open(m_folder, account, nowhere, m_clock, m_random);
+        CredentialScope credentials;
+        auto session = AccountSession::open(m_folder, account, credentials, m_clock, m_random);
         if (!session)
             return session.error();
         m_session = std::move(*session);
-        connect(m_session.get(), &AccountSession::factsChanged, this,
-                [this] { m_window.setFacts(m_session->facts()); });
+        connect(m_session.get(), &AccountSession::viewStateChanged, this,
+                [this] { m_window.setViewState(m_session->viewState()); });
         m_window.setEntryModel(&model());
-        m_window.setFacts(m_session->facts());
+        m_window.setViewState(m_session->viewState());
         m_window.resize(windowSize);
         m_window.show();
         return {};
@@ -68,7 +68,7 @@ public:
     QTableView &table() { return *m_window.findChild<QTableView *>(); }
 
 private:
-    DataFolder m_folder;
+    ProfilePaths m_folder;
     SystemClock m_clock;
     SystemRandom m_random;
     MainWindow m_window;
@@ -81,11 +81,11 @@ int fail(const Error &error)
     return EXIT_FAILURE;
 }
 
-int finish(const Heartbeat &heart)
+int printResult(const EventLoopMonitor &monitor)
 {
-    const Durations &waits = heart.waits();
-    QTextStream(stdout) << waits.median() << ' ' << waits.percentile(99) << ' ' << waits.percentile(100)
-                        << Qt::endl;
+    const Durations &intervals = monitor.intervals();
+    QTextStream(stdout) << intervals.median() << ' ' << intervals.percentile(99) << ' '
+                        << intervals.percentile(100) << Qt::endl;
     return EXIT_SUCCESS;
 }
 
@@ -93,9 +93,8 @@ int finish(const Heartbeat &heart)
 QStringList typedTexts()
 {
     QStringList texts;
-    for (const char *search :
-         {"measured", "morning number", "category 7", "number 77777", "xylophone", "m"}) {
-        const QString text = QLatin1String(search);
+    for (const char *query : {"measured", "morning number", "category 7", "number 77777", "xylophone", "m"}) {
+        const QString text = QLatin1String(query);
         for (qsizetype length = 1; length <= text.size(); ++length)
             texts.append(text.left(length));
         texts.append(QString());
@@ -103,37 +102,37 @@ QStringList typedTexts()
     return texts;
 }
 
-int search(Scene &scene)
+int runSearch(WindowFixture &fixture)
 {
-    Heartbeat heart;
+    EventLoopMonitor monitor;
     QTimer keys;
     QStringList texts = typedTexts();
-    QObject::connect(&keys, &QTimer::timeout, &scene, [&] {
+    QObject::connect(&keys, &QTimer::timeout, &fixture, [&] {
         if (texts.isEmpty())
             return QApplication::quit();
         EntryFilter filter;
         filter.search = texts.takeFirst();
-        scene.model().setFilter(filter);
+        fixture.model().setFilter(filter);
     });
-    QTimer::singleShot(openingTime, &scene, [&] {
-        heart.start();
+    QTimer::singleShot(startupDelay, &fixture, [&] {
+        monitor.start();
         keys.start(keyInterval);
     });
     QApplication::exec();
-    return finish(heart);
+    return printResult(monitor);
 }
 
 /// From the newest entry to the oldest one, once all of them are counted.
-int scroll(Scene &scene)
+int runScroll(WindowFixture &fixture)
 {
-    Heartbeat heart;
+    EventLoopMonitor monitor;
     QTimer steps;
     int rows = 0;
     int step = 0;
-    QObject::connect(&steps, &QTimer::timeout, &scene, [&] {
-        QScrollBar &bar = *scene.table().verticalScrollBar();
-        const bool grows = std::exchange(rows, scene.model().rowCount()) != scene.model().rowCount();
-        if (step == 0 && grows) {
+    QObject::connect(&steps, &QTimer::timeout, &fixture, [&] {
+        QScrollBar &bar = *fixture.table().verticalScrollBar();
+        const bool isGrowing = std::exchange(rows, fixture.model().rowCount()) != fixture.model().rowCount();
+        if (step == 0 && isGrowing) {
             steps.setInterval(std::chrono::seconds(1));
             return;
         }
@@ -142,80 +141,81 @@ int scroll(Scene &scene)
             return QApplication::quit();
         bar.setValue(static_cast<int>(qint64(bar.maximum()) * step++ / scrollSteps));
     });
-    QTimer::singleShot(openingTime, &scene, [&] {
-        heart.start();
-        steps.start(lookInterval);
+    QTimer::singleShot(startupDelay, &fixture, [&] {
+        monitor.start();
+        steps.start(scrollStartDelay);
     });
     QApplication::exec();
-    return finish(heart);
+    return printResult(monitor);
 }
 
 /// While a file comes in, somebody goes on saving.
-int import(Scene &scene, const QStringList &words)
+int runImport(WindowFixture &fixture, const QStringList &arguments)
 {
-    Heartbeat heart;
-    FileWork files{DataFolder(words.at(2))};
-    AccountStore &store = scene.session().store();
-    QObject::connect(&files, &FileWork::entriesAdded, &scene, [&] {
-        scene.session().nudge();
-        [[maybe_unused]] const auto categories = store.categories(offeredCategories);
+    EventLoopMonitor monitor;
+    ImportExportJob files{ProfilePaths(arguments.at(2))};
+    EntryStore &store = fixture.session().store();
+    QObject::connect(&files, &ImportExportJob::entriesAdded, &fixture, [&] {
+        fixture.session().reload();
+        [[maybe_unused]] const auto categories = store.categories(maxCategories);
     });
-    QObject::connect(&files, &FileWork::imported, &scene, [](const ImportReport &report) {
+    QObject::connect(&files, &ImportExportJob::imported, &fixture, [](const ImportReport &report) {
         QApplication::exit(report.error ? fail(*report.error) : EXIT_SUCCESS);
     });
     QTimer saves;
-    QObject::connect(&saves, &QTimer::timeout, &scene, [&store] {
+    QObject::connect(&saves, &QTimer::timeout, &fixture, [&store] {
         if (const auto saved = store.addEntry({}); !saved)
             QApplication::exit(fail(saved.error()));
     });
-    QTimer::singleShot(openingTime, &scene, [&] {
-        heart.start();
+    QTimer::singleShot(startupDelay, &fixture, [&] {
+        monitor.start();
         saves.start(saveInterval);
-        files.importFile(store.account().id, {words.at(3), {}, true, true});
+        files.importFile(store.account().id, {arguments.at(3), {}, true, true});
     });
-    const int failed = QApplication::exec();
-    return failed != 0 ? failed : finish(heart);
+    const int exitCode = QApplication::exec();
+    return exitCode != 0 ? exitCode : printResult(monitor);
 }
 
-int drain(Scene &scene, const QStringList &words)
+int runDrain(WindowFixture &fixture, const QStringList &arguments)
 {
-    Heartbeat heart;
-    Drain drain{DataFolder(words.at(2))};
-    QObject::connect(&drain, &Drain::signedIn, &scene, [&](const Account &account) {
-        if (const auto shown = scene.show(account); !shown)
+    EventLoopMonitor monitor;
+    SyncRunner runner{ProfilePaths(arguments.at(2))};
+    QObject::connect(&runner, &SyncRunner::signedIn, &fixture, [&](const Account &account) {
+        if (const auto shown = fixture.show(account); !shown)
             QApplication::exit(fail(shown.error()));
-        QObject::connect(&drain, &Drain::entriesChanged, &scene.session(), &AccountSession::entriesChanged);
-        QTimer::singleShot(openingTime, &scene, [&heart] { heart.start(); });
+        QObject::connect(&runner, &SyncRunner::entriesChanged, &fixture.session(),
+                         &AccountSession::entriesChanged);
+        QTimer::singleShot(startupDelay, &fixture, [&monitor] { monitor.start(); });
     });
-    QObject::connect(&drain, &Drain::finished, &scene, [](const Result<QByteArray> &line) {
+    QObject::connect(&runner, &SyncRunner::finished, &fixture, [](const Result<QByteArray> &line) {
         QApplication::exit(line ? EXIT_SUCCESS : fail(line.error()));
     });
-    drain.start(words.at(3), words.at(4), QTextStream(stdin).readLine());
-    const int failed = QApplication::exec();
-    return failed != 0 ? failed : finish(heart);
+    runner.start(arguments.at(3), arguments.at(4), QTextStream(stdin).readLine());
+    const int exitCode = QApplication::exec();
+    return exitCode != 0 ? exitCode : printResult(monitor);
 }
 
 } // namespace
 
-int main(int count, char **arguments)
+int main(int argc, char **argv)
 {
-    const QApplication application(count, arguments);
-    const QStringList words = QApplication::arguments();
-    const QString measure = words.value(1);
-    Scene scene(words.value(2));
-    if (measure == QLatin1String("drain") && words.size() == 5)
-        return drain(scene, words);
-    const bool isImport = measure == QLatin1String("import") && words.size() == 4;
+    const QApplication application(argc, argv);
+    const QStringList arguments = QApplication::arguments();
+    const QString command = arguments.value(1);
+    WindowFixture fixture(arguments.value(2));
+    if (command == QLatin1String("drain") && arguments.size() == 5)
+        return runDrain(fixture, arguments);
+    const bool isImport = command == QLatin1String("import") && arguments.size() == 4;
     if (!isImport &&
-        (words.size() != 3 || (measure != QLatin1String("search") && measure != QLatin1String("scroll"))))
+        (arguments.size() != 3 || (command != QLatin1String("search") && command != QLatin1String("scroll"))))
         return fail(
             {ErrorKind::InvalidArgument,
              QStringLiteral(
                  "usage: daybook-bench-stalls search|scroll FOLDER | import FOLDER FILE | drain FOLDER URL "
                  "USERNAME")});
-    if (const auto shown = scene.showCurrent(); !shown)
+    if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());
     if (isImport)
-        return import(scene, words);
-    return measure == QLatin1String("search") ? search(scene) : scroll(scene);
+        return runImport(fixture, arguments);
+    return command == QLatin1String("search") ? runSearch(fixture) : runScroll(fixture);
 }

@@ -13,10 +13,10 @@ namespace {
 
 constexpr double cliGoal = 10;
 constexpr double windowGoal = 1.5;
-constexpr double growthGoal = 1.2;
+constexpr double startupScalingGoal = 1.2;
 
 /// What the runs of one program took, as whole processes.
-struct Runs
+struct RunMeasurements
 {
     Durations milliseconds;
     Durations megabytes;
@@ -27,113 +27,121 @@ QString programPath(const char *name)
     return QCoreApplication::applicationDirPath() + QLatin1Char('/') + QLatin1StringView(name);
 }
 
-Result<void> runOnce(const QStringList &command, Runs &runs)
+Result<void> runOnce(const QStringList &command, RunMeasurements &runs)
 {
     QProcess launcher;
     launcher.start(programPath("daybook-bench-launch"), command);
-    constexpr int patienceMilliseconds = 60'000;
-    if (!launcher.waitForFinished(patienceMilliseconds) || launcher.exitStatus() != QProcess::NormalExit ||
+    constexpr int timeoutMs = 60'000;
+    if (!launcher.waitForFinished(timeoutMs) || launcher.exitStatus() != QProcess::NormalExit ||
         launcher.exitCode() != 0)
         return Error{ErrorKind::Internal,
                      QStringLiteral("%1 failed: %2")
                          .arg(command.join(QLatin1Char(' ')),
                               QString::fromLocal8Bit(launcher.readAllStandardError().trimmed()))};
-    const QList<QByteArray> words = launcher.readAllStandardOutput().trimmed().split(' ');
-    if (words.size() != 2)
+    const QList<QByteArray> fields = launcher.readAllStandardOutput().trimmed().split(' ');
+    if (fields.size() != 2)
         return Error{ErrorKind::Internal, QStringLiteral("the launcher said nothing")};
-    runs.milliseconds.add(words.at(0).toDouble());
-    runs.megabytes.add(words.at(1).toDouble() / 1e6);
+    runs.milliseconds.add(fields.at(0).toDouble());
+    runs.megabytes.add(fields.at(1).toDouble() / 1e6);
     return {};
 }
 
 /// The programs that are measured, on one store.
-struct Contest
+struct StartupCase
 {
     qint64 entries = 0;
     QString dataFolder;
-    Runs cli;
-    Runs cApi;
-    Runs window;
-    Runs emptyWindow;
+    RunMeasurements cli;
+    RunMeasurements cApi;
+    RunMeasurements window;
+    RunMeasurements emptyWindow;
 };
 
-Result<Contest> makeStore(const QDir &folder, qint64 entries)
+Result<StartupCase> createStartupCase(const QDir &folder, qint64 entries)
 {
-    Contest contest;
-    contest.entries = entries;
-    contest.dataFolder = folder.filePath(QStringLiteral("first-rows-%1").arg(entries));
-    if (const auto filled = fillEntries(DataFolder(contest.dataFolder).databasePath(), entries); !filled)
+    StartupCase startupCase;
+    startupCase.entries = entries;
+    startupCase.dataFolder = folder.filePath(QStringLiteral("first-rows-%1").arg(entries));
+    if (const auto filled = fillEntries(ProfilePaths(startupCase.dataFolder).databasePath(), entries);
+        !filled)
         return filled.error();
-    return contest;
+    return startupCase;
 }
 
-Result<void> runAll(Contest &contest)
+Result<void> runAll(StartupCase &startupCase)
 {
-    const QString file = DataFolder(contest.dataFolder).databasePath();
-    const std::initializer_list<std::pair<QStringList, Runs *>> programs = {
-        {{programPath("daybook-bench-select"), file, QStringLiteral("50")}, &contest.cApi},
+    const QString file = ProfilePaths(startupCase.dataFolder).databasePath();
+    const std::initializer_list<std::pair<QStringList, RunMeasurements *>> programs = {
+        {{programPath("daybook-bench-select"), file, QStringLiteral("50")}, &startupCase.cApi},
         {{programPath("daybook-cli"), QStringLiteral("list"), QStringLiteral("--limit"), QStringLiteral("50"),
-          QStringLiteral("--data"), contest.dataFolder},
-         &contest.cli},
-        {{programPath("daybook-bench-window"), QStringLiteral("empty")}, &contest.emptyWindow},
-        {{programPath("daybook-bench-window"), contest.dataFolder}, &contest.window},
+          QStringLiteral("--data"), startupCase.dataFolder},
+         &startupCase.cli},
+        {{programPath("daybook-bench-window"), QStringLiteral("empty")}, &startupCase.emptyWindow},
+        {{programPath("daybook-bench-window"), startupCase.dataFolder}, &startupCase.window},
     };
     for (const auto &[command, runs] : programs)
-        if (const auto ran = runOnce(command, *runs); !ran)
-            return ran;
+        if (const auto result = runOnce(command, *runs); !result)
+            return result;
     return {};
 }
 
-TableRow row(const QString &work, const char *unit, const Durations &measured, const Durations &baseline,
-             double goal)
+ReportRow startupRow(const QString &description, const char *unit, const Durations &measured,
+                     const Durations &baseline, double goal)
 {
-    return {QStringLiteral("P3"), work, QLatin1StringView(unit), measured.median(), measured.percentile(99),
-            baseline.median(),    goal};
+    return {QStringLiteral("P3"),
+            description,
+            QLatin1StringView(unit),
+            measured.median(),
+            measured.percentile(99),
+            baseline.median(),
+            goal};
 }
 
-QList<TableRow> growth(const Contest &few, const Contest &many)
+QList<ReportRow> scalingRows(const StartupCase &smallest, const StartupCase &largest)
 {
-    const auto grown = [&](const char *what, const char *unit, const Durations &last,
-                           const Durations &first) {
-        const QString work = QStringLiteral("%1, %L2 entries against %L3")
-                                 .arg(QLatin1StringView(what))
-                                 .arg(many.entries)
-                                 .arg(few.entries);
-        return row(work, unit, last, first, growthGoal);
+    const auto scalingRow = [&](const char *label, const char *unit, const Durations &measured,
+                                const Durations &baseline) {
+        const QString description = QStringLiteral("%1, %L2 entries against %L3")
+                                        .arg(QLatin1StringView(label))
+                                        .arg(largest.entries)
+                                        .arg(smallest.entries);
+        return startupRow(description, unit, measured, baseline, startupScalingGoal);
     };
-    return {grown("CLI time", "ms", many.cli.milliseconds, few.cli.milliseconds),
-            grown("CLI peak memory", "MB", many.cli.megabytes, few.cli.megabytes),
-            grown("window time", "ms", many.window.milliseconds, few.window.milliseconds),
-            grown("window peak memory", "MB", many.window.megabytes, few.window.megabytes)};
+    return {scalingRow("CLI time", "ms", largest.cli.milliseconds, smallest.cli.milliseconds),
+            scalingRow("CLI peak memory", "MB", largest.cli.megabytes, smallest.cli.megabytes),
+            scalingRow("window time", "ms", largest.window.milliseconds, smallest.window.milliseconds),
+            scalingRow("window peak memory", "MB", largest.window.megabytes, smallest.window.megabytes)};
 }
 
 } // namespace
 
 /// All sizes in turns, so that growth is not what else the machine did meanwhile.
-Result<QList<TableRow>> measureFirstRows(const QDir &folder, const Scale &scale)
+Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale)
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
-    QList<Contest> contests;
+    QList<StartupCase> cases;
     for (const qint64 entries : scale.entries) {
-        auto made = makeStore(folder, entries);
-        if (!made)
-            return made.error();
-        contests.append(*std::move(made));
+        auto created = createStartupCase(folder, entries);
+        if (!created)
+            return created.error();
+        cases.append(*std::move(created));
     }
-    for (int opening = 0; opening < scale.openings; ++opening)
-        for (Contest &contest : contests)
-            if (const auto ran = runAll(contest); !ran)
-                return ran.error();
+    for (int run = 0; run < scale.startupRuns; ++run)
+        for (StartupCase &startupCase : cases)
+            if (const auto result = runAll(startupCase); !result)
+                return result.error();
 
-    QList<TableRow> rows;
-    for (const Contest &contest : std::as_const(contests)) {
-        QDir(contest.dataFolder).removeRecursively();
-        rows.append({row(QStringLiteral("CLI lists 50 of %L1, against a C program").arg(contest.entries),
-                         "ms", contest.cli.milliseconds, contest.cApi.milliseconds, cliGoal),
-                     row(QStringLiteral("window paints %L1, against an empty one").arg(contest.entries), "ms",
-                         contest.window.milliseconds, contest.emptyWindow.milliseconds, windowGoal)});
+    QList<ReportRow> rows;
+    for (const StartupCase &startupCase : std::as_const(cases)) {
+        QDir(startupCase.dataFolder).removeRecursively();
+        rows.append(
+            {startupRow(QStringLiteral("CLI lists 50 of %L1, against a C program").arg(startupCase.entries),
+                        "ms", startupCase.cli.milliseconds, startupCase.cApi.milliseconds, cliGoal),
+             startupRow(QStringLiteral("window paints %L1, against an empty one").arg(startupCase.entries),
+                        "ms", startupCase.window.milliseconds, startupCase.emptyWindow.milliseconds,
+                        windowGoal)});
     }
-    return rows + growth(contests.first(), contests.last());
+    return rows + scalingRows(cases.first(), cases.last());
 }
 
 } // namespace daybook

@@ -18,30 +18,31 @@ namespace daybook {
 
 namespace {
 
-const QString noServer = QStringLiteral("http://daybook-bench.invalid");
+const QString placeholderServer = QStringLiteral("http://daybook-bench.invalid");
 
-/// Runs \p sql in a transaction of its own for every piece of at most entriesFilledAtOnce numbers: the
+/// Runs \p sql in a transaction of its own for every piece of at most fillBatchSize numbers: the
 /// account, the first number of the piece and the last one are its parameters, then \p more.
 template<typename... More>
-Result<Durations> inPieces(Connection &connection, AccountId account, qint64 count, const QString &sql,
-                           const More &...more)
+Result<Durations> insertInBatches(Connection &connection, AccountId account, qint64 count, const QString &sql,
+                                  const More &...extraValues)
 {
     // Ids are random, so every insert may touch any page: they should all stay in memory.
-    if (const auto set = change(connection, QStringLiteral("PRAGMA cache_size = -524288")); !set)
-        return set.error();
+    if (const auto configured = executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288"));
+        !configured)
+        return configured.error();
     Durations durations;
-    for (qint64 first = 1; first <= count; first += entriesFilledAtOnce) {
-        const qint64 last = std::min(first + entriesFilledAtOnce - 1, count);
+    for (qint64 first = 1; first <= count; first += fillBatchSize) {
+        const qint64 last = std::min(first + fillBatchSize - 1, count);
         QElapsedTimer timer;
         timer.start();
         auto transaction = Transaction::begin(connection);
         if (!transaction)
             return transaction.error();
-        if (const auto done = change(connection, sql, account, first, last, more...); !done)
-            return done.error();
+        if (const auto result = executeUpdate(connection, sql, account, first, last, extraValues...); !result)
+            return result.error();
         if (const auto committed = transaction->commit(); !committed)
             return committed.error();
-        durations.add(millisecondsOf(timer));
+        durations.add(elapsedMs(timer));
     }
     return durations;
 }
@@ -50,13 +51,13 @@ template<typename Fill>
 Result<void> fillStore(const QString &databasePath, const Fill &fill)
 {
     const auto connection = Connection::open(databasePath);
-    const auto account = connection ? measuredAccount(**connection) : connection.error();
+    const auto account = connection ? benchmarkAccount(**connection) : connection.error();
     return account ? fill(**connection, account->id) : account.error();
 }
 
 } // namespace
 
-Result<Account> measuredAccount(Connection &connection)
+Result<Account> benchmarkAccount(Connection &connection)
 {
     const AccountRepository accounts(connection);
     auto current = accounts.current();
@@ -66,24 +67,24 @@ Result<Account> measuredAccount(Connection &connection)
     if (!transaction)
         return transaction.error();
     Account account;
-    account.serverOrigin = noServer;
+    account.serverOrigin = placeholderServer;
     account.serverAccountId = QStringLiteral("daybook-bench");
     account.username = QStringLiteral("bench");
     account.signedIn = true;
-    auto made = AccountRepository(connection).signIn(*transaction, account);
-    if (!made)
-        return made;
+    auto created = AccountRepository(connection).signIn(*transaction, account);
+    if (!created)
+        return created;
     if (const auto committed = transaction->commit(); !committed)
         return committed.error();
-    return made;
+    return created;
 }
 
-bool isWithoutServer(const Account &account) { return account.serverOrigin == noServer; }
+bool hasPlaceholderServer(const Account &account) { return account.serverOrigin == placeholderServer; }
 
 // One entry an hour, ids as random as real ones. In the order of their places, as the search index likes it.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count)
 {
-    return inPieces(connection, account, count, QStringLiteral(R"(
+    return insertInBatches(connection, account, count, QStringLiteral(R"(
 INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
     deleted, server_id, version, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
@@ -107,15 +108,15 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
 {
     const Instant now = SystemClock().now();
     SystemRandom random;
-    EntryRepository entries(connection, account);
+    RecordTable entries(connection, account);
     OperationQueue queue(connection, account);
-    return inTransaction(connection, [&](Transaction &transaction) -> Result<void> {
+    return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
         for (int number = 0; number < count; ++number) {
             const Operation operation = sampleOperation(number, random, now);
             Entry entry;
             entry.id = operation.entryId;
             entry.fields = sampleFields(number, now + std::chrono::seconds(number));
-            entry.sync.state = SyncState::Waiting;
+            entry.sync.state = SyncState::Pending;
             if (const auto added = entries.insert(transaction, entry); !added)
                 return added;
             if (const auto queued = queue.append(transaction, operation); !queued)
@@ -144,30 +145,31 @@ Result<void> fillOperations(Connection &connection, AccountId account, qint64 co
 {
     Operation sample;
     sample.state = state;
-    const SyncState badge = deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
-    const auto entries = inPieces(connection, account, count, QStringLiteral(R"(
+    const SyncState syncState =
+        deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
+    const auto entries = insertInBatches(connection, account, count, QStringLiteral(R"(
 INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
     deleted, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
 numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
 SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
-                                  badge);
+                                         syncState);
     if (!entries)
         return entries.error();
 
     // A wait that was begun now and ends with the day.
     const Instant now = SystemClock().now();
-    const bool waits = state == OperationState::RetryWaiting;
-    const QVariant waitStartedAt = waits ? toColumn(now) : QVariant();
-    const Milliseconds waitLength = waits ? std::chrono::hours(24) : Milliseconds();
+    const bool isBackingOff = state == OperationState::RetryWaiting;
+    const QVariant backoffStartedAt = isBackingOff ? toColumn(now) : QVariant();
+    const Milliseconds backoffLength = isBackingOff ? std::chrono::hours(24) : Milliseconds();
     const QVariant completedAt = isUnfinished(state) ? QVariant() : toColumn(now);
-    const auto operations = inPieces(connection, account, count, QStringLiteral(R"(
+    const auto operations = insertInBatches(connection, account, count, QStringLiteral(R"(
 INSERT INTO offline_operations (operation_id, account_id, local_entity_id, operation_type, payload_version,
     payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at, completed_at)
 WITH given (account, first, last) AS (VALUES (?, ?, ?))
 SELECT randomblob(16), account_id, local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
 FROM given, entries WHERE account_id = account AND recorded_at BETWEEN first AND last AND deleted = 0)"),
-                                     state, waitStartedAt, waitLength, now, completedAt);
+                                            state, backoffStartedAt, backoffLength, now, completedAt);
     return operations ? Result<void>() : operations.error();
 }
 

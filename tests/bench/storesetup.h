@@ -12,12 +12,12 @@ class Connection;
 
 /// The account that single measures work on: the current one, or where nobody is signed in one that belongs
 /// to no server yet, so that what is saved is queued. drain() gives that one its server.
-Result<Account> measuredAccount(Connection &connection);
-bool isWithoutServer(const Account &account);
+Result<Account> benchmarkAccount(Connection &connection);
+bool hasPlaceholderServer(const Account &account);
 
 /// Adds entries that the server already has, without operations; \returns how long each transaction of at
-/// most entriesFilledAtOnce took. Consistent as verify sees it.
-constexpr int entriesFilledAtOnce = 10'000;
+/// most fillBatchSize took. Consistent as verify sees it.
+constexpr int fillBatchSize = 10'000;
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count);
 
 /// A new entry's operation as it is queued; another one for each \p number.

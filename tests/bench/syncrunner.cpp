@@ -13,50 +13,50 @@
 
 namespace daybook {
 
-Drain::Drain(DataFolder folder, qint64 most)
+SyncRunner::SyncRunner(ProfilePaths folder, qint64 maxOperations)
     : m_folder(std::move(folder)),
-      m_most(most),
-      m_signIn(TrustedCertificates())
+      m_maxOperations(maxOperations),
+      m_authClient(TrustedCertificates())
 {
-    connect(&m_signIn, &SignIn::failed, this, [this](const Error &error) { Q_EMIT finished(error); });
-    connect(&m_signIn, &SignIn::signedIn, this, &Drain::send);
+    connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) { Q_EMIT finished(error); });
+    connect(&m_authClient, &AuthClient::signedIn, this, &SyncRunner::startSync);
 }
 
-void Drain::start(const QString &server, const QString &username, const QString &password)
+void SyncRunner::start(const QString &server, const QString &username, const QString &password)
 {
-    m_signIn.signIn(server, username, password);
+    m_authClient.signIn(server, username, password);
 }
 
-void Drain::send(const SignIn::Outcome &outcome)
+void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
 {
-    if (const auto taken = takeAccount(outcome.account); !taken) {
-        Q_EMIT finished(taken.error());
+    if (const auto bound = bindAccount(outcome.account); !bound) {
+        Q_EMIT finished(bound.error());
         return;
     }
-    const auto place = std::make_shared<MemoryTokenStore::Place>();
-    place->tokens = outcome.tokens;
+    const auto storage = std::make_shared<MemoryTokenStore::Storage>();
+    storage->tokens = outcome.tokens;
     m_service = std::make_unique<SyncService>(
         SyncService::Configuration{m_folder.databasePath(),
                                    m_account.id,
-                                   [place] { return std::make_unique<MemoryTokenStore>(place); },
+                                   [storage] { return std::make_unique<MemoryTokenStore>(storage); },
                                    {}});
     Q_EMIT signedIn(m_account);
-    connect(m_service.get(), &SyncService::entriesChanged, this, &Drain::entriesChanged);
-    if (m_most > 0)
-        connect(m_service.get(), &SyncService::entriesChanged, this, &Drain::count);
-    connect(m_service.get(), &SyncService::idle, this, &Drain::stop);
+    connect(m_service.get(), &SyncService::entriesChanged, this, &SyncRunner::entriesChanged);
+    if (m_maxOperations > 0)
+        connect(m_service.get(), &SyncService::entriesChanged, this, &SyncRunner::countNotifications);
+    connect(m_service.get(), &SyncService::idle, this, &SyncRunner::stop);
     connect(m_service.get(), &SyncService::storeFailed, this,
             [this](const Error &error) { Q_EMIT finished(error); });
     connect(m_service.get(), &SyncService::stopped, this, [this] {
-        m_milliseconds = millisecondsOf(m_timer);
-        Q_EMIT finished(measured());
+        m_elapsedMs = elapsedMs(m_timer);
+        Q_EMIT finished(resultLine());
     });
     m_startedAt = m_clock.now();
     m_timer.start();
     m_service->start();
 }
 
-Result<void> Drain::takeAccount(const Account &signedIn)
+Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
 {
     const auto connection = Connection::open(m_folder.databasePath());
     if (!connection)
@@ -69,15 +69,15 @@ Result<void> Drain::takeAccount(const Account &signedIn)
     if (!transaction)
         return transaction.error();
     // Nothing of this account was ever sent anywhere, so it may still become that of any server.
-    if (isWithoutServer(*current))
-        if (const auto moved = change(
+    if (hasPlaceholderServer(*current))
+        if (const auto updated = executeUpdate(
                 **connection,
                 QStringLiteral(
                     "UPDATE accounts SET server_origin = ?, server_account_id = ? WHERE account_id = ?"),
-                signedIn.serverOrigin, signedIn.serverAccountId, current->id);
-            !moved)
-            return moved.error();
-    const auto account = accounts.signIn(*transaction, signedIn);
+                remoteAccount.serverOrigin, remoteAccount.serverAccountId, current->id);
+            !updated)
+            return updated.error();
+    const auto account = accounts.signIn(*transaction, remoteAccount);
     if (!account)
         return account.error();
     m_account = *account;
@@ -85,37 +85,37 @@ Result<void> Drain::takeAccount(const Account &signedIn)
 }
 
 /// Each operation is told of twice: when it leaves and when it is answered.
-void Drain::count(const QList<ClientEntryId> &ids)
+void SyncRunner::countNotifications(const QList<ClientEntryId> &ids)
 {
-    m_heard += ids.size();
-    if (m_heard >= 2 * m_most)
+    m_notificationCount += ids.size();
+    if (m_notificationCount >= 2 * m_maxOperations)
         stop();
 }
 
-void Drain::stop() { m_service->stop(); }
+void SyncRunner::stop() { m_service->stop(); }
 
 /// One duration for each operation that was confirmed: that of the attempt which was.
-Result<QByteArray> Drain::measured() const
+Result<QByteArray> SyncRunner::resultLine() const
 {
     const auto connection = Connection::open(m_folder.databasePath());
     if (!connection)
         return connection.error();
-    const auto left = queueSummary(**connection, m_account.id, m_clock.now());
-    if (!left)
-        return left.error();
-    if (m_most == 0 && left->unfinished() > 0)
+    const auto summary = queueSummary(**connection, m_account.id, m_clock.now());
+    if (!summary)
+        return summary.error();
+    if (m_maxOperations == 0 && summary->unfinished() > 0)
         return Error{ErrorKind::Network,
                      QStringLiteral("%1 operations are still not on the server (%2)")
-                         .arg(QString::number(left->unfinished()), m_service->facts().lastErrorDetail)};
+                         .arg(QString::number(summary->unfinished()), m_service->status().lastErrorDetail)};
     const auto attempts = selectAll(**connection, QStringLiteral(R"(SELECT finished_at - started_at
 FROM operation_attempts WHERE account_id = ? AND result = ? AND started_at >= ?)"),
-                                    readNumber, m_account.id, AttemptResult::Confirmed, m_startedAt);
+                                    readNumber, m_account.id, AttemptResult::Acknowledged, m_startedAt);
     if (!attempts)
         return attempts.error();
     Durations durations;
     for (const qint64 milliseconds : *attempts)
         durations.add(static_cast<double>(milliseconds));
-    return toJsonLine(attempts->size(), m_milliseconds, durations);
+    return toJsonLine(attempts->size(), m_elapsedMs, durations);
 }
 
 } // namespace daybook

@@ -15,13 +15,13 @@ namespace daybook {
 
 /// Signs in to a server and sends the queue of a data folder to it, or the beginning of it. What was saved
 /// before there was a server becomes this account's. **Ends:** with finished().
-class Drain final : public QObject
+class SyncRunner final : public QObject
 {
     Q_OBJECT
 
 public:
     /// \p most: stops when about so many operations are confirmed; 0: when all are.
-    explicit Drain(DataFolder folder, qint64 most = 0);
+    explicit SyncRunner(ProfilePaths folder, qint64 maxOperations = 0);
 
     /// \p server is an origin, such as `http://127.0.0.1:8080`.
     void start(const QString &server, const QString &username, const QString &password);
@@ -32,21 +32,21 @@ Q_SIGNALS:
     void finished(const daybook::Result<QByteArray> &line); ///< what to print
 
 private:
-    void send(const SignIn::Outcome &outcome);
-    Result<void> takeAccount(const Account &signedIn);
-    void count(const QList<ClientEntryId> &ids);
+    void startSync(const AuthClient::SignInResult &outcome);
+    Result<void> bindAccount(const Account &remoteAccount);
+    void countNotifications(const QList<ClientEntryId> &ids);
     void stop();
-    Result<QByteArray> measured() const;
+    Result<QByteArray> resultLine() const;
 
-    DataFolder m_folder;
-    qint64 m_most;
-    qint64 m_heard = 0;
+    ProfilePaths m_folder;
+    qint64 m_maxOperations;
+    qint64 m_notificationCount = 0;
     SystemClock m_clock;
-    SignIn m_signIn;
+    AuthClient m_authClient;
     Account m_account;
     Instant m_startedAt;
     QElapsedTimer m_timer;
-    double m_milliseconds = 0;
+    double m_elapsedMs = 0;
     std::unique_ptr<SyncService> m_service;
 };
 

@@ -5,12 +5,12 @@
 
 namespace daybook::tst_durations {
 
-class TestStatistics : public QObject
+class TestDurations : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void percentile_data()
+    void returnsNearestRankPercentile_data()
     {
         QTest::addColumn<QList<double>>("values");
         QTest::addColumn<double>("percent");
@@ -29,7 +29,7 @@ private Q_SLOTS:
         QTest::newRow("most") << hundred << 100.0 << 100.0;
     }
 
-    void percentile()
+    void returnsNearestRankPercentile()
     {
         QFETCH(QList<double>, values);
         QFETCH(double, percent);
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(durations.count(), int(values.size()));
     }
 
-    void total()
+    void sumsDurations()
     {
         Durations durations;
         QCOMPARE(durations.total(), 0.0);
@@ -50,7 +50,7 @@ private Q_SLOTS:
     }
 };
 
-DAYBOOK_TEST(TestStatistics)
+DAYBOOK_TEST(TestDurations)
 
 } // namespace daybook::tst_durations
 

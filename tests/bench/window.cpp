@@ -27,10 +27,10 @@ namespace {
 constexpr QSize windowSize(1000, 700);
 
 /// Ends the process once the widget it watches has been painted; nothing after that is measured.
-class FirstPaint final : public QObject
+class ExitOnFirstPaint final : public QObject
 {
 public:
-    explicit FirstPaint(QWidget *painted) { painted->installEventFilter(this); }
+    explicit ExitOnFirstPaint(QWidget *widget) { widget->installEventFilter(this); }
 
     bool eventFilter(QObject *, QEvent *event) override
     {
@@ -40,22 +40,22 @@ public:
     }
 };
 
-int fail(const QString &why)
+int fail(const QString &message)
 {
-    std::fprintf(stderr, "%s\n", qPrintable(why));
+    std::fprintf(stderr, "%s\n", qPrintable(message));
     return EXIT_FAILURE;
 }
 
 int showEmptyWindow()
 {
     QMainWindow window;
-    const FirstPaint end(&window);
+    const ExitOnFirstPaint exitFilter(&window);
     window.resize(windowSize);
     window.show();
     return QApplication::exec();
 }
 
-int showEntries(const DataFolder &folder)
+int showEntries(const ProfilePaths &folder)
 {
     SystemClock clock;
     SystemRandom random;
@@ -66,7 +66,7 @@ int showEntries(const DataFolder &folder)
     if (!account)
         return fail(account.error().detail);
     connection->reset();
-    const auto store = AccountStore::open(folder.databasePath(), account->id, clock, random);
+    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
     if (!store)
         return fail(store.error().detail);
 
@@ -74,13 +74,13 @@ int showEntries(const DataFolder &folder)
     EntryTableModel model(**store, clock);
     MainWindow window(clock);
     window.setEntryModel(&model);
-    WindowFacts facts;
-    facts.account = *account;
-    window.setFacts(facts);
+    ViewState state;
+    state.account = *account;
+    window.setViewState(state);
     auto *table = window.findChild<QTableView *>();
     if (table == nullptr || model.rowCount() == 0)
         return fail(QStringLiteral("the window has no rows to paint"));
-    const FirstPaint end(table->viewport());
+    const ExitOnFirstPaint exitFilter(table->viewport());
     window.resize(windowSize);
     window.show();
     return QApplication::exec();
@@ -88,11 +88,12 @@ int showEntries(const DataFolder &folder)
 
 } // namespace
 
-int main(int count, char **arguments)
+int main(int argc, char **argv)
 {
-    const QApplication application(count, arguments);
-    const QStringList words = QApplication::arguments();
-    if (words.size() != 2)
+    const QApplication application(argc, argv);
+    const QStringList arguments = QApplication::arguments();
+    if (arguments.size() != 2)
         return fail(QStringLiteral("usage: daybook-bench-window empty | FOLDER"));
-    return words.at(1) == QLatin1String("empty") ? showEmptyWindow() : showEntries(DataFolder(words.at(1)));
+    return arguments.at(1) == QLatin1String("empty") ? showEmptyWindow()
+                                                     : showEntries(ProfilePaths(arguments.at(1)));
 }

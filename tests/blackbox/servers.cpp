@@ -31,7 +31,7 @@ Servers startServers(int count, const QString &database, const QStringList &opti
 }
 
 /// What one end says goes to the other one, also that it has ended.
-void pass(QTcpSocket *from, QTcpSocket *to)
+void forward(QTcpSocket *from, QTcpSocket *to)
 {
     QObject::connect(from, &QTcpSocket::readyRead, to, [from, to] { to->write(from->readAll()); });
     QObject::connect(from, &QTcpSocket::stateChanged, to, [to](QAbstractSocket::SocketState state) {
@@ -43,33 +43,33 @@ void pass(QTcpSocket *from, QTcpSocket *to)
 void connectTo(const QUrl &server, QTcpSocket *client)
 {
     auto *socket = new QTcpSocket(client);
-    pass(client, socket);
-    pass(socket, client);
+    forward(client, socket);
+    forward(socket, client);
     QObject::connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
     socket->connectToHost(server.host(), static_cast<quint16>(server.port()));
 }
 
 } // namespace
 
-int main(int count, char **arguments)
+int main(int argc, char **argv)
 {
-    const QCoreApplication application(count, arguments);
+    const QCoreApplication application(argc, argv);
     const QStringList options = QCoreApplication::arguments().mid(2);
     PostgresqlServer postgresql;
     const Servers servers =
-        startServers(QCoreApplication::arguments().value(1).toInt(), postgresql.newDatabase(),
+        startServers(QCoreApplication::arguments().value(1).toInt(), postgresql.createDatabase(),
                      options + QStringList{QStringLiteral("--registration"), QStringLiteral("open")});
 
-    QTcpServer front;
+    QTcpServer proxy;
     std::size_t next = 0;
-    QObject::connect(&front, &QTcpServer::newConnection, &front, [&] {
-        while (QTcpSocket *client = front.nextPendingConnection())
+    QObject::connect(&proxy, &QTcpServer::newConnection, &proxy, [&] {
+        while (QTcpSocket *client = proxy.nextPendingConnection())
             connectTo(servers[next++ % servers.size()]->url(), client);
     });
-    front.listen(QHostAddress::LocalHost);
+    proxy.listen(QHostAddress::LocalHost);
     const TerminationSignals signals;
     QObject::connect(&signals, &TerminationSignals::received, &application, &QCoreApplication::quit);
-    QTextStream(stdout) << "listening on http://127.0.0.1:" << front.serverPort() << Qt::endl;
+    QTextStream(stdout) << "listening on http://127.0.0.1:" << proxy.serverPort() << Qt::endl;
     QCoreApplication::exec();
 
     int failures = 0;

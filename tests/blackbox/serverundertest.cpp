@@ -3,21 +3,22 @@
 namespace daybook {
 namespace {
 
-constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
+constexpr int serverTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
 
 QString startCommand(const QString &folder)
 {
-    const QString given = qEnvironmentVariable("DAYBOOK_SUBJECT");
-    return given.isEmpty() ? QStringLiteral("exec " DAYBOOK_SERVER_PROGRAM
-                                            " serve --listen 127.0.0.1:0 --registration open"
-                                            " --database sqlite://%1/server.sqlite")
-                                 .arg(folder)
-                           : given;
+    const QString configured = qEnvironmentVariable("DAYBOOK_SUBJECT");
+    return configured.isEmpty() ? QStringLiteral("exec " DAYBOOK_SERVER_PROGRAM
+                                                 " serve --listen 127.0.0.1:0 --registration open"
+                                                 " --database sqlite://%1/server.sqlite")
+                                      .arg(folder)
+                                : configured;
 }
 
 } // namespace
 
-Subject::Subject(const QStringList &options) : m_url(qEnvironmentVariable("DAYBOOK_SUBJECT_URL"))
+ServerUnderTest::ServerUnderTest(const QStringList &options)
+    : m_url(qEnvironmentVariable("DAYBOOK_SUBJECT_URL"))
 {
     if (!m_url.isEmpty() && options.isEmpty())
         return;
@@ -26,27 +27,27 @@ Subject::Subject(const QStringList &options) : m_url(qEnvironmentVariable("DAYBO
     const QString command = startCommand(m_folder.path()) + QLatin1Char(' ') + options.join(QLatin1Char(' '));
     m_process.start(QStringLiteral("sh"), {QStringLiteral("-c"), command});
     const QByteArray ready = "listening on ";
-    while (!m_said.contains(ready) || !m_said.endsWith('\n')) {
-        if (!m_process.waitForReadyRead(patience))
-            qFatal("The server does not start: %s", m_said.constData());
-        m_said += m_process.readAllStandardOutput();
+    while (!m_output.contains(ready) || !m_output.endsWith('\n')) {
+        if (!m_process.waitForReadyRead(serverTimeoutMs))
+            qFatal("The server does not start: %s", m_output.constData());
+        m_output += m_process.readAllStandardOutput();
     }
-    const QByteArray line = m_said.mid(m_said.indexOf(ready) + ready.size());
+    const QByteArray line = m_output.mid(m_output.indexOf(ready) + ready.size());
     m_url = QUrl(QString::fromLatin1(line.left(line.indexOf('\n'))));
 }
 
-QByteArray Subject::end()
+QByteArray ServerUnderTest::stop()
 {
     if (!m_process.isOpen()) // not started here, or ended before
-        return m_said;
+        return m_output;
     m_process.terminate();
-    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(patience))
+    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(serverTimeoutMs))
         qFatal("The server does not end.");
-    m_said += m_process.readAllStandardOutput();
+    m_output += m_process.readAllStandardOutput();
     if (m_process.exitCode() != 0)
-        qFatal("The server ends with %d: %s", m_process.exitCode(), m_said.constData());
+        qFatal("The server ends with %d: %s", m_process.exitCode(), m_output.constData());
     m_process.close();
-    return m_said;
+    return m_output;
 }
 
 } // namespace daybook

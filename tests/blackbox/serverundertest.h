@@ -16,20 +16,20 @@ namespace daybook {
 ///   `daybook-servers` is one: several processes over one PostgreSQL. Such processes share what is durable
 ///   and nothing else: each has its own figures and its own count of an account's requests per minute.
 /// - `DAYBOOK_SUBJECT_URL` is that of one that runs already; only tests that need options start their own.
-class Subject
+class ServerUnderTest
 {
 public:
-    explicit Subject(const QStringList &options = {});
-    ~Subject() { end(); }
+    explicit ServerUnderTest(const QStringList &options = {});
+    ~ServerUnderTest() { stop(); }
 
     QUrl url() const { return m_url; }
     /// As its operator ends it; everything it has said from its start on.
-    QByteArray end();
+    QByteArray stop();
 
 private:
     QTemporaryDir m_folder;
     ChildProcess m_process;
-    QByteArray m_said;
+    QByteArray m_output;
     QUrl m_url;
 };
 

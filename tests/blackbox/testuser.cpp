@@ -6,35 +6,37 @@
 namespace daybook {
 namespace {
 
-QByteArray content(const QByteArray &value)
+QByteArray entryMembers(const QByteArray &value)
 {
-    return json("'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00','category':'','note':'"
-                "caf\303\251',"
-                "'value':") +
+    return singleQuotedJson(
+               "'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00','category':'','note':'"
+               "caf\303\251',"
+               "'value':") +
            value;
 }
 
 } // namespace
 
-QByteArray Request::bytes() const
+QByteArray Request::toBytes() const
 {
-    QByteArray head = method + ' ' + target + " HTTP/1.1\r\nHost: daybook\r\n" + lines;
+    QByteArray head = method + ' ' + target + " HTTP/1.1\r\nHost: daybook\r\n" + extraHeaders;
     if (!key.isEmpty())
         head += "Idempotency-Key: " + key + "\r\n";
     if (!ifMatch.isEmpty())
         head += "If-Match: " + ifMatch + "\r\n";
-    if (!body.isEmpty() && !type.isEmpty())
-        head += "Content-Type: " + type + "\r\n";
+    if (!body.isEmpty() && !contentType.isEmpty())
+        head += "Content-Type: " + contentType + "\r\n";
     if (!body.isEmpty())
         head += "Content-Length: " + QByteArray::number(body.size()) + "\r\n";
     return head + "\r\n" + body;
 }
 
-QByteArray json(const char *text) { return QByteArray(text).replace('\'', '"'); }
+QByteArray singleQuotedJson(const char *text) { return QByteArray(text).replace('\'', '"'); }
 
 Request postEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &value)
 {
-    return {.key = key, .body = json("{'clientEntryId':'") + entry + "\"," + content(value) + '}'};
+    return {.key = key,
+            .body = singleQuotedJson("{'clientEntryId':'") + entry + "\"," + entryMembers(value) + '}'};
 }
 
 Request putEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version,
@@ -44,7 +46,7 @@ Request putEntry(const QByteArray &entry, const QByteArray &key, const QByteArra
             .target = "/v1/entries/" + entry,
             .key = key,
             .ifMatch = '"' + version + '"',
-            .body = '{' + content(value) + '}'};
+            .body = '{' + entryMembers(value) + '}'};
 }
 
 Request deleteEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version)
@@ -56,34 +58,38 @@ Request getEntry(const QByteArray &entry) { return {.method = "GET", .target = "
 
 QByteArray newId() { return QUuid::createUuid().toByteArray(QUuid::WithoutBraces); }
 
-QJsonObject objectIn(const Reply &reply) { return QJsonDocument::fromJson(reply.body).object(); }
-
-Somebody::Somebody(const QUrl &server) : m_server(server)
+QJsonObject jsonBody(const server::RawResponse &reply)
 {
-    const QByteArray account = json("{'username':'") + newId() + json("','password':'unspeakable password'}");
-    ask({.target = "/v1/accounts", .body = account});
-    const Reply reply = ask({.target = "/v1/sessions", .body = account});
-    m_session = objectIn(reply);
+    return QJsonDocument::fromJson(reply.body).object();
+}
+
+TestUser::TestUser(const QUrl &server) : m_server(server)
+{
+    const QByteArray account = singleQuotedJson("{'username':'") + newId() +
+                               singleQuotedJson("','password':'unspeakable password'}");
+    send({.target = "/v1/accounts", .body = account});
+    const server::RawResponse reply = send({.target = "/v1/sessions", .body = account});
+    m_session = jsonBody(reply);
     if (reply.status != 201)
         qFatal("Nobody can sign in: %s", reply.body.constData());
-    m_identity =
+    m_authHeaders =
         "Authorization: Bearer " + m_session[QLatin1StringView("accessToken")].toString().toLatin1() +
         "\r\nDaybook-Account: " +
         m_session[QLatin1StringView("account")][QLatin1StringView("accountId")].toString().toLatin1() +
         "\r\n";
 }
 
-Reply Somebody::ask(const Request &request) const
+server::RawResponse TestUser::send(const Request &request) const
 {
-    RawClient client(m_server);
-    client.send(bytes(request));
+    server::RawClient client(m_server);
+    client.send(serialize(request));
     return client.receive();
 }
 
-QByteArray Somebody::bytes(Request request) const
+QByteArray TestUser::serialize(Request request) const
 {
-    request.lines += m_identity;
-    return request.bytes();
+    request.extraHeaders += m_authHeaders;
+    return request.toBytes();
 }
 
 } // namespace daybook

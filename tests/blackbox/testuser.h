@@ -14,10 +14,10 @@ struct Request
     QByteArray key = {};
     QByteArray ifMatch = {};
     QByteArray body = {};
-    QByteArray type = "application/json";
-    QByteArray lines = {}; ///< of the header, each with its end
+    QByteArray contentType = "application/json";
+    QByteArray extraHeaders = {}; ///< of the header, each with its end
 
-    QByteArray bytes() const;
+    QByteArray toBytes() const;
 };
 
 /// Requests for the entry \p entry; each value is written as it is given.
@@ -28,27 +28,27 @@ Request deleteEntry(const QByteArray &entry, const QByteArray &key, const QByteA
 Request getEntry(const QByteArray &entry);
 
 /// \p text with JSON's marks in place of single quotes.
-QByteArray json(const char *text);
+QByteArray singleQuotedJson(const char *text);
 QByteArray newId();
-QJsonObject objectIn(const Reply &reply);
+QJsonObject jsonBody(const server::RawResponse &reply);
 
 /// Somebody with an account and a session of its own.
-class Somebody
+class TestUser
 {
 public:
-    explicit Somebody(const QUrl &server);
+    explicit TestUser(const QUrl &server);
 
     /// On a connection of its own.
-    Reply ask(const Request &request) const;
+    server::RawResponse send(const Request &request) const;
     /// \p request with who is asking.
-    QByteArray bytes(Request request) const;
-    QByteArray identity() const { return m_identity; }
+    QByteArray serialize(Request request) const;
+    QByteArray authHeaders() const { return m_authHeaders; }
     QJsonObject session() const { return m_session; }
 
 private:
     const QUrl m_server;
     QJsonObject m_session;
-    QByteArray m_identity; // header lines
+    QByteArray m_authHeaders; // header lines
 };
 
 } // namespace daybook

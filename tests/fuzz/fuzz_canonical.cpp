@@ -18,15 +18,15 @@ QByteArray fingerprintOf(const EntryRequest &request)
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray body(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
-    const Decoded<EntryRequest> read = decodeCreateEntry(body);
-    const auto *request = std::get_if<EntryRequest>(&read);
+    const Decoded<EntryRequest> decoded = decodeCreateEntry(body);
+    const auto *request = std::get_if<EntryRequest>(&decoded);
     if (request == nullptr)
         return 0;
-    const Decoded<EntryRequest> again =
+    const Decoded<EntryRequest> roundTrip =
         decodeCreateEntry(encodeCreateEntry(request->clientEntryId, request->fields));
-    if (!std::holds_alternative<EntryRequest>(again) ||
-        fingerprintOf(std::get<EntryRequest>(again)) != fingerprintOf(*request) ||
-        std::get<EntryRequest>(again) != *request)
+    if (!std::holds_alternative<EntryRequest>(roundTrip) ||
+        fingerprintOf(std::get<EntryRequest>(roundTrip)) != fingerprintOf(*request) ||
+        std::get<EntryRequest>(roundTrip) != *request)
         std::abort();
     return 0;
 }

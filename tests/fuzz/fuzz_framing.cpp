@@ -7,42 +7,42 @@ using namespace daybook;
 namespace {
 
 /// The first request of a stream.
-struct Request
+struct ParsedRequest
 {
     std::size_t end = 0; ///< where the next one begins
     std::string body;
 
-    bool operator==(const Request &) const = default;
+    bool operator==(const ParsedRequest &) const = default;
 };
 
 /// Reads as HttpConnection does, with so many more bytes each time.
-class Reader
+class ChunkedReader
 {
 public:
-    Reader(std::string_view sent, std::size_t step) : m_sent(sent), m_step(step)
+    ChunkedReader(std::string_view input, std::size_t chunkSize) : m_input(input), m_chunkSize(chunkSize)
     {
-        m_parser.header_limit(static_cast<std::uint32_t>(m_limits.headerBytes));
-        m_parser.body_limit(m_limits.bodyBytes);
+        m_parser.header_limit(static_cast<std::uint32_t>(m_limits.maxHeaderBytes));
+        m_parser.body_limit(m_limits.maxBodyBytes);
     }
 
     /// Empty: it is refused, or not whole.
-    std::optional<Request> read()
+    std::optional<ParsedRequest> read()
     {
-        HeaderScan scan;
-        while (!scan.complete && !scan.refusal && receive())
-            scan = scanHeader(m_received, m_limits);
+        server::HeaderScan scan;
+        while (!scan.complete && !scan.problem && receive())
+            scan = server::scanHeader(m_received, m_limits);
         boost::beast::error_code error;
-        if (!scan.complete || scan.refusal)
+        if (!scan.complete || scan.problem)
             return std::nullopt;
         std::size_t used = m_parser.put(boost::asio::buffer(m_received), error);
-        if (error || framingRefusal(m_parser.get()))
+        if (error || server::checkFraming(m_parser.get()))
             return std::nullopt;
         do {
             if (!m_parser.is_done())
-                used += parseBody(m_parser, m_received.substr(used), error);
+                used += server::parseBody(m_parser, m_received.substr(used), error);
         } while (!error && !m_parser.is_done() && receive());
         return error || !m_parser.is_done() ? std::nullopt
-                                            : std::optional(Request{used, m_parser.get().body()});
+                                            : std::optional(ParsedRequest{used, m_parser.get().body()});
     }
 
 private:
@@ -50,15 +50,15 @@ private:
     bool receive()
     {
         const std::size_t before = m_received.size();
-        m_received = m_sent.substr(0, before + m_step);
+        m_received = m_input.substr(0, before + m_chunkSize);
         return m_received.size() > before;
     }
 
-    const HttpLimits m_limits;
-    const std::string_view m_sent;
-    const std::size_t m_step;
+    const server::HttpLimits m_limits;
+    const std::string_view m_input;
+    const std::size_t m_chunkSize;
     std::string_view m_received;
-    BodyParser m_parser;
+    server::BodyParser m_parser;
 };
 
 } // namespace
@@ -68,8 +68,8 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
 {
     if (size < 2)
         return 0;
-    const std::string_view sent(reinterpret_cast<const char *>(data) + 1, size - 1);
-    if (Reader(sent, sent.size()).read() != Reader(sent, 1 + data[0]).read())
+    const std::string_view input(reinterpret_cast<const char *>(data) + 1, size - 1);
+    if (ChunkedReader(input, input.size()).read() != ChunkedReader(input, 1 + data[0]).read())
         std::abort();
     return 0;
 }

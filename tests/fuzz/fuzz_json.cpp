@@ -9,15 +9,16 @@ using namespace daybook;
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray text(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
-    const Decoded<JsonValue> read = readJson(text);
-    if (const auto *problem = std::get_if<Problem>(&read)) {
+    const Decoded<JsonValue> decoded = readJson(text);
+    if (const auto *problem = std::get_if<Problem>(&decoded)) {
         if (problem->status() != 400 && problem->status() != 422)
             std::abort();
         return 0;
     }
-    const QByteArray written = jsonText(std::get<JsonValue>(read));
-    const Decoded<JsonValue> again = readJson(written);
-    if (!std::holds_alternative<JsonValue>(again) || jsonText(std::get<JsonValue>(again)) != written)
+    const QByteArray written = serializeJson(std::get<JsonValue>(decoded));
+    const Decoded<JsonValue> roundTrip = readJson(written);
+    if (!std::holds_alternative<JsonValue>(roundTrip) ||
+        serializeJson(std::get<JsonValue>(roundTrip)) != written)
         std::abort();
     return 0;
 }

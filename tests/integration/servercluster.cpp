@@ -3,11 +3,12 @@
 namespace daybook {
 namespace {
 
-const QStringList openToAll = {QStringLiteral("--registration"), QStringLiteral("open")};
+const QStringList openRegistration = {QStringLiteral("--registration"), QStringLiteral("open")};
 
 }
 
-TwoServers::TwoServers() : processes{ServerProcess(database, openToAll), ServerProcess(database, openToAll)}
+ServerCluster::ServerCluster()
+    : processes{ServerProcess(database, openRegistration), ServerProcess(database, openRegistration)}
 {
     for (std::size_t i = 0; i < processes.size(); ++i) {
         processes[i].setErrorFile(m_folder.filePath(QStringLiteral("log%1").arg(i)));
@@ -17,25 +18,26 @@ TwoServers::TwoServers() : processes{ServerProcess(database, openToAll), ServerP
     }
 }
 
-Reply TwoServers::ask(int turn, const Somebody &person, const Request &request) const
+server::RawResponse ServerCluster::send(int index, const TestUser &user, const Request &request) const
 {
-    RawClient client(url(turn), patience);
-    client.send(person.bytes(request));
+    server::RawClient client(url(index), timeoutMs);
+    client.send(user.serialize(request));
     return client.receive();
 }
 
-ChangePage TwoServers::changes(int turn, const Somebody &person, const QString &query) const
+ChangePage ServerCluster::changes(int index, const TestUser &user, const QString &query) const
 {
-    const Reply reply = ask(turn, person, {.method = "GET", .target = "/v1/changes?" + query.toLatin1()});
+    const server::RawResponse reply =
+        send(index, user, {.method = "GET", .target = "/v1/changes?" + query.toLatin1()});
     return decodeChangePage(reply.body).value_or(ChangePage());
 }
 
-TwoServers::Entries TwoServers::entriesOf(const Somebody &person) const
+ServerCluster::Entries ServerCluster::fetchEntries(const TestUser &user) const
 {
     Entries entries;
     ChangePage page;
     do {
-        page = changes(0, person, QStringLiteral("cursor=") + page.nextCursor);
+        page = changes(0, user, QStringLiteral("cursor=") + page.nextCursor);
         for (const RemoteChange &change : page.changes)
             entries.insert(change.entry.clientEntryId.toString(),
                            {change.entry.version, change.entry.fields.value.thousandths()});

@@ -12,27 +12,27 @@
 namespace daybook {
 
 /// Two processes of the server over one PostgreSQL.
-class TwoServers
+class ServerCluster
 {
 public:
     /// Version and value (in thousandths) of each entry, by its id.
     using Entries = QMap<QString, std::pair<qint64, qint64>>;
 
-    TwoServers();
+    ServerCluster();
 
     /// Of the two processes in turn. **Thread:** any.
-    const QUrl &url(int turn) const { return m_urls[static_cast<std::size_t>(turn) % m_urls.size()]; }
+    const QUrl &url(int index) const { return m_urls[static_cast<std::size_t>(index) % m_urls.size()]; }
     /// On a connection of its own, given up after \c patience. **Thread:** any.
-    Reply ask(int turn, const Somebody &person, const Request &request) const;
+    server::RawResponse send(int index, const TestUser &user, const Request &request) const;
     /// `GET /v1/changes?` \p query; empty where there is no answer.
-    ChangePage changes(int turn, const Somebody &person, const QString &query) const;
+    ChangePage changes(int index, const TestUser &user, const QString &query) const;
     /// All that a new device would be told of.
-    Entries entriesOf(const Somebody &person) const;
-    bool isSound() const { return processes[0].run({QStringLiteral("check")}) == 0; }
+    Entries fetchEntries(const TestUser &user) const;
+    bool checkIntegrity() const { return processes[0].run({QStringLiteral("check")}) == 0; }
 
-    int patience = 30'000; ///< milliseconds
+    int timeoutMs = 30'000; ///< milliseconds
     PostgresqlServer postgresql;
-    const QString database = postgresql.newDatabase();
+    const QString database = postgresql.createDatabase();
     std::array<ServerProcess, 2> processes;
 
 private:

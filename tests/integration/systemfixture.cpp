@@ -9,7 +9,7 @@ namespace daybook {
 
 namespace {
 
-constexpr const char *password = "a long password";
+constexpr const char *defaultPassword = "a long password";
 
 QStringList signInCommand(const ServerProcess &server, const QString &username)
 {
@@ -23,55 +23,56 @@ QStringList signInCommand(const ServerProcess &server, const QString &username)
 
 } // namespace
 
-SignedIn::SignedIn()
+SystemFixture::SystemFixture()
 {
     const QString ana = QStringLiteral("ana");
-    m_ready = server.addAccount(ana, QString::fromLatin1(password)) && server.start() &&
-              signIn(ana, password).exitCode == 0;
+    m_ready = server.addAccount(ana, QString::fromLatin1(defaultPassword)) && server.start() &&
+              signIn(ana, defaultPassword).exitCode == 0;
 }
 
-ProgramEnd SignedIn::signIn(const QString &username, const QByteArray &secret) const
+ProcessResult SystemFixture::signIn(const QString &username, const QByteArray &userPassword) const
 {
-    return here.cli(signInCommand(server, username), secret + '\n');
+    return client.runCli(signInCommand(server, username), userPassword + '\n');
 }
 
-bool SignedIn::signInOn(const Installation &other) const
+bool SystemFixture::signInOn(const Installation &device) const
 {
-    return other.cli(signInCommand(server, QStringLiteral("ana")), QByteArray(password) + '\n').exitCode == 0;
+    return device.runCli(signInCommand(server, QStringLiteral("ana")), QByteArray(defaultPassword) + '\n')
+               .exitCode == 0;
 }
 
-ProgramEnd SignedIn::add(const QString &value, const QStringList &options) const
+ProcessResult SystemFixture::add(const QString &value, const QStringList &options) const
 {
-    return here.cli(QStringList{QStringLiteral("add"), value, QStringLiteral("--json")} + options);
+    return client.runCli(QStringList{QStringLiteral("add"), value, QStringLiteral("--json")} + options);
 }
 
-QString SignedIn::addedId(const QString &value) const
+QString SystemFixture::addEntry(const QString &value) const
 {
     return add(value).json().value(QLatin1String("clientEntryId")).toString();
 }
 
-ProgramEnd SignedIn::sync(const QStringList &options) const
+ProcessResult SystemFixture::sync(const QStringList &options) const
 {
-    return here.cli(QStringList{QStringLiteral("sync")} + options);
+    return client.runCli(QStringList{QStringLiteral("sync")} + options);
 }
 
-QString SignedIn::stateOf(const QString &id) const
+QString SystemFixture::syncState(const QString &id) const
 {
-    return here.cli({QStringLiteral("show"), id, QStringLiteral("--json")})
+    return client.runCli({QStringLiteral("show"), id, QStringLiteral("--json")})
         .json()
         .value(QLatin1String("syncState"))
         .toString();
 }
 
-QJsonArray SignedIn::operationsOf(const QString &id) const
+QJsonArray SystemFixture::operations(const QString &id) const
 {
-    return here.cli({QStringLiteral("show"), id, QStringLiteral("--json")})
+    return client.runCli({QStringLiteral("show"), id, QStringLiteral("--json")})
         .json()
         .value(QLatin1String("operations"))
         .toArray();
 }
 
-QHash<QString, SignedIn::ServerEntry> SignedIn::serverEntries(const QString &username) const
+QHash<QString, SystemFixture::ServerEntry> SystemFixture::serverEntries(const QString &username) const
 {
     QHash<QString, ServerEntry> entries;
     const QString name = QUuid::createUuid().toString();

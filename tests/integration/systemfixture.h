@@ -11,24 +11,24 @@ namespace daybook {
 
 /// A real server with the account `ana`, and an installation that is signed in to it: where most
 /// conversations start.
-class SignedIn
+class SystemFixture
 {
 public:
-    SignedIn();
+    SystemFixture();
 
-    bool ready() const { return m_ready; }
+    bool isReady() const { return m_ready; }
     QString path(const QString &name) const { return m_folder.filePath(name); }
 
-    ProgramEnd add(const QString &value, const QStringList &options = {}) const;
+    ProcessResult add(const QString &value, const QStringList &options = {}) const;
     /// The id of a fresh entry.
-    QString addedId(const QString &value) const;
-    ProgramEnd sync(const QStringList &options = {}) const;
-    QString stateOf(const QString &id) const;
+    QString addEntry(const QString &value) const;
+    ProcessResult sync(const QStringList &options = {}) const;
+    QString syncState(const QString &id) const;
     /// The operations of an entry as `show --json` prints them.
-    QJsonArray operationsOf(const QString &id) const;
-    ProgramEnd signIn(const QString &username, const QByteArray &password) const;
+    QJsonArray operations(const QString &id) const;
+    ProcessResult signIn(const QString &username, const QByteArray &password) const;
     /// The account `ana`, on another computer as well.
-    bool signInOn(const Installation &other) const;
+    bool signInOn(const Installation &device) const;
 
     /// Rows of the server's database, read with a connection of its own: `value`, `version` and `deleted` of
     /// each entry of the account, by clientEntryId.
@@ -47,18 +47,18 @@ private:
     bool m_ready = false;
 
 public:
-    Installation here{m_folder.filePath(QStringLiteral("client"))};
+    Installation client{m_folder.filePath(QStringLiteral("client"))};
     ServerProcess server{m_folder.filePath(QStringLiteral("server.sqlite"))};
 };
 
 /// Of the operation with that index among operationsOf().
-inline QJsonArray attemptsOf(const QJsonArray &operations, int index)
+inline QJsonArray operationAttempts(const QJsonArray &operations, int index)
 {
     return operations.at(index).toObject().value(QLatin1String("attempts")).toArray();
 }
 
 /// Of an object in JSON.
-inline QString field(const QJsonValue &object, const char *name)
+inline QString stringField(const QJsonValue &object, const char *name)
 {
     return object.toObject().value(QLatin1String(name)).toString();
 }

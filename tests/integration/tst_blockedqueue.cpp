@@ -12,11 +12,11 @@ class TestBlockedQueue : public QObject
 private Q_SLOTS:
     void editBehindRejectedOperationNeedsAttention()
     {
-        const SignedIn client;
-        QVERIFY(client.ready());
-        const QString id = client.addedId(u"1"_s);
+        const SystemFixture client;
+        QVERIFY(client.isReady());
+        const QString id = client.addEntry(u"1"_s);
         QCOMPARE(client.sync({u"--fault"_s, u"lose-request"_s}).exitCode, 3);
-        QCOMPARE(client.here.cli({u"edit"_s, id, u"--value"_s, u"2"_s}).exitCode, 0);
+        QCOMPARE(client.client.runCli({u"edit"_s, id, u"--value"_s, u"2"_s}).exitCode, 0);
         QCOMPARE(client.sync({u"--fault"_s, u"status=422"_s}).exitCode, 4);
 
         QCOMPARE(client.add(u"3"_s).exitCode, 0);

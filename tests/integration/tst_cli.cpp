@@ -19,28 +19,29 @@ class TestCli : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void refusesBadInput_data();
-    void refusesBadInput();
-    void recordsEditsAndDeletes();
-    void keepsValuesExactly_data();
-    void keepsValuesExactly();
-    void takesNegativeValuesAnywhere();
-    void knowsAFolderByEachOfItsNames();
-    void filtersTheList();
-    void saysWhyAFolderCannotBeUsed();
-    void aLimitOnFilesIsAFullDisk();
-    void refusesADamagedStore();
-    void countsWhatVerifyFinds();
-    void knowsEveryFault();
+    void rejectsInvalidInput_data();
+    void rejectsInvalidInput();
+    void addsEditsAndDeletes();
+    void preservesValuePrecision_data();
+    void preservesValuePrecision();
+    void acceptsNegativeValuesInAnyPosition();
+    void canonicalizesDataFolderPath();
+    void filtersList();
+    void reportsUnusableDataFolder();
+    void reportsFileSizeLimitAsDiskFull();
+    void recoversCorruptDatabase();
+    void verifyCountsViolations();
+    void acceptsAndDocumentsAllFaults();
 };
 
-void TestCli::refusesBadInput_data()
+void TestCli::rejectsInvalidInput_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<int>("exitCode");
-    QTest::addColumn<QByteArray>("word"); // what the sentence must name
-    const auto row = [](const char *label, const QStringList &arguments, int exitCode, const char *word) {
-        QTest::newRow(label) << arguments << exitCode << QByteArray(word);
+    QTest::addColumn<QByteArray>("expectedText"); // what the sentence must name
+    const auto row = [](const char *label, const QStringList &arguments, int exitCode,
+                        const char *expectedText) {
+        QTest::newRow(label) << arguments << exitCode << QByteArray(expectedText);
     };
     const auto words = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char(' ')); };
     row("no command", {}, 2, "command");
@@ -68,8 +69,8 @@ void TestCli::refusesBadInput_data()
     row("no such entry", words("edit 0190a4f2-7f2e-4c3a-9d1e-0123456789ab --value 3"), 1, "entry");
     row("no such entry to delete", words("delete 0190a4f2-7f2e-4c3a-9d1e-0123456789ab"), 1, "entry");
     row("no such entry to show", words("show 0190a4f2-7f2e-4c3a-9d1e-0123456789ab"), 1, "entry");
-    for (const char *decision : {"retry", "discard", "resend"}) {
-        const QString command = QString::fromLatin1(decision);
+    for (const char *commandName : {"retry", "discard", "resend"}) {
+        const QString command = QString::fromLatin1(commandName);
         row(qPrintable(QStringLiteral("no entry id to %1").arg(command)), {command, QStringLiteral("17")}, 2,
             "17");
         row(qPrintable(QStringLiteral("no such entry to %1").arg(command)),
@@ -87,84 +88,85 @@ void TestCli::refusesBadInput_data()
     row("unreachable server", words("sign-in --server http://127.0.0.1:1 --username ana"), 1, "127.0.0.1:1");
 }
 
-void TestCli::refusesBadInput()
+void TestCli::rejectsInvalidInput()
 {
     QFETCH(QStringList, arguments);
     QFETCH(int, exitCode);
-    QFETCH(QByteArray, word);
+    QFETCH(QByteArray, expectedText);
     QTemporaryDir folder;
-    const ProgramEnd end = Installation(folder.path()).cli(arguments, "some password\n");
-    QVERIFY2(end.exitCode == exitCode, end.description());
-    QVERIFY2(end.output.isEmpty(), end.description());
-    QVERIFY2(end.errors.startsWith("daybook-cli: ") && end.errors.count('\n') == 1, end.description());
-    QVERIFY2(end.errors.contains(word), end.description());
+    const ProcessResult result = Installation(folder.path()).runCli(arguments, "some password\n");
+    QVERIFY2(result.exitCode == exitCode, result.description());
+    QVERIFY2(result.output.isEmpty(), result.description());
+    QVERIFY2(result.errorOutput.startsWith("daybook-cli: ") && result.errorOutput.count('\n') == 1,
+             result.description());
+    QVERIFY2(result.errorOutput.contains(expectedText), result.description());
 }
 
-void TestCli::recordsEditsAndDeletes()
+void TestCli::addsEditsAndDeletes()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
-    const ProgramEnd added =
-        here.cli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--category"),
-                  QStringLiteral("Weight (kg)"), QStringLiteral("--at"),
-                  QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
+    const Installation client(folder.path());
+    const ProcessResult added =
+        client.runCli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--category"),
+                       QStringLiteral("Weight (kg)"), QStringLiteral("--at"),
+                       QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
     QVERIFY2(added.exitCode == 0, added.description());
     const QString id = added.json().value(QLatin1String("clientEntryId")).toString();
     QCOMPARE(added.json().value(QLatin1String("syncState")).toString(), QStringLiteral("local_only"));
     QCOMPARE(added.json().value(QLatin1String("recordedAt")).toString(),
              QStringLiteral("2026-01-13T09:10:00+09:00"));
 
-    const ProgramEnd edited = here.cli({QStringLiteral("edit"), id, QStringLiteral("--note"),
-                                        QStringLiteral("after a run"), QStringLiteral("--json")});
+    const ProcessResult edited = client.runCli({QStringLiteral("edit"), id, QStringLiteral("--note"),
+                                                QStringLiteral("after a run"), QStringLiteral("--json")});
     QVERIFY2(edited.exitCode == 0, edited.description());
     QCOMPARE(edited.json().value(QLatin1String("note")).toString(), QStringLiteral("after a run"));
     QCOMPARE(edited.json().value(QLatin1String("value")).toDouble(), -70.25);
     QCOMPARE(edited.json().value(QLatin1String("category")).toString(), QStringLiteral("Weight (kg)"));
 
-    QCOMPARE(here.cli({QStringLiteral("delete"), id}).exitCode, 0);
-    const ProgramEnd listed = here.cli({QStringLiteral("list"), QStringLiteral("--json")});
+    QCOMPARE(client.runCli({QStringLiteral("delete"), id}).exitCode, 0);
+    const ProcessResult listed = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
     QVERIFY(listed.json().value(QLatin1String("entries")).toArray().isEmpty());
-    const ProgramEnd verified = here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void TestCli::keepsValuesExactly_data()
+void TestCli::preservesValuePrecision_data()
 {
-    QTest::addColumn<QString>("typed");
+    QTest::addColumn<QString>("input");
     QTest::addColumn<QByteArray>("printed");
-    for (const auto &[typed, printed] :
+    for (const auto &[input, printed] :
          {std::pair("0.1", "0.1"), std::pair("0.07", "0.07"), std::pair("1.00", "1"), std::pair("-0", "0"),
           std::pair("999999999999.999", "999999999999.999"),
           std::pair("-999999999999.999", "-999999999999.999"),
           std::pair("123456789012.345", "123456789012.345")})
-        QTest::newRow(typed) << QString::fromLatin1(typed) << QByteArray(printed);
+        QTest::newRow(input) << QString::fromLatin1(input) << QByteArray(printed);
 }
 
-void TestCli::keepsValuesExactly()
+void TestCli::preservesValuePrecision()
 {
-    QFETCH(QString, typed);
+    QFETCH(QString, input);
     QFETCH(QByteArray, printed);
     QTemporaryDir folder;
-    const Installation here(folder.path());
-    QCOMPARE(here.cli({QStringLiteral("add"), typed}).exitCode, 0);
-    const ProgramEnd text = here.cli({QStringLiteral("list")});
+    const Installation client(folder.path());
+    QCOMPARE(client.runCli({QStringLiteral("add"), input}).exitCode, 0);
+    const ProcessResult text = client.runCli({QStringLiteral("list")});
     QVERIFY2(text.output.simplified().split(' ').contains(printed), text.description());
-    const ProgramEnd json = here.cli({QStringLiteral("list"), QStringLiteral("--json")});
+    const ProcessResult json = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
     QVERIFY2(json.output.contains("\"value\": " + printed + "\n") ||
                  json.output.contains("\"value\": " + printed + ","),
              json.description());
 }
 
-void TestCli::takesNegativeValuesAnywhere()
+void TestCli::acceptsNegativeValuesInAnyPosition()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
+    const Installation client(folder.path());
     for (const char *line :
          {"add -5", "add -5 --note x", "add --note x -5", "add --json -5", "add --note -7 -5"}) {
-        const ProgramEnd end = here.cli(QString::fromLatin1(line).split(QLatin1Char(' ')));
-        QVERIFY2(end.exitCode == 0, end.description());
+        const ProcessResult result = client.runCli(QString::fromLatin1(line).split(QLatin1Char(' ')));
+        QVERIFY2(result.exitCode == 0, result.description());
     }
-    const QJsonArray entries = here.cli({QStringLiteral("list"), QStringLiteral("--json")})
+    const QJsonArray entries = client.runCli({QStringLiteral("list"), QStringLiteral("--json")})
                                    .json()
                                    .value(QLatin1String("entries"))
                                    .toArray();
@@ -172,34 +174,35 @@ void TestCli::takesNegativeValuesAnywhere()
     for (const QJsonValue &entry : entries)
         QCOMPARE(entry.toObject().value(QLatin1String("value")).toDouble(), -5.0);
     const QString id = entries.first().toObject().value(QLatin1String("clientEntryId")).toString();
-    const ProgramEnd edited =
-        here.cli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("-6.5")});
+    const ProcessResult edited =
+        client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("-6.5")});
     QVERIFY2(edited.exitCode == 0, edited.description());
 }
 
-void TestCli::knowsAFolderByEachOfItsNames()
+void TestCli::canonicalizesDataFolderPath()
 {
     QTemporaryDir folder;
     QVERIFY(QDir().mkpath(folder.filePath(QStringLiteral("real"))));
     QVERIFY(QFile::link(folder.filePath(QStringLiteral("real")), folder.filePath(QStringLiteral("link"))));
-    const DataFolder before(folder.filePath(QStringLiteral("link/new/data")));
-    QCOMPARE(before.path(), DataFolder(folder.filePath(QStringLiteral("real/new/data"))).path());
+    const ProfilePaths before(folder.filePath(QStringLiteral("link/new/data")));
+    QCOMPARE(before.path(), ProfilePaths(folder.filePath(QStringLiteral("real/new/data"))).path());
     QVERIFY(QDir().mkpath(before.path()));
-    QCOMPARE(DataFolder(folder.filePath(QStringLiteral("link/new/../new/data"))).path(), before.path());
+    QCOMPARE(ProfilePaths(folder.filePath(QStringLiteral("link/new/../new/data"))).path(), before.path());
 }
 
-void TestCli::filtersTheList()
+void TestCli::filtersList()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
+    const Installation client(folder.path());
     for (const char *line :
          {"1 --category Weight --note morning", "2 --category Weight --note 100%", "3 --category Water"})
-        QCOMPARE(
-            here.cli(QStringList{QStringLiteral("add")} + QString::fromLatin1(line).split(QLatin1Char(' ')))
-                .exitCode,
-            0);
-    const auto count = [&here](const QStringList &options) {
-        return here.cli(QStringList{QStringLiteral("list"), QStringLiteral("--json")} + options)
+        QCOMPARE(client
+                     .runCli(QStringList{QStringLiteral("add")} +
+                             QString::fromLatin1(line).split(QLatin1Char(' ')))
+                     .exitCode,
+                 0);
+    const auto count = [&client](const QStringList &options) {
+        return client.runCli(QStringList{QStringLiteral("list"), QStringLiteral("--json")} + options)
             .json()
             .value(QLatin1String("entries"))
             .toArray()
@@ -218,73 +221,75 @@ void TestCli::filtersTheList()
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("unsynced")}), 0); // nobody is signed in
 }
 
-void TestCli::saysWhyAFolderCannotBeUsed()
+void TestCli::reportsUnusableDataFolder()
 {
     QTemporaryDir folder;
     QFile blocked(folder.filePath(QStringLiteral("data"))); // a file where the folder has to be
     QVERIFY(blocked.open(QIODevice::WriteOnly));
-    const ProgramEnd end = Installation(folder.path()).cli({QStringLiteral("add"), QStringLiteral("1")});
-    QCOMPARE(end.exitCode, 1);
-    QVERIFY2(end.errors.contains(folder.filePath(QStringLiteral("data")).toUtf8()), end.description());
-    QCOMPARE(end.errors.count('\n'), 1);
+    const ProcessResult result =
+        Installation(folder.path()).runCli({QStringLiteral("add"), QStringLiteral("1")});
+    QCOMPARE(result.exitCode, 1);
+    QVERIFY2(result.errorOutput.contains(folder.filePath(QStringLiteral("data")).toUtf8()),
+             result.description());
+    QCOMPARE(result.errorOutput.count('\n'), 1);
 }
 
-void TestCli::aLimitOnFilesIsAFullDisk()
+void TestCli::reportsFileSizeLimitAsDiskFull()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
-    QCOMPARE(here.cli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
-    ProgramEnd end;
+    const Installation client(folder.path());
+    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
+    ProcessResult result;
     {
         const FullDisk full;
         std::signal(SIGXFSZ, SIG_DFL); // as a shell starts programs
-        end = here.cli({QStringLiteral("add"), QStringLiteral("2")});
+        result = client.runCli({QStringLiteral("add"), QStringLiteral("2")});
     }
-    QVERIFY2(end.exitCode == 1 && end.errors.contains("disk"), end.description());
-    QVERIFY2(here.cli({QStringLiteral("verify")}).output.contains("entries: 1,"), end.description());
+    QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("disk"), result.description());
+    QVERIFY2(client.runCli({QStringLiteral("verify")}).output.contains("entries: 1,"), result.description());
 }
 
-void TestCli::refusesADamagedStore()
+void TestCli::recoversCorruptDatabase()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
-    QCOMPARE(here.cli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
-    const QString path = here.dataFolder() + QStringLiteral("/daybook.sqlite");
+    const Installation client(folder.path());
+    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
+    const QString path = client.dataFolder() + QStringLiteral("/daybook.sqlite");
     const QByteArray garbage(8192, 'x');
     QFile file(path);
     QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
     QCOMPARE(file.write(garbage), garbage.size());
     file.close();
-    const ProgramEnd end = here.cli({QStringLiteral("list")});
-    QCOMPARE(end.exitCode, 6);
-    QCOMPARE(end.errors.count('\n'), 1);
+    const ProcessResult result = client.runCli({QStringLiteral("list")});
+    QCOMPARE(result.exitCode, 6);
+    QCOMPARE(result.errorOutput.count('\n'), 1);
     QVERIFY(file.open(QIODevice::ReadOnly)); // kept as it was
     QCOMPARE(file.readAll(), garbage);
-    const ProgramEnd rescued = here.cli({QStringLiteral("rescue"), QStringLiteral("--json")});
+    const ProcessResult rescued = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});
     QVERIFY2(rescued.exitCode == 0, rescued.description());
     QVERIFY(QFile::exists(rescued.json().value(QStringLiteral("kept")).toString()));
-    QCOMPARE(here.cli({QStringLiteral("verify")}).exitCode, 0);
+    QCOMPARE(client.runCli({QStringLiteral("verify")}).exitCode, 0);
 }
 
-void TestCli::countsWhatVerifyFinds()
+void TestCli::verifyCountsViolations()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
+    const Installation client(folder.path());
     for (const char *value : {"1", "2", "3"})
-        QCOMPARE(here.cli({QStringLiteral("add"), QString::fromLatin1(value)}).exitCode, 0);
+        QCOMPARE(client.runCli({QStringLiteral("add"), QString::fromLatin1(value)}).exitCode, 0);
     const QString connection = QStringLiteral("breaking");
     {
         QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), connection);
-        database.setDatabaseName(here.dataFolder() + QStringLiteral("/daybook.sqlite"));
+        database.setDatabaseName(client.dataFolder() + QStringLiteral("/daybook.sqlite"));
         QVERIFY(database.open());
         QSqlQuery query(database);
         QVERIFY2(query.exec(QStringLiteral("UPDATE entries SET sync_state = 1")),
                  qPrintable(query.lastError().text()));
     }
     QSqlDatabase::removeDatabase(connection);
-    const ProgramEnd text = here.cli({QStringLiteral("verify")});
+    const ProcessResult text = client.runCli({QStringLiteral("verify")});
     QVERIFY2(text.exitCode == 6, text.description());
-    const ProgramEnd json = here.cli({QStringLiteral("verify"), QStringLiteral("--json")});
+    const ProcessResult json = client.runCli({QStringLiteral("verify"), QStringLiteral("--json")});
     QVERIFY2(json.exitCode == 6, json.description());
     const int found = json.json().value(QLatin1String("found")).toInt();
     QVERIFY2(found >= 3, json.description());
@@ -292,19 +297,19 @@ void TestCli::countsWhatVerifyFinds()
     QVERIFY2(text.output.contains("findings: " + QByteArray::number(found) + '\n'), text.description());
 }
 
-void TestCli::knowsEveryFault()
+void TestCli::acceptsAndDocumentsAllFaults()
 {
     QTemporaryDir folder;
-    const Installation here(folder.path());
+    const Installation client(folder.path());
     QStringList sync = {QStringLiteral("sync")};
     for (const char *fault :
          {"lose-request,times=1", "lose-reply,percent=50,seed=3", "cut-reply", "endless-reply", "latency=100",
           "status=401", "status=403", "status=409", "status=412", "status=413", "status=422",
           "status=429,retry-after=1", "status=500", "status=503", "html", "mix,percent=30,seed=7,times=9"})
         sync << QStringLiteral("--fault") << QString::fromLatin1(fault);
-    const ProgramEnd end = here.cli(sync);
-    QVERIFY2(end.exitCode == 5, end.description()); // understood; only nobody is signed in
-    const ProgramEnd help = here.cli({QStringLiteral("--help")});
+    const ProcessResult result = client.runCli(sync);
+    QVERIFY2(result.exitCode == 5, result.description()); // understood; only nobody is signed in
+    const ProcessResult help = client.runCli({QStringLiteral("--help")});
     for (const char *name :
          {"lose-request", "lose-reply", "cut-reply", "endless-reply", "latency=MS",
           "status=CODE[,retry-after=S]", "html", "mix", "412", ",times=N", ",percent=P", ",seed=N"})

@@ -5,31 +5,32 @@ namespace daybook::tst_clifaults {
 
 /// The network lab of the real command line, before the real server: every conversation ends with the store
 /// verified.
-class TestFaults : public QObject
+class TestCliFaults : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
     void cleanup();
-    void aCutReplyIsReplayed();
-    void aStaleVersionIsMergedSilently();
-    void aDeletionOfAStaleVersionIsDecided();
-    void aMixOfFaultsLosesAndDoublesNothing();
-    void hitsAreTold();
-    void aRefusedChangeIsRetried();
-    void aRefusedChangeIsDiscarded();
-    void whatMayHaveArrivedIsAskedForBeforeItIsDiscarded();
-    void aRefusedChangeIsSentAsNew();
-    void figuresAndReportTellNothingOfThePerson();
+    void replaysTruncatedResponse();
+    void mergesStaleUpdate();
+    void staleDeletionConflicts();
+    void mixedFaultsCauseNoLossOrDuplicates();
+    void reportsFaultHits();
+    void retriesRejectedChange();
+    void discardsRejectedChange();
+    void discardRevertsUnacknowledgedChanges();
+    void resendsRejectedChange();
+    void metricsAndReportOmitPersonalData();
 
 private:
-    bool edited(const QString &id, const QString &value) const
+    bool editValue(const QString &id, const QString &value) const
     {
-        return m->here.cli({QStringLiteral("edit"), id, QStringLiteral("--value"), value}).exitCode == 0;
+        return m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), value})
+                   .exitCode == 0;
     }
 
-    std::unique_ptr<SignedIn> m;
+    std::unique_ptr<SystemFixture> m_system;
 };
 
 namespace {
@@ -38,185 +39,188 @@ QStringList fault(const QByteArray &text) { return {QStringLiteral("--fault"), Q
 
 } // namespace
 
-void TestFaults::init()
+void TestCliFaults::init()
 {
-    m = std::make_unique<SignedIn>();
-    QVERIFY(m->ready());
+    m_system = std::make_unique<SystemFixture>();
+    QVERIFY(m_system->isReady());
 }
 
-void TestFaults::cleanup()
+void TestCliFaults::cleanup()
 {
-    const ProgramEnd verified = m->here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
-    m.reset();
+    m_system.reset();
 }
 
-void TestFaults::aCutReplyIsReplayed()
+void TestCliFaults::replaysTruncatedResponse()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync(fault("cut-reply")).exitCode, 3);
-    QCOMPARE(m->stateOf(id), QStringLiteral("awaiting_confirmation"));
-    QCOMPARE(m->serverEntries().size(), 1); // the server acted
-    QCOMPARE(field(attemptsOf(m->operationsOf(id), 0).first(), "result"), QStringLiteral("unexpected"));
-    QCOMPARE(m->sync().exitCode, 0);
-    const QJsonArray attempts = attemptsOf(m->operationsOf(id), 0);
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync(fault("cut-reply")).exitCode, 3);
+    QCOMPARE(m_system->syncState(id), QStringLiteral("awaiting_confirmation"));
+    QCOMPARE(m_system->serverEntries().size(), 1); // the server acted
+    QCOMPARE(stringField(operationAttempts(m_system->operations(id), 0).first(), "result"),
+             QStringLiteral("unexpected"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const QJsonArray attempts = operationAttempts(m_system->operations(id), 0);
     QVERIFY(attempts.last().toObject().value(QLatin1String("replayed")).toBool());
-    QCOMPARE(m->serverEntries().size(), 1);
+    QCOMPARE(m_system->serverEntries().size(), 1);
 }
 
 /// The server keeps its 412 as the answer to that operation, so what the person wants goes out as another.
-void TestFaults::aStaleVersionIsMergedSilently()
+void TestCliFaults::mergesStaleUpdate()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync().exitCode, 0);
-    QVERIFY(edited(id, QStringLiteral("2")));
-    const ProgramEnd end = m->sync(fault("status=412") << QStringLiteral("--json"));
-    QVERIFY2(end.exitCode == 0, end.description());
-    QCOMPARE(end.json().value(QLatin1String("faultHits")).toArray().size(), 1);
-    QCOMPARE(m->stateOf(id), QStringLiteral("synced"));
-    const QHash<QString, SignedIn::ServerEntry> expected = {{id, {2000, 2, false}}};
-    QCOMPARE(m->serverEntries(), expected);
-    const QJsonArray operations = m->operationsOf(id);
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QVERIFY(editValue(id, QStringLiteral("2")));
+    const ProcessResult result = m_system->sync(fault("status=412") << QStringLiteral("--json"));
+    QVERIFY2(result.exitCode == 0, result.description());
+    QCOMPARE(result.json().value(QLatin1String("faultHits")).toArray().size(), 1);
+    QCOMPARE(m_system->syncState(id), QStringLiteral("synced"));
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {2000, 2, false}}};
+    QCOMPARE(m_system->serverEntries(), expected);
+    const QJsonArray operations = m_system->operations(id);
     QCOMPARE(operations.size(), 3);
-    QCOMPARE(field(operations[1], "state"), QStringLiteral("superseded"));
-    QCOMPARE(field(operations[1], "supersededBy"), field(operations[2], "operationId"));
-    const QJsonObject refused = attemptsOf(operations, 1).first().toObject();
-    QCOMPARE(refused.value(QLatin1String("httpStatus")).toInt(), 412);
-    QCOMPARE(field(operations[2], "state"), QStringLiteral("done"));
+    QCOMPARE(stringField(operations[1], "state"), QStringLiteral("superseded"));
+    QCOMPARE(stringField(operations[1], "supersededBy"), stringField(operations[2], "operationId"));
+    const QJsonObject rejectedAttempt = operationAttempts(operations, 1).first().toObject();
+    QCOMPARE(rejectedAttempt.value(QLatin1String("httpStatus")).toInt(), 412);
+    QCOMPARE(stringField(operations[2], "state"), QStringLiteral("done"));
 }
 
-void TestFaults::aDeletionOfAStaleVersionIsDecided()
+void TestCliFaults::staleDeletionConflicts()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync().exitCode, 0);
-    QCOMPARE(m->here.cli({QStringLiteral("delete"), id}).exitCode, 0);
-    QCOMPARE(m->sync(fault("status=412")).exitCode, 4);
-    QCOMPARE(field(m->operationsOf(id)[1], "state"), QStringLiteral("conflict"));
-    const ProgramEnd resent = m->here.cli({QStringLiteral("resend"), id});
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), id}).exitCode, 0);
+    QCOMPARE(m_system->sync(fault("status=412")).exitCode, 4);
+    QCOMPARE(stringField(m_system->operations(id)[1], "state"), QStringLiteral("conflict"));
+    const ProcessResult resent = m_system->client.runCli({QStringLiteral("resend"), id});
     QVERIFY2(resent.exitCode == 0, resent.description());
-    QCOMPARE(m->sync().exitCode, 0);
-    QVERIFY(m->serverEntries().value(id).deleted);
-    QCOMPARE(m->serverEntries().value(id).version, 2);
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QVERIFY(m_system->serverEntries().value(id).deleted);
+    QCOMPARE(m_system->serverEntries().value(id).version, 2);
 }
 
-void TestFaults::aMixOfFaultsLosesAndDoublesNothing()
+void TestCliFaults::mixedFaultsCauseNoLossOrDuplicates()
 {
-    QHash<QString, SignedIn::ServerEntry> expected;
+    QHash<QString, SystemFixture::ServerEntry> expected;
     for (int i = 1; i <= 8; ++i)
-        expected.insert(m->addedId(QString::number(i)), {i * 1000, 1, false});
+        expected.insert(m_system->addEntry(QString::number(i)), {i * 1000, 1, false});
     for (int seed = 1; seed <= 4; ++seed) {
-        const ProgramEnd end = m->sync(fault(QByteArray("mix,seed=").append(QByteArray::number(seed))));
-        QVERIFY2(end.exitCode == 0 || end.exitCode == 3, end.description());
+        const ProcessResult result =
+            m_system->sync(fault(QByteArray("mix,seed=").append(QByteArray::number(seed))));
+        QVERIFY2(result.exitCode == 0 || result.exitCode == 3, result.description());
     }
-    QCOMPARE(m->sync().exitCode, 0);
-    QCOMPARE(m->serverEntries(), expected);
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QCOMPARE(m_system->serverEntries(), expected);
 }
 
-void TestFaults::hitsAreTold()
+void TestCliFaults::reportsFaultHits()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    const ProgramEnd lost = m->sync(fault("lose-reply,times=1") << QStringLiteral("--json"));
-    const QString operation = field(m->operationsOf(id)[0], "operationId");
-    QVERIFY2(lost.errors.contains("fault: lose-reply hit POST /v1/entries, operation " +
-                                  operation.toLatin1() + "\n"),
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    const ProcessResult lost = m_system->sync(fault("lose-reply,times=1") << QStringLiteral("--json"));
+    const QString operation = stringField(m_system->operations(id)[0], "operationId");
+    QVERIFY2(lost.errorOutput.contains("fault: lose-reply hit POST /v1/entries, operation " +
+                                       operation.toLatin1() + "\n"),
              lost.description());
     const QJsonArray hits = lost.json().value(QLatin1String("faultHits")).toArray();
     QCOMPARE(hits.size(), 1);
-    QCOMPARE(field(hits[0], "fault"), QStringLiteral("lose-reply"));
-    QCOMPARE(field(hits[0], "request"), QStringLiteral("POST /v1/entries"));
-    QCOMPARE(field(hits[0], "operationId"), operation);
-    QVERIFY(!field(hits[0], "at").isEmpty());
+    QCOMPARE(stringField(hits[0], "fault"), QStringLiteral("lose-reply"));
+    QCOMPARE(stringField(hits[0], "request"), QStringLiteral("POST /v1/entries"));
+    QCOMPARE(stringField(hits[0], "operationId"), operation);
+    QVERIFY(!stringField(hits[0], "at").isEmpty());
 
-    const ProgramEnd synced = m->sync({QStringLiteral("--json")});
+    const ProcessResult synced = m_system->sync({QStringLiteral("--json")});
     QVERIFY(synced.json().value(QLatin1String("faultHits")).toArray().isEmpty());
     const QJsonValue difference = synced.json().value(QLatin1String("clockDifferenceSeconds"));
     QVERIFY2(difference.isDouble() && qAbs(difference.toDouble()) < 3, synced.description());
 }
 
-void TestFaults::aRefusedChangeIsRetried()
+void TestCliFaults::retriesRejectedChange()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->here.cli({QStringLiteral("retry"), id}).exitCode, 0); // it is due already
-    QCOMPARE(m->sync(fault("status=403")).exitCode, 4);
-    const auto refused = [this](const char *cause) {
-        return m->here
-            .cli({QStringLiteral("list"), QStringLiteral("--show"), QStringLiteral("attention"),
-                  QStringLiteral("--cause"), QString::fromLatin1(cause), QStringLiteral("--json")})
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode, 0); // it is due already
+    QCOMPARE(m_system->sync(fault("status=403")).exitCode, 4);
+    const auto rejectedCount = [this](const char *cause) {
+        return m_system->client
+            .runCli({QStringLiteral("list"), QStringLiteral("--show"), QStringLiteral("attention"),
+                     QStringLiteral("--cause"), QString::fromLatin1(cause), QStringLiteral("--json")})
             .json()
             .value(QLatin1String("entries"))
             .toArray()
             .size();
     };
-    QCOMPARE(refused("FORBIDDEN"), 1);
-    QCOMPARE(refused("VALIDATION_FAILED"), 0);
-    QCOMPARE(m->here.cli({QStringLiteral("retry"), id}).exitCode, 0);
-    QCOMPARE(m->stateOf(id), QStringLiteral("waiting"));
-    QCOMPARE(m->sync().exitCode, 0);
-    QCOMPARE(m->operationsOf(id).size(), 1);
-    QCOMPARE(attemptsOf(m->operationsOf(id), 0).size(), 2);
-    QCOMPARE(m->serverEntries().size(), 1);
+    QCOMPARE(rejectedCount("FORBIDDEN"), 1);
+    QCOMPARE(rejectedCount("VALIDATION_FAILED"), 0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode, 0);
+    QCOMPARE(m_system->syncState(id), QStringLiteral("waiting"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QCOMPARE(m_system->operations(id).size(), 1);
+    QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 2);
+    QCOMPARE(m_system->serverEntries().size(), 1);
 }
 
-void TestFaults::aRefusedChangeIsDiscarded()
+void TestCliFaults::discardsRejectedChange()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync().exitCode, 0);
-    QVERIFY(edited(id, QStringLiteral("2")));
-    QCOMPARE(m->sync(fault("status=422")).exitCode, 4);
-    const ProgramEnd discarded = m->here.cli({QStringLiteral("discard"), id, QStringLiteral("--json")});
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QVERIFY(editValue(id, QStringLiteral("2")));
+    QCOMPARE(m_system->sync(fault("status=422")).exitCode, 4);
+    const ProcessResult discarded =
+        m_system->client.runCli({QStringLiteral("discard"), id, QStringLiteral("--json")});
     QVERIFY2(discarded.exitCode == 0, discarded.description());
     QCOMPARE(discarded.json().value(QLatin1String("value")).toDouble(), 1.0);
-    QCOMPARE(m->stateOf(id), QStringLiteral("synced"));
-    QCOMPARE(m->sync().exitCode, 0);
-    const QHash<QString, SignedIn::ServerEntry> expected = {{id, {1000, 1, false}}};
-    QCOMPARE(m->serverEntries(), expected);
+    QCOMPARE(m_system->syncState(id), QStringLiteral("synced"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};
+    QCOMPARE(m_system->serverEntries(), expected);
 }
 
-void TestFaults::whatMayHaveArrivedIsAskedForBeforeItIsDiscarded()
+void TestCliFaults::discardRevertsUnacknowledgedChanges()
 {
-    const QString synced = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync().exitCode, 0);
-    QVERIFY(edited(synced, QStringLiteral("2")));
-    const QString arrived = m->addedId(QStringLiteral("3"));
-    QCOMPARE(m->sync(fault("lose-reply")).exitCode, 3);
-    const QString lost = m->addedId(QStringLiteral("4"));
-    QCOMPARE(m->sync(fault("lose-request")).exitCode, 3);
+    const QString synced = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QVERIFY(editValue(synced, QStringLiteral("2")));
+    const QString arrived = m_system->addEntry(QStringLiteral("3"));
+    QCOMPARE(m_system->sync(fault("lose-reply")).exitCode, 3);
+    const QString lost = m_system->addEntry(QStringLiteral("4"));
+    QCOMPARE(m_system->sync(fault("lose-request")).exitCode, 3);
     for (const QString &id : {synced, arrived, lost})
-        QCOMPARE(m->here.cli({QStringLiteral("discard"), id}).exitCode, 0);
-    QVERIFY(m->operationsOf(synced).last().toObject().value(QLatin1String("givenUp")).toBool());
-    QCOMPARE(m->sync().exitCode, 0);
-    const QHash<QString, SignedIn::ServerEntry> expected = {{synced, {1000, 3, false}},
-                                                            {arrived, {0, 2, true}}};
-    QCOMPARE(m->serverEntries(), expected);
-    QCOMPARE(m->stateOf(synced), QStringLiteral("synced"));
+        QCOMPARE(m_system->client.runCli({QStringLiteral("discard"), id}).exitCode, 0);
+    QVERIFY(m_system->operations(synced).last().toObject().value(QLatin1String("givenUp")).toBool());
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{synced, {1000, 3, false}},
+                                                                 {arrived, {0, 2, true}}};
+    QCOMPARE(m_system->serverEntries(), expected);
+    QCOMPARE(m_system->syncState(synced), QStringLiteral("synced"));
 }
 
-void TestFaults::aRefusedChangeIsSentAsNew()
+void TestCliFaults::resendsRejectedChange()
 {
-    const QString id = m->addedId(QStringLiteral("1"));
-    QCOMPARE(m->sync(fault("status=409")).exitCode, 4); // the id of the operation is spent, it says
-    QCOMPARE(m->here.cli({QStringLiteral("resend"), id}).exitCode, 0);
-    QCOMPARE(m->sync().exitCode, 0);
-    const QJsonArray operations = m->operationsOf(id);
+    const QString id = m_system->addEntry(QStringLiteral("1"));
+    QCOMPARE(m_system->sync(fault("status=409")).exitCode, 4); // the id of the operation is spent, it says
+    QCOMPARE(m_system->client.runCli({QStringLiteral("resend"), id}).exitCode, 0);
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const QJsonArray operations = m_system->operations(id);
     QCOMPARE(operations.size(), 2);
-    QCOMPARE(field(operations[0], "supersededBy"), field(operations[1], "operationId"));
-    const QHash<QString, SignedIn::ServerEntry> expected = {{id, {1000, 1, false}}};
-    QCOMPARE(m->serverEntries(), expected);
+    QCOMPARE(stringField(operations[0], "supersededBy"), stringField(operations[1], "operationId"));
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};
+    QCOMPARE(m_system->serverEntries(), expected);
 }
 
-void TestFaults::figuresAndReportTellNothingOfThePerson()
+void TestCliFaults::metricsAndReportOmitPersonalData()
 {
-    m->add(QStringLiteral("765432.125"),
-           {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--category"),
-            QStringLiteral("unspeakable-category")});
-    m->sync(fault("lose-reply,times=1")); // which may try again before it ends
-    QCOMPARE(m->sync().exitCode, 0);
-    m->addedId(QStringLiteral("2"));
-    QCOMPARE(m->sync(fault("status=422")).exitCode, 4);
-    m->addedId(QStringLiteral("3"));
+    m_system->add(QStringLiteral("765432.125"),
+                  {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--category"),
+                   QStringLiteral("unspeakable-category")});
+    m_system->sync(fault("lose-reply,times=1")); // which may try again before it ends
+    QCOMPARE(m_system->sync().exitCode, 0);
+    m_system->addEntry(QStringLiteral("2"));
+    QCOMPARE(m_system->sync(fault("status=422")).exitCode, 4);
+    m_system->addEntry(QStringLiteral("3"));
 
-    const ProgramEnd figures = m->here.cli({QStringLiteral("metrics")});
-    QVERIFY2(figures.exitCode == 0, figures.description());
+    const ProcessResult metrics = m_system->client.runCli({QStringLiteral("metrics")});
+    QVERIFY2(metrics.exitCode == 0, metrics.description());
     for (const char *line :
          {"offline_queue_depth{state=\"pending\"} 1\n", "offline_queue_depth{state=\"permanent_failed\"} 1\n",
           "offline_queue_depth{state=\"done\"} 1\n", "# TYPE offline_queue_oldest_age_seconds gauge\n",
@@ -224,23 +228,24 @@ void TestFaults::figuresAndReportTellNothingOfThePerson()
           "offline_attempts_total{result=\"unknown\"} 1\n",
           "offline_permanent_failures_total{code=\"VALIDATION_FAILED\"} 1\n", "\noffline_replays_total 1\n",
           "\noffline_lease_recoveries_total 0\n", "\noffline_database_bytes "})
-        QVERIFY2(figures.output.contains(line), line + ("\n" + figures.description()));
+        QVERIFY2(metrics.output.contains(line), line + ("\n" + metrics.description()));
 
-    const ProgramEnd report = m->here.cli({QStringLiteral("report")});
+    const ProcessResult report = m_system->client.runCli({QStringLiteral("report")});
     QVERIFY2(report.exitCode == 0, report.description());
-    for (const char *told : {"Daybook ", "SQLite 3.", "schema version: ", "accounts: 1\n",
-                             "offline_queue_depth{state=\"pending\"} 1\n", "confirmed", "HTTP 201, replayed",
-                             "of all accounts: entries: 3, operations: 3, attempts: 3, findings: 0\n"}) {
-        QVERIFY2(report.output.contains(told), told + ("\n" + report.description()));
+    for (const char *expectedText :
+         {"Daybook ", "SQLite 3.", "schema version: ", "accounts: 1\n",
+          "offline_queue_depth{state=\"pending\"} 1\n", "confirmed", "HTTP 201, replayed",
+          "of all accounts: entries: 3, operations: 3, attempts: 3, findings: 0\n"}) {
+        QVERIFY2(report.output.contains(expectedText), expectedText + ("\n" + report.description()));
     }
-    const QByteArray said = (figures.output + report.output).toLower();
-    const QByteArray folder = m->path(QString()).toUtf8().toLower();
+    const QByteArray output = (metrics.output + report.output).toLower();
+    const QByteArray folder = m_system->path(QString()).toUtf8().toLower();
     for (const QByteArray &secret : {QByteArray("765432"), QByteArray("unspeakable"), QByteArray("127.0.0.1"),
                                      QByteArray("\"ana\""), QByteArray(" ana"), folder})
-        QVERIFY2(!said.contains(secret), secret);
+        QVERIFY2(!output.contains(secret), secret);
 }
 
-DAYBOOK_TEST(TestFaults)
+DAYBOOK_TEST(TestCliFaults)
 
 } // namespace daybook::tst_clifaults
 

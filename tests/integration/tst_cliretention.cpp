@@ -17,39 +17,40 @@ class TestCliRetention : public QObject
 private Q_SLOTS:
     void syncPurgesAllExpiredOperations()
     {
-        SignedIn setup;
-        QVERIFY(setup.ready());
+        SystemFixture setup;
+        QVERIFY(setup.isReady());
         QByteArray table;
         for (int value = 1; value <= testSize(1000, 5000); ++value)
             table += "2026-04-03," + QByteArray::number(value) + ",a\n";
         const QString file = setup.path(u"entries.csv"_s);
-        QVERIFY(overwrite(file, table));
-        QCOMPARE(setup.here.cli({u"import"_s, file}).exitCode, 0);
+        QVERIFY(overwriteFile(file, table));
+        QCOMPARE(setup.client.runCli({u"import"_s, file}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
 
-        setup.here.setClockOffset(std::chrono::days(30));
+        setup.client.setClockOffset(std::chrono::days(30));
         QCOMPARE(setup.sync().exitCode, 0);
-        QCOMPARE(rowCount(setup.here, u"offline_operations"_s), 1); // The latest acknowledgment stays.
+        QCOMPARE(rowCount(setup.client, u"offline_operations"_s), 1); // The latest acknowledgment stays.
     }
 
     void purgesHistoryWithoutServer()
     {
         const QTemporaryDir folder;
         Installation device(folder.path());
-        const QString id = field(device.cli({u"add"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
-        QCOMPARE(device.cli({u"delete"_s, id}).exitCode, 0);
+        const QString id =
+            stringField(device.runCli({u"add"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
+        QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
         QCOMPARE(rowCount(device, u"entry_history"_s), 1);
 
         device.setClockOffset(std::chrono::days(800));
-        QCOMPARE(device.cli({u"add"_s, u"2"_s}).exitCode, 0);
+        QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
         QCOMPARE(rowCount(device, u"entry_history"_s), 0);
     }
 
 private:
     static qint64 rowCount(const Installation &device, const QString &table)
     {
-        const auto connection = Connection::open(DataFolder(device.dataFolder()).databasePath());
-        return selectOnly(*connection.value(), u"SELECT count(*) FROM %1"_s.arg(table), readNumber).value();
+        const auto connection = Connection::open(ProfilePaths(device.dataFolder()).databasePath());
+        return selectOne(*connection.value(), u"SELECT count(*) FROM %1"_s.arg(table), readNumber).value();
     }
 };
 

@@ -21,8 +21,8 @@ class TestCliSessions : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_fixture = std::make_unique<SignedIn>();
-        QVERIFY(m_fixture->ready());
+        m_fixture = std::make_unique<SystemFixture>();
+        QVERIFY(m_fixture->isReady());
     }
 
     void cleanup() { m_fixture.reset(); }
@@ -30,30 +30,30 @@ private Q_SLOTS:
     void signOutRevokesSessionWithExpiredAccessToken()
     {
         QCOMPARE(expireAccessTokens(), 1);
-        const ProgramEnd result = cli({u"sign-out"_s, u"--json"_s});
+        const ProcessResult result = cli({u"sign-out"_s, u"--json"_s});
         QCOMPARE(result.exitCode, 0);
         QCOMPARE(expireAccessTokens(), 0); // The server has no token pair left.
         QCOMPARE(result.json().value("sessionRevoked"_L1), QJsonValue(true));
-        QVERIFY(m_fixture->here.keptSession().isEmpty());
+        QVERIFY(m_fixture->client.storedSession().isEmpty());
     }
 
     void signOutReportsFailedRevocation()
     {
         m_fixture->server.kill();
-        const ProgramEnd result = cli({u"sign-out"_s, u"--json"_s});
+        const ProcessResult result = cli({u"sign-out"_s, u"--json"_s});
         QCOMPARE(result.exitCode, 0);
         QCOMPARE(result.json().value("sessionRevoked"_L1), QJsonValue(false));
-        QVERIFY2(result.errors.contains("warning"), result.description());
-        QVERIFY(m_fixture->here.keptSession().isEmpty());
+        QVERIFY2(result.errorOutput.contains("warning"), result.description());
+        QVERIFY(m_fixture->client.storedSession().isEmpty());
     }
 
     void signOutReportsMissingTokens()
     {
         QVERIFY(QFile::remove(tokenFilePath()));
-        const ProgramEnd result = cli({u"sign-out"_s, u"--json"_s});
+        const ProcessResult result = cli({u"sign-out"_s, u"--json"_s});
         QCOMPARE(result.exitCode, 0);
         QCOMPARE(result.json().value("sessionRevoked"_L1), QJsonValue(false));
-        QVERIFY2(result.errors.contains("warning"), result.description());
+        QVERIFY2(result.errorOutput.contains("warning"), result.description());
     }
 
     void accountSwitchReportsFailedTokenRemoval()
@@ -61,9 +61,9 @@ private Q_SLOTS:
         const QString path = tokenFilePath();
         QVERIFY(QFile::remove(path) && QDir().mkdir(path)); // QFile::remove() fails on a directory.
         QVERIFY(m_fixture->server.addAccount(u"bob"_s, u"another password"_s));
-        const ProgramEnd result = m_fixture->signIn(u"bob"_s, "another password");
+        const ProcessResult result = m_fixture->signIn(u"bob"_s, "another password");
         QCOMPARE(result.exitCode, 0);
-        QVERIFY2(result.errors.contains("cannot remove " + path.toUtf8()), result.description());
+        QVERIFY2(result.errorOutput.contains("cannot remove " + path.toUtf8()), result.description());
     }
 
     void statusReportsEndedSession()
@@ -79,7 +79,7 @@ private Q_SLOTS:
 
         QCOMPARE(accountValue("signedIn"_L1), QJsonValue(false));
         QCOMPARE(accountValue("username"_L1), QJsonValue(u"ana"_s));
-        const ProgramEnd text = cli({u"status"_s});
+        const ProcessResult text = cli({u"status"_s});
         QVERIFY2(text.exitCode == 0 && text.output.contains("sign-in"), text.description());
 
         QCOMPARE(m_fixture->signIn(u"ana"_s, "another password").exitCode, 0);
@@ -100,17 +100,17 @@ private Q_SLOTS:
         QVERIFY(server.addAccount(u"bob"_s, u"another password"_s) && server.start());
         // 0.0.0.0 is not a loopback address, but a connection to it reaches this computer.
         const QString origin = u"http://0.0.0.0:%1"_s.arg(server.url().port());
-        m_fixture->here.unsetEnvironment(u"http_proxy"_s);
-        m_fixture->here.setEnvironment(u"no_proxy"_s, u"0.0.0.0,127.0.0.1"_s);
+        m_fixture->client.unsetEnvironment(u"http_proxy"_s);
+        m_fixture->client.setEnvironment(u"no_proxy"_s, u"0.0.0.0,127.0.0.1"_s);
         QStringList arguments{command,         u"--server"_s, origin,
                               u"--username"_s, u"bob"_s,      u"--keep-session-in-file"_s};
 
-        const ProgramEnd rejected = cli(arguments, "another password\n");
-        QVERIFY2(rejected.exitCode == 2 && rejected.errors.contains("--allow-plain-http"),
+        const ProcessResult rejected = cli(arguments, "another password\n");
+        QVERIFY2(rejected.exitCode == 2 && rejected.errorOutput.contains("--allow-plain-http"),
                  rejected.description());
 
         arguments << u"--allow-plain-http"_s;
-        const ProgramEnd accepted = cli(arguments, "another password\n");
+        const ProcessResult accepted = cli(arguments, "another password\n");
         QVERIFY2(accepted.exitCode == 0, accepted.description());
 
         // An account that is signed in needs no further consent.
@@ -119,9 +119,9 @@ private Q_SLOTS:
     }
 
 private:
-    ProgramEnd cli(const QStringList &arguments, const QByteArray &input = {}) const
+    ProcessResult cli(const QStringList &arguments, const QByteArray &input = {}) const
     {
-        return m_fixture->here.cli(arguments, input);
+        return m_fixture->client.runCli(arguments, input);
     }
 
     QString tokenFilePath() const
@@ -143,7 +143,7 @@ private:
         return query.exec(u"UPDATE token_pairs SET access_expires_at = 0"_s) ? query.numRowsAffected() : -1;
     }
 
-    std::unique_ptr<SignedIn> m_fixture;
+    std::unique_ptr<SystemFixture> m_fixture;
 };
 
 DAYBOOK_TEST(TestCliSessions)

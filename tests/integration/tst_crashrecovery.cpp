@@ -6,27 +6,27 @@ namespace daybook::tst_crashrecovery {
 
 /// A process that ends itself at each named point between two effects, and what the next start makes of it.
 /// From Save to its confirmation the client ends twenty times at each.
-class TestCrash : public QObject
+class TestCrashRecovery : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void r04_whileSaving_data();
-    void r04_whileSaving();
-    void r04_whileSending_data();
-    void r04_whileSending();
-    void whileEditing();
-    void whileReading_data();
-    void whileReading();
-    void whileForgetting();
-    void whileRenewingTheSession_data();
-    void whileRenewingTheSession();
-    void whileTheAccountChanges_data();
-    void whileTheAccountChanges();
-    void onTheServer_data();
-    void onTheServer();
-    void whileTheServerForgets();
-    void everyPointIsTested();
+    void r04_recoversFromCrashDuringSave_data();
+    void r04_recoversFromCrashDuringSave();
+    void r04_recoversFromCrashDuringPush_data();
+    void r04_recoversFromCrashDuringPush();
+    void recoversFromCrashDuringEdit();
+    void recoversFromCrashDuringPull_data();
+    void recoversFromCrashDuringPull();
+    void recoversFromCrashDuringPurge();
+    void recoversFromCrashDuringTokenRefresh_data();
+    void recoversFromCrashDuringTokenRefresh();
+    void recoversFromCrashDuringAccountChange_data();
+    void recoversFromCrashDuringAccountChange();
+    void recoversFromServerCrash_data();
+    void recoversFromServerCrash();
+    void recoversFromServerCrashDuringPurge();
+    void coversEveryFailpoint();
 };
 
 namespace {
@@ -35,296 +35,301 @@ const int repetitions = testSize(2, 20);
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 
 template<typename Fact>
-using Points = std::vector<std::pair<CrashPoint, Fact>>;
+using FailpointCases = std::vector<std::pair<Failpoint, Fact>>;
 
 /// Points of the client while it saves, and whether the entry is there afterwards.
-const Points<bool> savingPoints = {
-    {CrashPoint::EntryInserted, false},
-    {CrashPoint::OperationInserted, false},
-    {CrashPoint::SaveCommitted, true},
+const FailpointCases<bool> saveFailpoints = {
+    {Failpoint::EntryInserted, false},
+    {Failpoint::OperationInserted, false},
+    {Failpoint::SaveCommitted, true},
 };
 
 /// Points of the client while it sends, and whether the server has acted by then.
-const Points<bool> sendingPoints = {
-    {CrashPoint::OperationsMoved, false},  {CrashPoint::LeaseCommitted, false},
-    {CrashPoint::ReplyReceived, true},     {CrashPoint::AttemptClosed, true},
-    {CrashPoint::ReconcileHalfDone, true}, {CrashPoint::ReconcileCommitted, true},
+const FailpointCases<bool> pushFailpoints = {
+    {Failpoint::OperationsMoved, false},  {Failpoint::LeaseCommitted, false},
+    {Failpoint::ReplyReceived, true},     {Failpoint::AttemptClosed, true},
+    {Failpoint::ReconcileHalfDone, true}, {Failpoint::ReconcileCommitted, true},
 };
 
 /// Points of the client while it reads what another computer wrote, and whether it has that by then.
-const Points<bool> readingPoints = {
-    {CrashPoint::PullHalfDone, false},
-    {CrashPoint::PullCommitted, true},
+const FailpointCases<bool> pullFailpoints = {
+    {Failpoint::PullHalfDone, false},
+    {Failpoint::PullCommitted, true},
 };
 
-constexpr CrashPoint replacingPoint = CrashPoint::OperationsReplaced;
-constexpr CrashPoint forgettingPoint = CrashPoint::HalfForgotten;
-constexpr CrashPoint purgingPoint = CrashPoint::ServerHalfPurged;
+constexpr Failpoint supersedeFailpoint = Failpoint::OperationsSuperseded;
+constexpr Failpoint purgeFailpoint = Failpoint::PurgeHalfDone;
+constexpr Failpoint serverPurgeFailpoint = Failpoint::ServerHalfPurged;
 
 /// Points while the session gets other tokens, and whether it is the server that ends there.
-const Points<bool> renewingPoints = {
-    {CrashPoint::ServerCommitted, true},
-    {CrashPoint::TokensRenewed, false},
-    {CrashPoint::TokensStored, false},
+const FailpointCases<bool> refreshFailpoints = {
+    {Failpoint::ServerCommitted, true},
+    {Failpoint::TokensRefreshed, false},
+    {Failpoint::TokensStored, false},
 };
 
 /// Points of the client while somebody comes or goes, and what they do.
-const Points<QString> accountPoints = {
-    {CrashPoint::AccountMade, QStringLiteral("sign-up")},
-    {CrashPoint::SessionStarted, QStringLiteral("sign-in")},
-    {CrashPoint::SessionKept, QStringLiteral("sign-in")},
-    {CrashPoint::AccountLeft, QStringLiteral("sign-out")},
+const FailpointCases<QString> accountFailpoints = {
+    {Failpoint::AccountCreated, QStringLiteral("sign-up")},
+    {Failpoint::SessionStarted, QStringLiteral("sign-in")},
+    {Failpoint::SessionStored, QStringLiteral("sign-in")},
+    {Failpoint::SignedOutLocally, QStringLiteral("sign-out")},
 };
 
 /// Points of the server, and whether its change is durable by then.
-const Points<bool> serverPoints = {
-    {CrashPoint::ServerClaimed, false},
-    {CrashPoint::ServerEntryWritten, false},
-    {CrashPoint::ServerBeforeCommit, false},
-    {CrashPoint::ServerCommitted, true},
+const FailpointCases<bool> serverFailpoints = {
+    {Failpoint::ServerClaimed, false},
+    {Failpoint::ServerEntryWritten, false},
+    {Failpoint::ServerBeforeCommit, false},
+    {Failpoint::ServerCommitted, true},
 };
 
 template<typename Fact>
-void addRows(const Points<Fact> &points, const char *fact)
+void addRows(const FailpointCases<Fact> &points, const char *columnName)
 {
-    QTest::addColumn<CrashPoint>("point");
-    QTest::addColumn<Fact>(fact);
+    QTest::addColumn<Failpoint>("point");
+    QTest::addColumn<Fact>(columnName);
     for (const auto &[point, value] : points)
-        QTest::newRow(crashPointName(point)) << point << value;
+        QTest::newRow(failpointName(point)) << point << value;
 }
 
 /// Runs a command that ends at \p point.
-void crash(SignedIn &m, CrashPoint point, const QStringList &command, const QByteArray &input = {})
+void crash(SystemFixture &fixture, Failpoint point, const QStringList &command, const QByteArray &input = {})
 {
-    m.here.setEnvironment(crashAt, QString::fromLatin1(crashPointName(point)));
-    const ProgramEnd crashed = m.here.cli(command, input);
-    QVERIFY2(crashed.exitCode == crashPointExitCode, crashed.description());
-    m.here.unsetEnvironment(crashAt);
+    fixture.client.setEnvironment(crashAt, QString::fromLatin1(failpointName(point)));
+    const ProcessResult crashed = fixture.client.runCli(command, input);
+    QVERIFY2(crashed.exitCode == failpointExitCode, crashed.description());
+    fixture.client.unsetEnvironment(crashAt);
 }
 
-void restartServer(SignedIn &m, const QString &variable, const QString &value)
+void restartServer(SystemFixture &fixture, const QString &variable, const QString &value)
 {
-    m.server.setVariable(variable, value);
-    QVERIFY(m.server.start());
+    fixture.server.setEnvironmentVariable(variable, value);
+    QVERIFY(fixture.server.start());
 }
 
-void verify(const SignedIn &m)
+void verify(const SystemFixture &fixture)
 {
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void syncAll(const SignedIn &m)
+void syncAll(const SystemFixture &fixture)
 {
-    const ProgramEnd synced = m.sync();
+    const ProcessResult synced = fixture.sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
-    verify(m);
+    verify(fixture);
 }
 
 const QStringList syncCommand = {QStringLiteral("sync")};
 
 } // namespace
 
-void TestCrash::r04_whileSaving_data() { addRows(savingPoints, "saved"); }
+void TestCrashRecovery::r04_recoversFromCrashDuringSave_data() { addRows(saveFailpoints, "saved"); }
 
-void TestCrash::r04_whileSaving()
+void TestCrashRecovery::r04_recoversFromCrashDuringSave()
 {
-    QFETCH(CrashPoint, point);
+    QFETCH(Failpoint, point);
     QFETCH(bool, saved);
-    SignedIn m;
-    QVERIFY(m.ready());
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
     for (int i = 0; i < repetitions; ++i)
-        crash(m, point, {QStringLiteral("add"), QStringLiteral("1")});
-    verify(m);
-    syncAll(m);
-    QCOMPARE(m.serverEntries().size(), saved ? repetitions : 0);
+        crash(fixture, point, {QStringLiteral("add"), QStringLiteral("1")});
+    verify(fixture);
+    syncAll(fixture);
+    QCOMPARE(fixture.serverEntries().size(), saved ? repetitions : 0);
 }
 
-void TestCrash::r04_whileSending_data() { addRows(sendingPoints, "acted"); }
+void TestCrashRecovery::r04_recoversFromCrashDuringPush_data() { addRows(pushFailpoints, "acted"); }
 
-void TestCrash::r04_whileSending()
+void TestCrashRecovery::r04_recoversFromCrashDuringPush()
 {
-    QFETCH(CrashPoint, point);
-    QFETCH(bool, acted);
-    SignedIn m;
-    QVERIFY(m.ready());
-    QHash<QString, SignedIn::ServerEntry> expected;
+    QFETCH(Failpoint, point);
+    QFETCH(bool, isOnServer);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    QHash<QString, SystemFixture::ServerEntry> expected;
     for (int i = 1; i <= repetitions; ++i) {
-        const QString id = m.addedId(QString::number(i));
-        crash(m, point, syncCommand);
-        QVERIFY(!m.stateOf(id).isEmpty());
+        const QString id = fixture.addEntry(QString::number(i));
+        crash(fixture, point, syncCommand);
+        QVERIFY(!fixture.syncState(id).isEmpty());
         expected.insert(id, {i * 1000, 1, false});
-        QCOMPARE(m.serverEntries().size(), acted ? i : i - 1);
-        verify(m);
-        syncAll(m); // Reclaims the lease of the crashed process without waiting for its expiry.
-        QCOMPARE(m.serverEntries(), expected);
+        QCOMPARE(fixture.serverEntries().size(), isOnServer ? i : i - 1);
+        verify(fixture);
+        syncAll(fixture); // Reclaims the lease of the crashed process without waiting for its expiry.
+        QCOMPARE(fixture.serverEntries(), expected);
     }
 }
 
 /// An edit takes over from what never left.
-void TestCrash::whileEditing()
+void TestCrashRecovery::recoversFromCrashDuringEdit()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    const QString id = m.addedId(QStringLiteral("1"));
-    crash(m, replacingPoint, {QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("2")});
-    verify(m);
-    syncAll(m);
-    const QHash<QString, SignedIn::ServerEntry> expected = {{id, {1000, 1, false}}};
-    QCOMPARE(m.serverEntries(), expected);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    crash(fixture, supersedeFailpoint,
+          {QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("2")});
+    verify(fixture);
+    syncAll(fixture);
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};
+    QCOMPARE(fixture.serverEntries(), expected);
 }
 
-void TestCrash::whileReading_data() { addRows(readingPoints, "isTaken"); }
+void TestCrashRecovery::recoversFromCrashDuringPull_data() { addRows(pullFailpoints, "isTaken"); }
 
-void TestCrash::whileReading()
+void TestCrashRecovery::recoversFromCrashDuringPull()
 {
-    QFETCH(CrashPoint, point);
-    QFETCH(bool, isTaken);
-    SignedIn m;
-    QVERIFY(m.ready());
-    const QString id = m.addedId(QStringLiteral("1"));
-    syncAll(m);
-    Installation laptop(m.path(QStringLiteral("laptop")));
-    QVERIFY(m.signInOn(laptop));
-    laptop.setEnvironment(crashAt, QString::fromLatin1(crashPointName(point)));
-    QCOMPARE(laptop.cli(syncCommand).exitCode, crashPointExitCode);
+    QFETCH(Failpoint, point);
+    QFETCH(bool, isApplied);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    syncAll(fixture);
+    Installation laptop(fixture.path(QStringLiteral("laptop")));
+    QVERIFY(fixture.signInOn(laptop));
+    laptop.setEnvironment(crashAt, QString::fromLatin1(failpointName(point)));
+    QCOMPARE(laptop.runCli(syncCommand).exitCode, failpointExitCode);
     laptop.unsetEnvironment(crashAt);
     const QStringList show = {QStringLiteral("show"), id};
-    QCOMPARE(laptop.cli(show).exitCode == 0, isTaken);
-    QCOMPARE(laptop.cli(syncCommand).exitCode, 0);
-    QCOMPARE(laptop.cli(show).exitCode, 0);
-    QCOMPARE(laptop.cli({QStringLiteral("verify")}).exitCode, 0);
+    QCOMPARE(laptop.runCli(show).exitCode == 0, isApplied);
+    QCOMPARE(laptop.runCli(syncCommand).exitCode, 0);
+    QCOMPARE(laptop.runCli(show).exitCode, 0);
+    QCOMPARE(laptop.runCli({QStringLiteral("verify")}).exitCode, 0);
 }
 
-void TestCrash::whileForgetting()
+void TestCrashRecovery::recoversFromCrashDuringPurge()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    const QStringList ids = {m.addedId(QStringLiteral("1")), m.addedId(QStringLiteral("2"))};
-    syncAll(m);
-    m.here.setClockOffset(std::chrono::hours(8 * 24));
-    crash(m, forgettingPoint, syncCommand); // there is nothing to send
-    syncAll(m);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QStringList ids = {fixture.addEntry(QStringLiteral("1")), fixture.addEntry(QStringLiteral("2"))};
+    syncAll(fixture);
+    fixture.client.setClockOffset(std::chrono::hours(8 * 24));
+    crash(fixture, purgeFailpoint, syncCommand); // there is nothing to send
+    syncAll(fixture);
     for (const QString &id : ids)
-        QCOMPARE(m.stateOf(id), QStringLiteral("synced"));
+        QCOMPARE(fixture.syncState(id), QStringLiteral("synced"));
 }
 
-void TestCrash::whileRenewingTheSession_data() { addRows(renewingPoints, "isOnServer"); }
+void TestCrashRecovery::recoversFromCrashDuringTokenRefresh_data()
+{
+    addRows(refreshFailpoints, "isOnServer");
+}
 
 /// Whoever ends there, nobody has to sign in again.
-void TestCrash::whileRenewingTheSession()
+void TestCrashRecovery::recoversFromCrashDuringTokenRefresh()
 {
-    QFETCH(CrashPoint, point);
+    QFETCH(Failpoint, point);
     QFETCH(bool, isOnServer);
-    SignedIn m;
-    QVERIFY(m.ready());
-    const QString id = m.addedId(QStringLiteral("1"));
-    const QStringList refused = {QStringLiteral("--fault"), QStringLiteral("status=401,times=1")};
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    const QStringList unauthorizedFault = {QStringLiteral("--fault"), QStringLiteral("status=401,times=1")};
     if (isOnServer) {
-        QCOMPARE(m.server.terminate(), 0);
-        restartServer(m, crashAt, QString::fromLatin1(crashPointName(point)));
-        QCOMPARE(m.sync(refused).exitCode, 3);
-        QCOMPARE(m.server.waitForExit(), crashPointExitCode);
-        restartServer(m, crashAt, {});
+        QCOMPARE(fixture.server.terminate(), 0);
+        restartServer(fixture, crashAt, QString::fromLatin1(failpointName(point)));
+        QCOMPARE(fixture.sync(unauthorizedFault).exitCode, 3);
+        QCOMPARE(fixture.server.waitForExit(), failpointExitCode);
+        restartServer(fixture, crashAt, {});
     } else {
-        crash(m, point, syncCommand + refused);
+        crash(fixture, point, syncCommand + unauthorizedFault);
     }
-    syncAll(m);
-    QCOMPARE(m.serverEntries().keys(), QStringList{id});
+    syncAll(fixture);
+    QCOMPARE(fixture.serverEntries().keys(), QStringList{id});
 }
 
-void TestCrash::whileTheAccountChanges_data() { addRows(accountPoints, "command"); }
+void TestCrashRecovery::recoversFromCrashDuringAccountChange_data() { addRows(accountFailpoints, "command"); }
 
 /// Signing in once more leads on, and what was recorded is still there.
-void TestCrash::whileTheAccountChanges()
+void TestCrashRecovery::recoversFromCrashDuringAccountChange()
 {
-    QFETCH(CrashPoint, point);
+    QFETCH(Failpoint, point);
     QFETCH(QString, command);
-    SignedIn m;
-    QVERIFY(m.ready());
-    const QString id = m.addedId(QStringLiteral("1"));
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString id = fixture.addEntry(QStringLiteral("1"));
     const QString ana = QStringLiteral("ana");
     const QByteArray password = "a long password";
     if (command == QLatin1String("sign-out")) {
-        crash(m, point, {command});
+        crash(fixture, point, {command});
     } else {
-        QCOMPARE(m.here.cli({QStringLiteral("sign-out")}).exitCode, 0);
-        QCOMPARE(m.server.terminate(), 0);
-        restartServer(m, QStringLiteral("DAYBOOK_SERVER_REGISTRATION"), QStringLiteral("open"));
-        crash(m, point,
-              {command, QStringLiteral("--server"), m.server.url().toString(), QStringLiteral("--username"),
-               ana, QStringLiteral("--keep-session-in-file")},
+        QCOMPARE(fixture.client.runCli({QStringLiteral("sign-out")}).exitCode, 0);
+        QCOMPARE(fixture.server.terminate(), 0);
+        restartServer(fixture, QStringLiteral("DAYBOOK_SERVER_REGISTRATION"), QStringLiteral("open"));
+        crash(fixture, point,
+              {command, QStringLiteral("--server"), fixture.server.url().toString(),
+               QStringLiteral("--username"), ana, QStringLiteral("--keep-session-in-file")},
               password + '\n');
     }
-    verify(m);
-    QCOMPARE(m.sync().exitCode, 5);
-    QCOMPARE(m.signIn(ana, password).exitCode, 0);
-    syncAll(m);
-    QCOMPARE(m.serverEntries().keys(), QStringList{id});
+    verify(fixture);
+    QCOMPARE(fixture.sync().exitCode, 5);
+    QCOMPARE(fixture.signIn(ana, password).exitCode, 0);
+    syncAll(fixture);
+    QCOMPARE(fixture.serverEntries().keys(), QStringList{id});
 }
 
-void TestCrash::onTheServer_data() { addRows(serverPoints, "durable"); }
+void TestCrashRecovery::recoversFromServerCrash_data() { addRows(serverFailpoints, "durable"); }
 
-void TestCrash::onTheServer()
+void TestCrashRecovery::recoversFromServerCrash()
 {
-    QFETCH(CrashPoint, point);
+    QFETCH(Failpoint, point);
     QFETCH(bool, durable);
-    SignedIn m;
-    QVERIFY(m.ready());
-    QCOMPARE(m.server.terminate(), 0);
-    restartServer(m, crashAt, QString::fromLatin1(crashPointName(point)));
-    const QString id = m.addedId(QStringLiteral("1"));
-    const ProgramEnd unanswered = m.sync();
-    QVERIFY2(unanswered.exitCode == 3, unanswered.description());
-    QCOMPARE(m.server.waitForExit(), crashPointExitCode);
-    restartServer(m, crashAt, {});
-    QCOMPARE(m.serverEntries().size(), durable ? 1 : 0);
-    syncAll(m);
-    const QJsonObject attempt = attemptsOf(m.operationsOf(id), 0).last().toObject();
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    QCOMPARE(fixture.server.terminate(), 0);
+    restartServer(fixture, crashAt, QString::fromLatin1(failpointName(point)));
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    const ProcessResult interrupted = fixture.sync();
+    QVERIFY2(interrupted.exitCode == 3, interrupted.description());
+    QCOMPARE(fixture.server.waitForExit(), failpointExitCode);
+    restartServer(fixture, crashAt, {});
+    QCOMPARE(fixture.serverEntries().size(), durable ? 1 : 0);
+    syncAll(fixture);
+    const QJsonObject attempt = operationAttempts(fixture.operations(id), 0).last().toObject();
     QCOMPARE(attempt.value(QLatin1String("replayed")).toBool(), durable);
-    QCOMPARE(m.serverEntries().size(), 1);
+    QCOMPARE(fixture.serverEntries().size(), 1);
 }
 
-void TestCrash::whileTheServerForgets()
+void TestCrashRecovery::recoversFromServerCrashDuringPurge()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    m.addedId(QStringLiteral("1"));
-    syncAll(m);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    fixture.addEntry(QStringLiteral("1"));
+    syncAll(fixture);
     const QStringList purge = {QStringLiteral("purge")};
     const QStringList check = {QStringLiteral("check")};
-    m.server.setVariable(QStringLiteral("LD_PRELOAD"), QStringLiteral(DAYBOOK_FAKETIME));
-    m.server.setVariable(QStringLiteral("FAKETIME"), QStringLiteral("+500d"));
-    m.server.setVariable(QStringLiteral("FAKETIME_DONT_FAKE_MONOTONIC"), QStringLiteral("1"));
-    m.server.setVariable(crashAt, QString::fromLatin1(crashPointName(purgingPoint)));
-    QCOMPARE(m.server.run(purge), crashPointExitCode);
-    m.server.setVariable(crashAt, {});
-    QCOMPARE(m.server.run(check), 0);
-    QCOMPARE(m.server.run(purge), 0);
-    QCOMPARE(m.server.run(check), 0);
-    QCOMPARE(m.serverEntries().size(), 1);
+    fixture.server.setEnvironmentVariable(QStringLiteral("LD_PRELOAD"), QStringLiteral(DAYBOOK_FAKETIME));
+    fixture.server.setEnvironmentVariable(QStringLiteral("FAKETIME"), QStringLiteral("+500d"));
+    fixture.server.setEnvironmentVariable(QStringLiteral("FAKETIME_DONT_FAKE_MONOTONIC"),
+                                          QStringLiteral("1"));
+    fixture.server.setEnvironmentVariable(crashAt, QString::fromLatin1(failpointName(serverPurgeFailpoint)));
+    QCOMPARE(fixture.server.run(purge), failpointExitCode);
+    fixture.server.setEnvironmentVariable(crashAt, {});
+    QCOMPARE(fixture.server.run(check), 0);
+    QCOMPARE(fixture.server.run(purge), 0);
+    QCOMPARE(fixture.server.run(check), 0);
+    QCOMPARE(fixture.serverEntries().size(), 1);
 }
 
-void TestCrash::everyPointIsTested()
+void TestCrashRecovery::coversEveryFailpoint()
 {
-    std::vector<CrashPoint> tested = {replacingPoint, forgettingPoint, purgingPoint};
+    std::vector<Failpoint> tested = {supersedeFailpoint, purgeFailpoint, serverPurgeFailpoint};
     const auto add = [&tested](const auto &points) {
-        for (const auto &[point, fact] : points)
+        for (const auto &[point, expectation] : points)
             tested.push_back(point);
     };
-    add(savingPoints);
-    add(sendingPoints);
-    add(readingPoints);
-    add(renewingPoints);
-    add(accountPoints);
-    add(serverPoints);
-    for (int i = 0; crashPointName(static_cast<CrashPoint>(i)) != nullptr; ++i) {
-        const auto point = static_cast<CrashPoint>(i);
-        QVERIFY2(std::find(tested.begin(), tested.end(), point) != tested.end(), crashPointName(point));
+    add(saveFailpoints);
+    add(pushFailpoints);
+    add(pullFailpoints);
+    add(refreshFailpoints);
+    add(accountFailpoints);
+    add(serverFailpoints);
+    for (int i = 0; failpointName(static_cast<Failpoint>(i)) != nullptr; ++i) {
+        const auto point = static_cast<Failpoint>(i);
+        QVERIFY2(std::find(tested.begin(), tested.end(), point) != tested.end(), failpointName(point));
     }
 }
 
-DAYBOOK_TEST(TestCrash)
+DAYBOOK_TEST(TestCrashRecovery)
 
 } // namespace daybook::tst_crashrecovery
 

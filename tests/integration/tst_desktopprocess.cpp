@@ -8,153 +8,156 @@
 namespace daybook::tst_desktopprocess {
 
 /// The real window's program as a process, offscreen.
-class TestApp : public QObject
+class TestDesktopProcess : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theGuidedTourEndsAsExpected();
-    void syncsWhatTheCommandLineAdds();
-    void aStartIsSaidToBeOne();
-    void followsTheAccountOfTheCommandLine();
-    void aSecondStartHandsOver();
-    void endsQuicklyWithAFullQueue();
-    void givesBackWhatItSendsWhenTheSystemEndsIt();
-    void refusesBadInput_data();
-    void refusesBadInput();
+    void completesGuidedTour();
+    void syncsEntriesAddedByCli();
+    void recordsStartupTrigger();
+    void followsAccountSwitchByCli();
+    void secondInstanceExits();
+    void exitsWithPendingOperations();
+    void releasesLeasesOnSigterm();
+    void rejectsInvalidInput_data();
+    void rejectsInvalidInput();
 };
 
 namespace {
 
-constexpr int patience = 30'000;
+constexpr int timeoutMs = 30'000;
 
 } // namespace
 
-void TestApp::theGuidedTourEndsAsExpected()
+void TestDesktopProcess::completesGuidedTour()
 {
-    const SignedIn m;
-    QVERIFY(m.ready());
-    const QString picture = m.path(QStringLiteral("pictures/tour.png"));
-    const auto tour = m.here.startApp({QStringLiteral("--guided-tour"), picture});
-    QVERIFY(tour->waitForFinished(patience));
-    const QByteArray said = tour->readAllStandardOutput();
-    QVERIFY2(tour->exitStatus() == QProcess::NormalExit && tour->exitCode() == 0, said);
-    QVERIFY2(said.contains("3 entries on the server, 1 of them replayed."), said);
-    QVERIFY2(said.contains(picture.toUtf8()), said);
-    QVERIFY(QImage(picture).width() >= 640);
-    QCOMPARE(m.serverEntries().size(), 3);
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    const SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString screenshot = fixture.path(QStringLiteral("pictures/tour.png"));
+    const auto tour = fixture.client.startApp({QStringLiteral("--guided-tour"), screenshot});
+    QVERIFY(tour->waitForFinished(timeoutMs));
+    const QByteArray output = tour->readAllStandardOutput();
+    QVERIFY2(tour->exitStatus() == QProcess::NormalExit && tour->exitCode() == 0, output);
+    QVERIFY2(output.contains("3 entries on the server, 1 of them replayed."), output);
+    QVERIFY2(output.contains(screenshot.toUtf8()), output);
+    QVERIFY(QImage(screenshot).width() >= 640);
+    QCOMPARE(fixture.serverEntries().size(), 3);
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void TestApp::syncsWhatTheCommandLineAdds()
+void TestDesktopProcess::syncsEntriesAddedByCli()
 {
-    const SignedIn m;
-    QVERIFY(m.ready());
-    const auto app = m.here.startApp();
+    const SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const auto app = fixture.client.startApp();
     QVERIFY(app->waitForStarted());
-    const QString id = m.addedId(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(id), patience);
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs);
     const QString another =
-        m.addedId(QStringLiteral("2")); // now the window's program surely runs: it must be told
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(another), patience);
+        fixture.addEntry(QStringLiteral("2")); // now the window's program surely runs: it must be told
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(another), timeoutMs);
     app->terminate();
-    app->waitForFinished(patience);
+    app->waitForFinished(timeoutMs);
 }
 
-void TestApp::aStartIsSaidToBeOne()
+void TestDesktopProcess::recordsStartupTrigger()
 {
-    const SignedIn m;
-    QVERIFY(m.ready());
-    const QString id = m.addedId(QStringLiteral("1"));
-    const auto app = m.here.startApp();
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(id), patience);
-    QCOMPARE(field(attemptsOf(m.operationsOf(id), 0).first(), "trigger"), QStringLiteral("start"));
+    const SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    const auto app = fixture.client.startApp();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs);
+    QCOMPARE(stringField(operationAttempts(fixture.operations(id), 0).first(), "trigger"),
+             QStringLiteral("start"));
     app->terminate();
-    app->waitForFinished(patience);
+    app->waitForFinished(timeoutMs);
 }
 
-void TestApp::followsTheAccountOfTheCommandLine()
+void TestDesktopProcess::followsAccountSwitchByCli()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
     const QString bob = QStringLiteral("bob");
-    QVERIFY(m.server.addAccount(bob, QStringLiteral("correct horse battery")));
-    const auto app = m.here.startApp();
-    const QString ofAna = m.addedId(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(ofAna), patience);
-    QCOMPARE(m.here.cli({QStringLiteral("sign-out")}).exitCode, 0);
-    const QString local = m.addedId(QStringLiteral("2"));
-    QCOMPARE(m.signIn(bob, "correct horse battery").exitCode, 0);
-    const QString ofBob = m.addedId(QStringLiteral("3"));
+    QVERIFY(fixture.server.addAccount(bob, QStringLiteral("correct horse battery")));
+    const auto app = fixture.client.startApp();
+    const QString anaEntry = fixture.addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(anaEntry), timeoutMs);
+    QCOMPARE(fixture.client.runCli({QStringLiteral("sign-out")}).exitCode, 0);
+    const QString local = fixture.addEntry(QStringLiteral("2"));
+    QCOMPARE(fixture.signIn(bob, "correct horse battery").exitCode, 0);
+    const QString bobEntry = fixture.addEntry(QStringLiteral("3"));
     // Only the window's program sends here, so it has followed.
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries(bob).contains(ofBob), patience);
-    QCOMPARE(m.serverEntries(bob).size(), 1);
-    QCOMPARE(m.serverEntries().size(), 1);
-    QVERIFY(!m.serverEntries(bob).contains(local));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries(bob).contains(bobEntry), timeoutMs);
+    QCOMPARE(fixture.serverEntries(bob).size(), 1);
+    QCOMPARE(fixture.serverEntries().size(), 1);
+    QVERIFY(!fixture.serverEntries(bob).contains(local));
     app->terminate();
-    app->waitForFinished(patience);
+    app->waitForFinished(timeoutMs);
 }
 
-void TestApp::aSecondStartHandsOver()
+void TestDesktopProcess::secondInstanceExits()
 {
-    const SignedIn m;
-    QVERIFY(m.ready());
-    const auto first = m.here.startApp();
-    const QString id = m.addedId(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(id), patience); // it is up
-    const auto second = m.here.startApp();
-    QVERIFY(second->waitForFinished(patience));
+    const SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const auto first = fixture.client.startApp();
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs); // it is up
+    const auto second = fixture.client.startApp();
+    QVERIFY(second->waitForFinished(timeoutMs));
     QCOMPARE(second->exitCode(), 0);
     WAIT_COMPARE(first->state(), QProcess::Running); // its start may not be heard of yet
     first->terminate();
-    first->waitForFinished(patience);
+    first->waitForFinished(timeoutMs);
 }
 
-void TestApp::endsQuicklyWithAFullQueue()
+void TestDesktopProcess::exitsWithPendingOperations()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    m.server.kill();
-    const QString first = m.addedId(QStringLiteral("1"));
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    fixture.server.kill();
+    const QString first = fixture.addEntry(QStringLiteral("1"));
     for (int i = 0; i < 5; ++i)
-        m.addedId(QString::number(i));
-    const auto app = m.here.startApp();
-    QTRY_VERIFY_WITH_TIMEOUT(!attemptsOf(m.operationsOf(first), 0).isEmpty(), patience); // it is up
+        fixture.addEntry(QString::number(i));
+    const auto app = fixture.client.startApp();
+    QTRY_VERIFY_WITH_TIMEOUT(!operationAttempts(fixture.operations(first), 0).isEmpty(),
+                             timeoutMs); // it is up
     app->terminate();
     QVERIFY(app->waitForFinished(testTimeoutMs)); // never waits for the network
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void TestApp::givesBackWhatItSendsWhenTheSystemEndsIt()
+void TestDesktopProcess::releasesLeasesOnSigterm()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    const auto app = m.here.startApp();
-    const QString synced = m.addedId(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m.serverEntries().contains(synced), patience);
-    m.server.suspend();
-    const QString id = m.addedId(QStringLiteral("2"));
-    QTRY_COMPARE_WITH_TIMEOUT(m.stateOf(id), QStringLiteral("sending"), patience);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    const auto app = fixture.client.startApp();
+    const QString synced = fixture.addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(synced), timeoutMs);
+    fixture.server.suspend();
+    const QString id = fixture.addEntry(QStringLiteral("2"));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.syncState(id), QStringLiteral("sending"), timeoutMs);
     app->terminate();
     QVERIFY(app->waitForFinished(testTimeoutMs));
     QCOMPARE(app->exitStatus(), QProcess::NormalExit);
-    QCOMPARE(field(attemptsOf(m.operationsOf(id), 0).at(0), "result"), QStringLiteral("aborted"));
-    m.server.resume();
+    QCOMPARE(stringField(operationAttempts(fixture.operations(id), 0).at(0), "result"),
+             QStringLiteral("aborted"));
+    fixture.server.resume();
     // No lease to wait for: what may have arrived goes out again at once, with its id.
-    QCOMPARE(m.stateOf(id), QStringLiteral("awaiting_confirmation"));
-    const ProgramEnd ended = m.sync();
-    QVERIFY2(ended.exitCode == 0, ended.description());
-    QCOMPARE(m.serverEntries().size(), 2);
+    QCOMPARE(fixture.syncState(id), QStringLiteral("awaiting_confirmation"));
+    const ProcessResult result = fixture.sync();
+    QVERIFY2(result.exitCode == 0, result.description());
+    QCOMPARE(fixture.serverEntries().size(), 2);
 }
 
-void TestApp::refusesBadInput_data()
+void TestDesktopProcess::rejectsInvalidInput_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<bool>("blockFolder");
     QTest::addColumn<int>("exitCode");
-    QTest::addColumn<QByteArray>("word");
+    QTest::addColumn<QByteArray>("expectedText");
     QTest::newRow("unknown option") << QStringList{QStringLiteral("--frobnicate")} << false << 2
                                     << QByteArray("frobnicate");
     QTest::newRow("operand") << QStringList{QStringLiteral("frobnicate")} << false << 2
@@ -162,26 +165,26 @@ void TestApp::refusesBadInput_data()
     QTest::newRow("folder cannot be made") << QStringList() << true << 1 << QByteArray("data");
 }
 
-void TestApp::refusesBadInput()
+void TestDesktopProcess::rejectsInvalidInput()
 {
     QFETCH(QStringList, arguments);
     QFETCH(bool, blockFolder);
     QFETCH(int, exitCode);
-    QFETCH(QByteArray, word);
+    QFETCH(QByteArray, expectedText);
     QTemporaryDir folder;
-    const Installation here(folder.filePath(QStringLiteral("client")));
+    const Installation client(folder.filePath(QStringLiteral("client")));
     QVERIFY(QDir().mkpath(folder.filePath(QStringLiteral("client"))));
-    QFile blocked(here.dataFolder());
+    QFile blocked(client.dataFolder());
     if (blockFolder)
         QVERIFY(blocked.open(QIODevice::WriteOnly));
-    const auto app = here.startApp(arguments);
-    QVERIFY(app->waitForFinished(patience));
+    const auto app = client.startApp(arguments);
+    QVERIFY(app->waitForFinished(timeoutMs));
     QCOMPARE(app->exitCode(), exitCode);
-    const QByteArray said = app->readAllStandardError();
-    QVERIFY2(said.contains("daybook: ") && said.contains(word), said);
+    const QByteArray output = app->readAllStandardError();
+    QVERIFY2(output.contains("daybook: ") && output.contains(expectedText), output);
 }
 
-DAYBOOK_TEST(TestApp)
+DAYBOOK_TEST(TestDesktopProcess)
 
 } // namespace daybook::tst_desktopprocess
 

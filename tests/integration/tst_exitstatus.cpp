@@ -27,8 +27,8 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         QFETCH(QByteArray, code);
-        SignedIn system;
-        QVERIFY(system.ready());
+        SystemFixture system;
+        QVERIFY(system.isReady());
         const auto port = static_cast<quint16>(system.server.url().port());
         system.server.kill();
 
@@ -47,7 +47,7 @@ private Q_SLOTS:
             });
         });
 
-        const auto sync = system.here.startCli({QStringLiteral("sync")});
+        const auto sync = system.client.startCli({QStringLiteral("sync")});
         WAIT_COMPARE(sync->state(), QProcess::NotRunning);
         QVERIFY(received.startsWith("GET /v1/changes"));
         QCOMPARE(sync->exitCode(), 1);

@@ -13,40 +13,40 @@ class TestExportImport : public QObject
 private Q_SLOTS:
     void importBeforeFirstSyncCreatesNoDuplicates()
     {
-        const SignedIn setup;
-        QVERIFY(setup.ready());
-        const QString unchanged = setup.addedId(u"1"_s);
-        const QString edited = setup.addedId(u"2"_s);
-        const QString deleted = setup.addedId(u"3"_s);
+        const SystemFixture setup;
+        QVERIFY(setup.isReady());
+        const QString unchanged = setup.addEntry(u"1"_s);
+        const QString edited = setup.addEntry(u"2"_s);
+        const QString deleted = setup.addEntry(u"3"_s);
         QCOMPARE(setup.sync().exitCode, 0);
         const QString file = setup.path(u"all.json"_s);
-        QCOMPARE(setup.here.cli({u"export"_s, file}).exitCode, 0);
-        QCOMPARE(setup.here.cli({u"edit"_s, edited, u"--value"_s, u"20"_s}).exitCode, 0);
-        QCOMPARE(setup.here.cli({u"delete"_s, deleted}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"export"_s, file}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"edit"_s, edited, u"--value"_s, u"20"_s}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"delete"_s, deleted}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
         const auto before = setup.serverEntries();
 
         const Installation device(setup.path(u"device"_s));
         QVERIFY(setup.signInOn(device));
-        QCOMPARE(device.cli({u"import"_s, file}).exitCode, 0);
-        const ProgramEnd synced = device.cli({u"sync"_s});
+        QCOMPARE(device.runCli({u"import"_s, file}).exitCode, 0);
+        const ProcessResult synced = device.runCli({u"sync"_s});
         QVERIFY(setup.serverEntries() == before);
         QCOMPARE(synced.exitCode, 4);
         const auto state = [&device](const QString &id) {
-            return field(device.cli({u"show"_s, id, u"--json"_s}).json(), "syncState");
+            return stringField(device.runCli({u"show"_s, id, u"--json"_s}).json(), "syncState");
         };
         QCOMPARE(state(unchanged), u"synced"_s);
         QCOMPARE(state(edited), u"conflict"_s);
         QCOMPARE(state(deleted), u"conflict"_s);
 
-        QCOMPARE(device.cli({u"discard"_s, edited}).exitCode, 0);
-        QCOMPARE(device.cli({u"resend"_s, deleted}).exitCode, 0);
-        QCOMPARE(device.cli({u"sync"_s}).exitCode, 0);
+        QCOMPARE(device.runCli({u"discard"_s, edited}).exitCode, 0);
+        QCOMPARE(device.runCli({u"resend"_s, deleted}).exitCode, 0);
+        QCOMPARE(device.runCli({u"sync"_s}).exitCode, 0);
         const auto after = setup.serverEntries();
         QCOMPARE(after.size(), 3);
         QCOMPARE(after.value(edited).thousandths, 20'000);
         QVERIFY(!after.value(deleted).deleted);
-        QCOMPARE(device.cli({u"verify"_s}).exitCode, 0);
+        QCOMPARE(device.runCli({u"verify"_s}).exitCode, 0);
     }
 };
 

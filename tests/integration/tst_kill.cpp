@@ -22,11 +22,11 @@ private Q_SLOTS:
     void entriesSurviveRandomKills();
 
 private:
-    void recordUnderFire(SignedIn &m, int number);
-    void syncUnderFire(SignedIn &m, QProcess &program);
-    void killAfter(QProcess &program, int atMostMilliseconds);
-    bool isListed(const SignedIn &m, int number) const;
-    QJsonArray listed(const SignedIn &m) const;
+    void addWithKills(SystemFixture &fixture, int number);
+    void syncWithKills(SystemFixture &fixture, QProcess &program);
+    void killAfter(QProcess &program, int maxDelayMs);
+    bool isListed(const SystemFixture &fixture, int number) const;
+    QJsonArray listEntries(const SystemFixture &fixture) const;
 
     QRandomGenerator m_random;
     int m_kills = 0;
@@ -36,33 +36,33 @@ private:
 /// The server hangs, and reads what the dead have sent when it goes on.
 void TestKill::entriesSurviveKillsDuringRequests()
 {
-    SignedIn m;
-    QVERIFY(m.ready());
-    m.server.suspend();
-    QHash<QString, SignedIn::ServerEntry> expected;
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
+    fixture.server.suspend();
+    QHash<QString, SystemFixture::ServerEntry> expected;
     for (int number = 1; number <= testSize(3, 20); ++number) {
-        const QString id = m.addedId(QString::number(number));
-        const auto sync = m.here.startCli({QStringLiteral("sync")});
-        QTRY_COMPARE_WITH_TIMEOUT(m.stateOf(id), QStringLiteral("sending"), 30'000);
+        const QString id = fixture.addEntry(QString::number(number));
+        const auto sync = fixture.client.startCli({QStringLiteral("sync")});
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.syncState(id), QStringLiteral("sending"), 30'000);
         sync->kill();
         QVERIFY(sync->waitForFinished());
         QCOMPARE(sync->exitStatus(), QProcess::CrashExit);
-        QCOMPARE(m.stateOf(id), QStringLiteral("sending"));
+        QCOMPARE(fixture.syncState(id), QStringLiteral("sending"));
         expected.insert(id, {number * 1000, 1, false});
     }
-    m.server.resume();
-    m.here.setClockOffset(std::chrono::seconds(100)); // past the leases of the dead
-    const ProgramEnd synced = m.sync();
+    fixture.server.resume();
+    fixture.client.setClockOffset(std::chrono::seconds(100)); // past the leases of the dead
+    const ProcessResult synced = fixture.sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
-    QCOMPARE(m.serverEntries(), expected);
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    QCOMPARE(fixture.serverEntries(), expected);
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
-void TestKill::killAfter(QProcess &program, int atMostMilliseconds)
+void TestKill::killAfter(QProcess &program, int maxDelayMs)
 {
     // A process that ends by itself before its moment was not killed.
-    if (program.waitForFinished(m_random.bounded(1, atMostMilliseconds)))
+    if (program.waitForFinished(m_random.bounded(1, maxDelayMs)))
         return;
     program.kill();
     if (program.waitForFinished() && program.exitStatus() == QProcess::CrashExit)
@@ -70,51 +70,51 @@ void TestKill::killAfter(QProcess &program, int atMostMilliseconds)
 }
 
 /// A killed `add` may have saved or not; whoever runs it again looks first, as a person would.
-void TestKill::recordUnderFire(SignedIn &m, int number)
+void TestKill::addWithKills(SystemFixture &fixture, int number)
 {
-    for (int tries = 0; !isListed(m, number); ++tries) {
-        QVERIFY2(tries < 10, "an entry cannot be saved even when nobody kills");
-        const auto add = m.here.startCli({QStringLiteral("add"), QString::number(number)});
-        if (tries < 3)
+    for (int attempts = 0; !isListed(fixture, number); ++attempts) {
+        QVERIFY2(attempts < 10, "an entry cannot be saved even when nobody kills");
+        const auto add = fixture.client.startCli({QStringLiteral("add"), QString::number(number)});
+        if (attempts < 3)
             killAfter(*add, 60);
         else
             QVERIFY(add->waitForFinished());
         if (add->exitStatus() == QProcess::NormalExit && add->exitCode() == 0)
-            QVERIFY(isListed(m, number)); // what was reported as saved is there
+            QVERIFY(isListed(fixture, number)); // what was reported as saved is there
     }
 }
 
-bool TestKill::isListed(const SignedIn &m, int number) const
+bool TestKill::isListed(const SystemFixture &fixture, int number) const
 {
-    const QJsonArray entries = listed(m);
+    const QJsonArray entries = listEntries(fixture);
     return std::any_of(entries.begin(), entries.end(), [number](const QJsonValue &entry) {
         return entry.toObject().value(QLatin1String("value")).toDouble() == number;
     });
 }
 
-QJsonArray TestKill::listed(const SignedIn &m) const
+QJsonArray TestKill::listEntries(const SystemFixture &fixture) const
 {
-    return m.here
-        .cli({QStringLiteral("list"), QStringLiteral("--limit"), QStringLiteral("1000"),
-              QStringLiteral("--json")})
+    return fixture.client
+        .runCli({QStringLiteral("list"), QStringLiteral("--limit"), QStringLiteral("1000"),
+                 QStringLiteral("--json")})
         .json()
         .value(QLatin1String("entries"))
         .toArray();
 }
 
-void TestKill::syncUnderFire(SignedIn &m, QProcess &program)
+void TestKill::syncWithKills(SystemFixture &fixture, QProcess &program)
 {
     // The first round always kills the server, so that a short run covers this case too.
     if (!std::exchange(m_hasKilledServer, true) || m_random.bounded(3) == 0) {
         QThread::msleep(static_cast<unsigned long>(m_random.bounded(1, 200)));
-        m.server.kill();
+        fixture.server.kill();
         ++m_kills;
         killAfter(program, 200);
-        QVERIFY(m.server.start());
+        QVERIFY(fixture.server.start());
     } else {
         killAfter(program, 400);
     }
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
 
@@ -126,34 +126,35 @@ void TestKill::entriesSurviveRandomKills()
     m_random.seed(seed);
     qInfo("DAYBOOK_KILL_SEED=%u", seed);
     const int entries = testSize(6, 50);
-    const int wantedKills = testSize(15, 200);
-    SignedIn m;
-    QVERIFY(m.ready());
+    const int minKills = testSize(15, 200);
+    SystemFixture fixture;
+    QVERIFY(fixture.isReady());
 
     std::chrono::seconds offset{};
-    for (int number = 1; number <= entries || m_kills < wantedKills; ++number) {
+    for (int number = 1; number <= entries || m_kills < minKills; ++number) {
         if (number <= entries)
-            recordUnderFire(m, number);
+            addWithKills(fixture, number);
         // Each round is past the leases of the one before it, as if the person came back two minutes later.
         offset += std::chrono::seconds(120);
-        m.here.setClockOffset(offset);
-        const auto program = number % 2 == 0 ? m.here.startApp() : m.here.startCli({QStringLiteral("sync")});
-        syncUnderFire(m, *program);
+        fixture.client.setClockOffset(offset);
+        const auto program =
+            number % 2 == 0 ? fixture.client.startApp() : fixture.client.startCli({QStringLiteral("sync")});
+        syncWithKills(fixture, *program);
         if (QTest::currentTestFailed())
             return;
     }
 
-    m.here.setClockOffset(offset + std::chrono::seconds(120));
-    const ProgramEnd synced = m.sync();
+    fixture.client.setClockOffset(offset + std::chrono::seconds(120));
+    const ProcessResult synced = fixture.sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
-    const ProgramEnd verified = m.here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
-    QCOMPARE(listed(m).size(), entries);
+    QCOMPARE(listEntries(fixture).size(), entries);
     QSet<qint64> expected;
     for (int number = 1; number <= entries; ++number)
         expected.insert(number * 1000LL);
     QSet<qint64> onServer;
-    for (const auto &entry : m.serverEntries()) {
+    for (const auto &entry : fixture.serverEntries()) {
         QCOMPARE(entry.version, 1);
         QVERIFY2(!onServer.contains(entry.thousandths), "an entry is on the server twice");
         onServer.insert(entry.thousandths);

@@ -14,10 +14,10 @@ class TestLeaseRecovery : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_system = std::make_unique<SignedIn>();
-        QVERIFY(m_system->ready());
-        m_id = m_system->addedId(QStringLiteral("1"));
-        m_owner = m_system->here.startCli(
+        m_system = std::make_unique<SystemFixture>();
+        QVERIFY(m_system->isReady());
+        m_id = m_system->addEntry(QStringLiteral("1"));
+        m_owner = m_system->client.startCli(
             {QStringLiteral("sync"), QStringLiteral("--fault"), QStringLiteral("latency=29000")});
         WAIT_VERIFY(m_system->serverEntries().contains(m_id));
     }
@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         killProcess(m_owner);
         killProcess(m_app);
-        const ProgramEnd verified = m_system->here.cli({QStringLiteral("verify")});
+        const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
         m_system.reset();
         QVERIFY2(verified.exitCode == 0, verified.description());
     }
@@ -34,26 +34,26 @@ private Q_SLOTS:
     void nextRunReclaimsLeaseOfKilledProcess()
     {
         QCOMPARE(m_system->sync().exitCode, 3); // The owner is slow but alive.
-        QCOMPARE(attemptsOf(m_system->operationsOf(m_id), 0).size(), 1);
+        QCOMPARE(operationAttempts(m_system->operations(m_id), 0).size(), 1);
 
         killProcess(m_owner);
-        const ProgramEnd synced = m_system->sync();
+        const ProcessResult synced = m_system->sync();
         QVERIFY2(synced.exitCode == 0, synced.description());
-        QCOMPARE(attemptsOf(m_system->operationsOf(m_id), 0).size(), 2);
-        const QHash<QString, SignedIn::ServerEntry> expected = {{m_id, {1000, 1, false}}};
+        QCOMPARE(operationAttempts(m_system->operations(m_id), 0).size(), 2);
+        const QHash<QString, SystemFixture::ServerEntry> expected = {{m_id, {1000, 1, false}}};
         QCOMPARE(m_system->serverEntries(), expected);
-        QCOMPARE(QDir(m_system->here.dataFolder()).entryList({QStringLiteral("*.owner-*")}), QStringList());
+        QCOMPARE(QDir(m_system->client.dataFolder()).entryList({QStringLiteral("*.owner-*")}), QStringList());
     }
 
     void runningAppReclaimsLeaseOfKilledProcess()
     {
-        const QString other = m_system->addedId(QStringLiteral("2"));
-        m_app = m_system->here.startApp();
-        WAIT_COMPARE(m_system->stateOf(other), QStringLiteral("synced"));
-        QCOMPARE(m_system->stateOf(m_id), QStringLiteral("sending"));
+        const QString other = m_system->addEntry(QStringLiteral("2"));
+        m_app = m_system->client.startApp();
+        WAIT_COMPARE(m_system->syncState(other), QStringLiteral("synced"));
+        QCOMPARE(m_system->syncState(m_id), QStringLiteral("sending"));
 
         killProcess(m_owner);
-        WAIT_COMPARE(m_system->stateOf(m_id), QStringLiteral("synced"));
+        WAIT_COMPARE(m_system->syncState(m_id), QStringLiteral("synced"));
     }
 
 private:
@@ -66,7 +66,7 @@ private:
         process.reset();
     }
 
-    std::unique_ptr<SignedIn> m_system;
+    std::unique_ptr<SystemFixture> m_system;
     std::unique_ptr<QProcess> m_owner;
     std::unique_ptr<QProcess> m_app;
     QString m_id;

@@ -6,54 +6,54 @@
 namespace daybook::tst_multidevice {
 
 /// Several computers of one person and their server, all of them real programs.
-class TestComputers : public QObject
+class TestMultiDevice : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m = std::make_unique<SignedIn>();
-        QVERIFY(m->ready());
-        m_laptop = std::make_unique<Installation>(m->path(QStringLiteral("laptop")));
-        QVERIFY(m->signInOn(*m_laptop));
+        m_system = std::make_unique<SystemFixture>();
+        QVERIFY(m_system->isReady());
+        m_laptop = std::make_unique<Installation>(m_system->path(QStringLiteral("laptop")));
+        QVERIFY(m_system->signInOn(*m_laptop));
     }
 
     void cleanup()
     {
-        for (const Installation *computer : {&m->here, m_laptop.get()}) {
-            const ProgramEnd verified = computer->cli({QStringLiteral("verify")});
+        for (const Installation *device : {&m_system->client, m_laptop.get()}) {
+            const ProcessResult verified = device->runCli({QStringLiteral("verify")});
             QVERIFY2(verified.exitCode == 0, verified.description());
         }
-        m.reset();
+        m_system.reset();
     }
 
-    void theCommandLineBringsWhatOthersWrote()
+    void cliPullsRemoteChanges()
     {
-        const QString kept = m->addedId(QStringLiteral("70"));
-        const QString deleted = m->addedId(QStringLiteral("1"));
-        QCOMPARE(m->sync().exitCode, 0);
+        const QString kept = m_system->addEntry(QStringLiteral("70"));
+        const QString deleted = m_system->addEntry(QStringLiteral("1"));
+        QCOMPARE(m_system->sync().exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(valuesOn(*m_laptop), (QStringList{QStringLiteral("1"), QStringLiteral("70")}));
 
         QCOMPARE(
-            m_laptop->cli({QStringLiteral("edit"), kept, QStringLiteral("--value"), QStringLiteral("71")})
+            m_laptop->runCli({QStringLiteral("edit"), kept, QStringLiteral("--value"), QStringLiteral("71")})
                 .exitCode,
             0);
-        QCOMPARE(m_laptop->cli({QStringLiteral("delete"), deleted}).exitCode, 0);
+        QCOMPARE(m_laptop->runCli({QStringLiteral("delete"), deleted}).exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
-        QCOMPARE(m->sync().exitCode, 0);
-        QCOMPARE(valuesOn(m->here), QStringList{QStringLiteral("71")});
+        QCOMPARE(m_system->sync().exitCode, 0);
+        QCOMPARE(valuesOn(m_system->client), QStringList{QStringLiteral("71")});
     }
 
     /// While its window is open, nobody has to ask for it.
-    void anOpenWindowHearsWithinSeconds()
+    void runningAppReceivesChanges()
     {
         const auto window = m_laptop->startApp();
         QVERIFY(window->waitForStarted());
         for (const char *value : {"1", "2", "3"}) {
-            m->addedId(QLatin1String(value));
-            QCOMPARE(m->sync().exitCode, 0);
+            m_system->addEntry(QLatin1String(value));
+            QCOMPARE(m_system->sync().exitCode, 0);
             QTRY_VERIFY_WITH_TIMEOUT(valuesOn(*m_laptop).contains(QLatin1String(value)),
                                      beforeExpiryTimeoutMs);
         }
@@ -62,59 +62,56 @@ private Q_SLOTS:
     }
 
     /// As the server's owner does it after a disk was lost.
-    void whatARestoredServerLostIsSentAgain()
+    void resendsChangesLostByServerRestore()
     {
-        const QString old = m->addedId(QStringLiteral("1"));
-        const QString deleted = m->addedId(QStringLiteral("3"));
-        QCOMPARE(m->sync().exitCode, 0);
+        const QString old = m_system->addEntry(QStringLiteral("1"));
+        const QString deleted = m_system->addEntry(QStringLiteral("3"));
+        QCOMPARE(m_system->sync().exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
-        m->server.terminate();
-        const QString database = m->path(QStringLiteral("server.sqlite"));
+        m_system->server.terminate();
+        const QString database = m_system->path(QStringLiteral("server.sqlite"));
         QVERIFY(QFile::copy(database, database + QStringLiteral(".backup")));
-        QVERIFY(m->server.start());
-        const QString lost = m->addedId(QStringLiteral("2"));
-        QCOMPARE(m->here.cli({QStringLiteral("delete"), deleted}).exitCode, 0);
-        QCOMPARE(m->sync().exitCode, 0);
+        QVERIFY(m_system->server.start());
+        const QString lost = m_system->addEntry(QStringLiteral("2"));
+        QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deleted}).exitCode, 0);
+        QCOMPARE(m_system->sync().exitCode, 0);
 
-        m->server.terminate();
+        m_system->server.terminate();
         QVERIFY(QFile::remove(database) && QFile::rename(database + QStringLiteral(".backup"), database));
-        QCOMPARE(m->server.run({QStringLiteral("restored")}), 0);
-        QVERIFY(m->server.start());
-        QCOMPARE(m->sync().exitCode, 4);
-        QCOMPARE(m->stateOf(old), QStringLiteral("synced"));
+        QCOMPARE(m_system->server.run({QStringLiteral("restored")}), 0);
+        QVERIFY(m_system->server.start());
+        QCOMPARE(m_system->sync().exitCode, 4);
+        QCOMPARE(m_system->syncState(old), QStringLiteral("synced"));
         for (const QString &id : {lost, deleted}) {
-            QCOMPARE(m->stateOf(id), QStringLiteral("needs_attention"));
-            QCOMPARE(m->here.cli({QStringLiteral("retry"), id}).exitCode, 0);
+            QCOMPARE(m_system->syncState(id), QStringLiteral("needs_attention"));
+            QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode, 0);
         }
-        QCOMPARE(m->sync().exitCode, 0);
-        QCOMPARE(m->serverEntries().size(), 3);
-        QVERIFY(m->serverEntries().value(deleted).deleted);
+        QCOMPARE(m_system->sync().exitCode, 0);
+        QCOMPARE(m_system->serverEntries().size(), 3);
+        QVERIFY(m_system->serverEntries().value(deleted).deleted);
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(valuesOn(*m_laptop), (QStringList{QStringLiteral("1"), QStringLiteral("2")}));
     }
 
 private:
-    static int syncOn(const Installation &computer)
-    {
-        return computer.cli({QStringLiteral("sync")}).exitCode;
-    }
+    static int syncOn(const Installation &device) { return device.runCli({QStringLiteral("sync")}).exitCode; }
 
     /// Of the entries that the computer shows, in the order of their digits.
-    static QStringList valuesOn(const Installation &computer)
+    static QStringList valuesOn(const Installation &device)
     {
         QStringList values;
-        const ProgramEnd listed = computer.cli({QStringLiteral("list"), QStringLiteral("--json")});
-        for (const QJsonValue &entry : listed.json().value(QLatin1String("entries")).toArray())
+        const ProcessResult listResult = device.runCli({QStringLiteral("list"), QStringLiteral("--json")});
+        for (const QJsonValue &entry : listResult.json().value(QLatin1String("entries")).toArray())
             values.append(entry.toObject().value(QLatin1String("value")).toVariant().toString());
         values.sort();
         return values;
     }
 
-    std::unique_ptr<SignedIn> m;
+    std::unique_ptr<SystemFixture> m_system;
     std::unique_ptr<Installation> m_laptop;
 };
 
-DAYBOOK_TEST(TestComputers)
+DAYBOOK_TEST(TestMultiDevice)
 
 } // namespace daybook::tst_multidevice
 

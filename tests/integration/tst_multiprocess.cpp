@@ -10,57 +10,57 @@ namespace daybook::tst_multiprocess {
 
 /// Several real processes on one store: who may send, what comes of those who were stopped while they did,
 /// and that a person can go on editing meanwhile.
-class TestProcesses : public QObject
+class TestMultiProcess : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
     void cleanup();
-    void r25_startedTogetherTheySendOnce();
-    void r25_twoWindowsBecomeOne();
-    void whoWasStoppedIsOvertaken();
-    void whoWasStoppedGoesOn();
-    void theLastIntentWinsWhileOthersSync();
+    void r25_concurrentProcessesSendOnce();
+    void r25_concurrentStartsLeaveOneInstance();
+    void reclaimsLeaseOfStoppedProcess();
+    void stoppedProcessKeepsUnclaimedLease();
+    void lastMutationWinsDuringConcurrentSync();
 
 private:
-    ProgramEnd run(const char *command, const QString &id, const QStringList &options = {}) const
+    ProcessResult run(const char *command, const QString &id, const QStringList &options = {}) const
     {
-        return m->here.cli(QStringList{QString::fromLatin1(command), id} + options);
+        return m_system->client.runCli(QStringList{QString::fromLatin1(command), id} + options);
     }
 
-    std::unique_ptr<SignedIn> m;
+    std::unique_ptr<SystemFixture> m_system;
 };
 
 namespace {
 
-constexpr int patience = 30'000;
-constexpr std::chrono::seconds pastTheLease{100};
+constexpr int timeoutMs = 30'000;
+constexpr std::chrono::seconds afterLeaseExpiry{100};
 
 const QString valueOption = QStringLiteral("--value");
 const QString faultOption = QStringLiteral("--fault");
 
-void signalTo(const QProcess &process, int signal)
+void sendSignal(const QProcess &process, int signal)
 {
     ::kill(static_cast<pid_t>(process.processId()), signal);
 }
 
 } // namespace
 
-void TestProcesses::init()
+void TestMultiProcess::init()
 {
-    m = std::make_unique<SignedIn>();
-    QVERIFY(m->ready());
+    m_system = std::make_unique<SystemFixture>();
+    QVERIFY(m_system->isReady());
 }
 
-void TestProcesses::cleanup()
+void TestMultiProcess::cleanup()
 {
-    const ProgramEnd verified = m->here.cli({QStringLiteral("verify")});
+    const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
-    m.reset();
+    m_system.reset();
 }
 
-void TestProcesses::r25_startedTogetherTheySendOnce()
+void TestMultiProcess::r25_concurrentProcessesSendOnce()
 {
     const int rounds = testSize(3, 20);
     const QStringList add = {QStringLiteral("add"), QStringLiteral("1")};
@@ -68,40 +68,40 @@ void TestProcesses::r25_startedTogetherTheySendOnce()
     for (int round = 0; round < rounds; ++round) {
         std::vector<std::unique_ptr<QProcess>> programs;
         for (const QStringList &command : {add, sync, add, sync})
-            programs.push_back(m->here.startCli(command));
+            programs.push_back(m_system->client.startCli(command));
         for (const auto &program : programs) {
-            QVERIFY(program->waitForFinished(patience));
-            const QByteArray said = program->readAllStandardError();
-            QVERIFY2(!said.contains("store") && !said.contains("database"), said);
+            QVERIFY(program->waitForFinished(timeoutMs));
+            const QByteArray output = program->readAllStandardError();
+            QVERIFY2(!output.contains("store") && !output.contains("database"), output);
             const bool isSync = program->arguments().contains(sync.first());
-            QVERIFY2(program->exitCode() == 0 || (isSync && program->exitCode() == 3), said);
+            QVERIFY2(program->exitCode() == 0 || (isSync && program->exitCode() == 3), output);
         }
     }
-    QCOMPARE(m->sync().exitCode, 0);
-    QCOMPARE(m->serverEntries().size(), 2 * rounds);
-    const QByteArray figures = m->here.cli({QStringLiteral("metrics")}).output;
-    QCOMPARE(figures.count("\noffline_attempts_total{"), 1);
-    QVERIFY2(figures.contains("offline_attempts_total{result=\"confirmed\"} " +
+    QCOMPARE(m_system->sync().exitCode, 0);
+    QCOMPARE(m_system->serverEntries().size(), 2 * rounds);
+    const QByteArray metrics = m_system->client.runCli({QStringLiteral("metrics")}).output;
+    QCOMPARE(metrics.count("\noffline_attempts_total{"), 1);
+    QVERIFY2(metrics.contains("offline_attempts_total{result=\"confirmed\"} " +
                               QByteArray::number(2 * rounds) + '\n'),
-             figures);
+             metrics);
 }
 
 /// Started at the same moment: one stays and sends, the other hands over to it.
-void TestProcesses::r25_twoWindowsBecomeOne()
+void TestMultiProcess::r25_concurrentStartsLeaveOneInstance()
 {
     for (int round = 1; round <= testSize(2, 20); ++round) {
-        const std::array windows = {m->here.startApp(), m->here.startApp()};
-        const auto ended = [&windows] {
+        const std::array windows = {m_system->client.startApp(), m_system->client.startApp()};
+        const auto exitedCount = [&windows] {
             return std::count_if(windows.begin(), windows.end(), [](const auto &window) {
                 return window->waitForFinished(0) || window->state() == QProcess::NotRunning;
             });
         };
-        QTRY_COMPARE_WITH_TIMEOUT(ended(), 1, patience);
-        m->addedId(QStringLiteral("1"));
-        QTRY_COMPARE_WITH_TIMEOUT(m->serverEntries().size(), round, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(exitedCount(), 1, timeoutMs);
+        m_system->addEntry(QStringLiteral("1"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_system->serverEntries().size(), round, timeoutMs);
         for (const auto &window : windows) {
             window->terminate();
-            QVERIFY(window->state() == QProcess::NotRunning || window->waitForFinished(patience));
+            QVERIFY(window->state() == QProcess::NotRunning || window->waitForFinished(timeoutMs));
             QCOMPARE(window->exitCode(), 0);
         }
     }
@@ -109,114 +109,115 @@ void TestProcesses::r25_twoWindowsBecomeOne()
 
 /// What one that lost its lease brings back counts only where it proves that the server has the operation,
 /// and even then takes nothing back.
-void TestProcesses::whoWasStoppedIsOvertaken()
+void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
 {
-    const QStringList answers = {QStringLiteral("latency=1"), QStringLiteral("lose-reply"),
-                                 QStringLiteral("status=422"), QStringLiteral("status=500")};
+    const QStringList faults = {QStringLiteral("latency=1"), QStringLiteral("lose-reply"),
+                                QStringLiteral("status=422"), QStringLiteral("status=500")};
     QStringList ids;
     std::vector<std::unique_ptr<QProcess>> stopped;
-    for (const QString &answer : answers) {
-        ids += m->addedId(QStringLiteral("70"));
+    for (const QString &fault : faults) {
+        ids += m_system->addEntry(QStringLiteral("70"));
         // Held back so long that the program is stopped before it hears of its answer.
-        stopped.push_back(
-            m->here.startCli({QStringLiteral("sync"), faultOption,
-                              QStringLiteral("latency=%1").arg(testSize(4000, 8000)), faultOption, answer}));
-        const bool reachesServer = !answer.startsWith(QLatin1String("status"));
-        QTRY_COMPARE_WITH_TIMEOUT(m->stateOf(ids.last()), QStringLiteral("sending"), patience);
-        QTRY_COMPARE_WITH_TIMEOUT(m->serverEntries().contains(ids.last()), reachesServer, patience);
-        signalTo(*stopped.back(), SIGSTOP);
+        stopped.push_back(m_system->client.startCli({QStringLiteral("sync"), faultOption,
+                                                     QStringLiteral("latency=%1").arg(testSize(4000, 8000)),
+                                                     faultOption, fault}));
+        const bool reachesServer = !fault.startsWith(QLatin1String("status"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_system->syncState(ids.last()), QStringLiteral("sending"), timeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_system->serverEntries().contains(ids.last()), reachesServer, timeoutMs);
+        sendSignal(*stopped.back(), SIGSTOP);
     }
-    QCOMPARE(m->sync().exitCode, 3); // the leases hold
+    QCOMPARE(m_system->sync().exitCode, 3); // the leases hold
     for (const QString &id : ids) {
-        QCOMPARE(attemptsOf(m->operationsOf(id), 0).size(), 1);
+        QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 1);
         QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
     }
-    m->here.setClockOffset(pastTheLease);
-    const ProgramEnd synced = m->sync();
+    m_system->client.setClockOffset(afterLeaseExpiry);
+    const ProcessResult synced = m_system->sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
 
     for (const auto &program : stopped) {
-        signalTo(*program, SIGCONT);
-        QVERIFY(program->waitForFinished(patience));
+        sendSignal(*program, SIGCONT);
+        QVERIFY(program->waitForFinished(timeoutMs));
         QCOMPARE(program->exitCode(), 0);
     }
-    const auto onServer = m->serverEntries();
+    const auto onServer = m_system->serverEntries();
     for (qsizetype i = 0; i < ids.size(); ++i) {
-        const SignedIn::ServerEntry expected{71'000, 2, false};
+        const SystemFixture::ServerEntry expected{71'000, 2, false};
         QCOMPARE(onServer.value(ids[i]), expected);
-        QCOMPARE(m->stateOf(ids[i]), QStringLiteral("synced"));
-        const QJsonArray attempts = attemptsOf(m->operationsOf(ids[i]), 0);
+        QCOMPARE(m_system->syncState(ids[i]), QStringLiteral("synced"));
+        const QJsonArray attempts = operationAttempts(m_system->operations(ids[i]), 0);
         QCOMPARE(attempts.size(), 2);
         const char *first = i == 0 ? "confirmed" : "lease_expired";
-        QCOMPARE(field(attempts[0], "result"), QString::fromLatin1(first));
-        QCOMPARE(field(attempts[1], "result"), QStringLiteral("confirmed"));
+        QCOMPARE(stringField(attempts[0], "result"), QString::fromLatin1(first));
+        QCOMPARE(stringField(attempts[1], "result"), QStringLiteral("confirmed"));
     }
 }
 
 /// Where nobody took over, a lease that ran out meanwhile is as good as before.
-void TestProcesses::whoWasStoppedGoesOn()
+void TestMultiProcess::stoppedProcessKeepsUnclaimedLease()
 {
-    m->here.setClockOffset({});
-    const QString id = m->addedId(QStringLiteral("70"));
-    const auto sync = m->here.startCli({QStringLiteral("sync"), faultOption,
-                                        QStringLiteral("latency=%1,times=1").arg(testSize(2000, 8000))});
-    QTRY_VERIFY_WITH_TIMEOUT(m->serverEntries().contains(id), patience);
-    signalTo(*sync, SIGSTOP);
-    m->here.setClockOffset(pastTheLease);
+    m_system->client.setClockOffset({});
+    const QString id = m_system->addEntry(QStringLiteral("70"));
+    const auto sync =
+        m_system->client.startCli({QStringLiteral("sync"), faultOption,
+                                   QStringLiteral("latency=%1,times=1").arg(testSize(2000, 8000))});
+    QTRY_VERIFY_WITH_TIMEOUT(m_system->serverEntries().contains(id), timeoutMs);
+    sendSignal(*sync, SIGSTOP);
+    m_system->client.setClockOffset(afterLeaseExpiry);
     QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
-    signalTo(*sync, SIGCONT);
-    QVERIFY(sync->waitForFinished(patience));
+    sendSignal(*sync, SIGCONT);
+    QVERIFY(sync->waitForFinished(timeoutMs));
     QCOMPARE(sync->exitCode(), 0);
-    const QHash<QString, SignedIn::ServerEntry> expected = {{id, {71'000, 2, false}}};
-    QCOMPARE(m->serverEntries(), expected);
-    for (const QJsonValue &operation : m->operationsOf(id))
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {71'000, 2, false}}};
+    QCOMPARE(m_system->serverEntries(), expected);
+    for (const QJsonValue &operation : m_system->operations(id))
         QCOMPARE(operation.toObject().value(QLatin1String("attempts")).toArray().size(), 1);
 }
 
 /// The window's program and one `sync` after the other send through a bad network, the person changes their
 /// mind at the command line.
-void TestProcesses::theLastIntentWinsWhileOthersSync()
+void TestMultiProcess::lastMutationWinsDuringConcurrentSync()
 {
-    const auto app = m->here.startApp();
+    const auto app = m_system->client.startApp();
     std::unique_ptr<QProcess> sync;
     QRandomGenerator random(20260113);
-    QHash<QString, int> wanted; // 0 is deleted
+    QHash<QString, int> expectedValues; // 0 is deleted
     QStringList ids;
     for (int value = 1; value <= testSize(30, 80); ++value) {
         if (!sync || sync->waitForFinished(0))
-            sync = m->here.startCli(
+            sync = m_system->client.startCli(
                 {QStringLiteral("sync"), faultOption, QStringLiteral("mix,percent=60,seed=%1").arg(value)});
-        if (wanted.size() < 6) {
-            ids += m->addedId(QString::number(value));
-            wanted.insert(ids.last(), value);
+        if (expectedValues.size() < 6) {
+            ids += m_system->addEntry(QString::number(value));
+            expectedValues.insert(ids.last(), value);
             continue;
         }
         const QString id = ids.at(random.bounded(6));
-        const int what = wanted.value(id) == 0 ? 0 : random.bounded(12);
-        if (what == 0) {
+        const int action = expectedValues.value(id) == 0 ? 0 : random.bounded(12);
+        if (action == 0) {
             run("retry", id);
-        } else if (what == 1) {
+        } else if (action == 1) {
             QCOMPARE(run("delete", id).exitCode, 0);
-            wanted[id] = 0;
+            expectedValues[id] = 0;
         } else {
-            const ProgramEnd edited = run("edit", id, {valueOption, QString::number(value)});
+            const ProcessResult edited = run("edit", id, {valueOption, QString::number(value)});
             QVERIFY2(edited.exitCode == 0, edited.description());
-            wanted[id] = value;
+            expectedValues[id] = value;
         }
     }
     app->terminate();
-    QVERIFY(app->waitForFinished(patience) && (sync->waitForFinished(patience)));
-    const ProgramEnd synced = m->sync();
+    QVERIFY(app->waitForFinished(timeoutMs) && (sync->waitForFinished(timeoutMs)));
+    const ProcessResult synced = m_system->sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
-    const auto onServer = m->serverEntries();
-    for (auto it = wanted.cbegin(); it != wanted.cend(); ++it) {
-        const SignedIn::ServerEntry entry = onServer.value(it.key());
+    const auto onServer = m_system->serverEntries();
+    for (auto it = expectedValues.cbegin(); it != expectedValues.cend(); ++it) {
+        const SystemFixture::ServerEntry entry = onServer.value(it.key());
         QVERIFY(it.value() == 0 ? entry.deleted || entry.version == 0
                                 : !entry.deleted && entry.thousandths == it.value() * 1000);
     }
 }
 
-DAYBOOK_TEST(TestProcesses)
+DAYBOOK_TEST(TestMultiProcess)
 
 } // namespace daybook::tst_multiprocess
 

@@ -9,156 +9,163 @@ namespace daybook::tst_serverfailover {
 
 /// Eight devices write to two processes while one of them or their PostgreSQL goes away: what is confirmed is
 /// there once, nothing else is, and nobody has to start anything again.
-class TestServerLosses : public QObject
+class TestServerFailover : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void cleanup() { QVERIFY(m_servers.isSound()); }
+    void cleanup() { QVERIFY(m_servers.checkIntegrity()); }
 
-    void theDatabaseGoesAndComesBack_data();
-    void theDatabaseGoesAndComesBack();
-    void aProcessGoesAndComesBack();
-    void aProcessHangsAndGoesOn();
+    void survivesDatabaseOutage_data();
+    void survivesDatabaseOutage();
+    void survivesProcessRestart();
+    void survivesSuspendedProcess();
 
 private:
     /// What was written, and what went wrong.
-    struct Written
+    struct WriteResult
     {
-        TwoServers::Entries entries;
-        QByteArray complaint;
+        ServerCluster::Entries entries;
+        QByteArray error;
     };
     /// Which replies lead to the same request once more.
-    using Repeats = bool (*)(const Reply &);
+    using RetryPredicate = bool (*)(const server::RawResponse &);
 
-    Written writeUntil(const std::atomic_bool &isOver, const Somebody &person, Repeats repeats);
-    void writeDuring(const std::function<void()> &loss, Repeats repeats);
+    WriteResult writeUntil(const std::atomic_bool &shouldStop, const TestUser &user,
+                           RetryPredicate shouldRetry);
+    void writeDuring(const std::function<void()> &outage, RetryPredicate shouldRetry);
 
-    TwoServers m_servers;
-    std::atomic_int m_confirmed = 0;
-    std::atomic_int m_refused = 0;
+    ServerCluster m_servers;
+    std::atomic_int m_acknowledgedCount = 0;
+    std::atomic_int m_retryCount = 0;
 };
 
 namespace {
 
-constexpr int patience = 60'000; // milliseconds; only a failing test waits so long
-constexpr int devices = 8;
+constexpr int timeoutMs = 60'000; // milliseconds; only a failing test waits so long
+constexpr int deviceCount = 8;
 
-bool isToldWhen(const Reply &reply) { return !reply.header("Retry-After").isEmpty(); }
+bool hasRetryAfter(const server::RawResponse &reply) { return !reply.header("Retry-After").isEmpty(); }
 /// Of a living process without its database, which may have gone during the COMMIT.
-bool isUnavailable(const Reply &reply)
+bool isUnavailable(const server::RawResponse &reply)
 {
-    return (reply.status == 503 || code(reply) == "OPERATION_IN_PROGRESS") && isToldWhen(reply);
+    return (reply.status == 503 || server::problemCode(reply) == "OPERATION_IN_PROGRESS") &&
+           hasRetryAfter(reply);
 }
 /// Of a process that may be gone, or of a living one while another one has not let go of something.
-bool isMissing(const Reply &reply) { return reply.status == 0 || isToldWhen(reply); }
-
-void waitForMore(const std::atomic_int &count, int more)
+bool isUnansweredOrDeferred(const server::RawResponse &reply)
 {
-    const int enough = count + more;
-    QTRY_VERIFY_WITH_TIMEOUT(count >= enough, patience);
+    return reply.status == 0 || hasRetryAfter(reply);
+}
+
+void waitForMore(const std::atomic_int &count, int increment)
+{
+    const int target = count + increment;
+    QTRY_VERIFY_WITH_TIMEOUT(count >= target, timeoutMs);
 }
 
 } // namespace
 
 /// One entry after the other; each is sent again, to the other process, until it is confirmed.
-TestServerLosses::Written TestServerLosses::writeUntil(const std::atomic_bool &isOver, const Somebody &person,
-                                                       Repeats repeats)
+TestServerFailover::WriteResult TestServerFailover::writeUntil(const std::atomic_bool &shouldStop,
+                                                               const TestUser &user,
+                                                               RetryPredicate shouldRetry)
 {
-    Written written;
-    for (int turn = 0; !isOver && written.complaint.isEmpty(); ++turn, ++m_confirmed) {
+    WriteResult result;
+    for (int serverIndex = 0; !shouldStop && result.error.isEmpty(); ++serverIndex, ++m_acknowledgedCount) {
         const QByteArray entry = newId();
         const Request request = postEntry(entry, newId(), "1");
-        Reply reply = m_servers.ask(turn, person, request);
-        for (const QDeadlineTimer end(patience); repeats(reply) && !end.hasExpired(); ++m_refused)
-            reply = m_servers.ask(++turn, person, request);
+        server::RawResponse reply = m_servers.send(serverIndex, user, request);
+        for (const QDeadlineTimer deadline(timeoutMs); shouldRetry(reply) && !deadline.hasExpired();
+             ++m_retryCount)
+            reply = m_servers.send(++serverIndex, user, request);
         if (reply.status != 201)
-            written.complaint = "neither done nor to be repeated: " + reply.head + reply.body;
-        written.entries.insert(QString::fromLatin1(entry), {1, 1000});
+            result.error = "neither done nor to be repeated: " + reply.head + reply.body;
+        result.entries.insert(QString::fromLatin1(entry), {1, 1000});
     }
-    return written;
+    return result;
 }
 
-void TestServerLosses::writeDuring(const std::function<void()> &loss, Repeats repeats)
+void TestServerFailover::writeDuring(const std::function<void()> &outage, RetryPredicate shouldRetry)
 {
-    const Somebody ann(m_servers.url(0));
-    std::atomic_bool isOver = false;
-    std::array<std::future<Written>, devices> running;
-    for (std::future<Written> &device : running)
-        device = std::async(std::launch::async, [&] { return writeUntil(isOver, ann, repeats); });
-    waitForMore(m_confirmed, 30);
-    loss();
-    waitForMore(m_confirmed, 30);
-    isOver = true;
+    const TestUser ann(m_servers.url(0));
+    std::atomic_bool shouldStop = false;
+    std::array<std::future<WriteResult>, deviceCount> futures;
+    for (std::future<WriteResult> &device : futures)
+        device = std::async(std::launch::async, [&] { return writeUntil(shouldStop, ann, shouldRetry); });
+    waitForMore(m_acknowledgedCount, 30);
+    outage();
+    waitForMore(m_acknowledgedCount, 30);
+    shouldStop = true;
 
-    TwoServers::Entries expected;
-    for (std::future<Written> &device : running) {
-        const Written written = device.get();
-        QCOMPARE(written.complaint, QByteArray());
-        expected.insert(written.entries);
+    ServerCluster::Entries expected;
+    for (std::future<WriteResult> &device : futures) {
+        const WriteResult result = device.get();
+        QCOMPARE(result.error, QByteArray());
+        expected.insert(result.entries);
     }
-    QCOMPARE(m_servers.entriesOf(ann), expected);
+    QCOMPARE(m_servers.fetchEntries(ann), expected);
 }
 
-void TestServerLosses::theDatabaseGoesAndComesBack_data()
+void TestServerFailover::survivesDatabaseOutage_data()
 {
     QTest::addColumn<bool>("crashes");
-    QTest::addColumn<int>("refusals"); // while it is away
+    QTest::addColumn<int>("minRetries"); // while it is away
     QTest::newRow("restarted") << false << 0;
     QTest::newRow("crashed") << true << 0;
     QTest::newRow("away for a while") << false << 100;
 }
 
-void TestServerLosses::theDatabaseGoesAndComesBack()
+void TestServerFailover::survivesDatabaseOutage()
 {
     QFETCH(bool, crashes);
-    QFETCH(int, refusals);
-    const auto readiness = [this](int turn) {
-        RawClient client(m_servers.url(turn));
-        client.send(get("/readyz"));
+    QFETCH(int, minRetries);
+    const auto readiness = [this](int serverIndex) {
+        server::RawClient client(m_servers.url(serverIndex));
+        client.send(server::get("/readyz"));
         return client.receive().status;
     };
-    const auto lose = [&] {
+    const auto causeOutage = [&] {
         for (int round = 0; round < testSize(1, 3); ++round) {
             crashes ? m_servers.postgresql.crash() : m_servers.postgresql.stop();
-            waitForMore(m_refused, refusals);
-            for (const int turn : {0, 1})
-                QCOMPARE(readiness(turn), 503);
+            waitForMore(m_retryCount, minRetries);
+            for (const int serverIndex : {0, 1})
+                QCOMPARE(readiness(serverIndex), 503);
             m_servers.postgresql.start();
-            for (const int turn : {0, 1})
-                QCOMPARE(readiness(turn), 200);
-            waitForMore(m_confirmed, 30);
+            for (const int serverIndex : {0, 1})
+                QCOMPARE(readiness(serverIndex), 200);
+            waitForMore(m_acknowledgedCount, 30);
         }
     };
-    writeDuring(lose, isUnavailable);
+    writeDuring(causeOutage, isUnavailable);
 }
 
-void TestServerLosses::aProcessGoesAndComesBack()
+void TestServerFailover::survivesProcessRestart()
 {
-    const auto lose = [this] {
+    const auto causeOutage = [this] {
         for (int round = 0; round < testSize(1, 3); ++round) {
             m_servers.processes[1].kill();
-            waitForMore(m_confirmed, 30);
+            waitForMore(m_acknowledgedCount, 30);
             QVERIFY(m_servers.processes[1].start());
         }
     };
-    writeDuring(lose, isMissing);
+    writeDuring(causeOutage, isUnansweredOrDeferred);
 }
 
 /// It keeps the rows that it had locked until the database takes them away; whoever asks it tries the other
 /// one after a while.
-void TestServerLosses::aProcessHangsAndGoesOn()
+void TestServerFailover::survivesSuspendedProcess()
 {
-    m_servers.patience = 2000;
-    const auto lose = [this] {
+    m_servers.timeoutMs = 2000;
+    const auto causeOutage = [this] {
         m_servers.processes[1].suspend();
-        waitForMore(m_confirmed, devices);
+        waitForMore(m_acknowledgedCount, deviceCount);
         m_servers.processes[1].resume();
     };
-    writeDuring(lose, isMissing);
+    writeDuring(causeOutage, isUnansweredOrDeferred);
 }
 
-DAYBOOK_TEST(TestServerLosses)
+DAYBOOK_TEST(TestServerFailover)
 
 } // namespace daybook::tst_serverfailover
 

@@ -73,7 +73,8 @@ private Q_SLOTS:
         }
         verifySingleInstance();
         QVERIFY(!QDir(path).exists(dataFolder().socketName()));
-        const QByteArray errors = m_app->readAllStandardError() + m_client->cli({u"add"_s, u"1"_s}).errors;
+        const QByteArray errors =
+            m_app->readAllStandardError() + m_client->runCli({u"add"_s, u"1"_s}).errorOutput;
         QVERIFY2(!errors.contains("XDG_RUNTIME_DIR"), errors);
     }
 
@@ -87,7 +88,7 @@ private Q_SLOTS:
     }
 
 private:
-    DataFolder dataFolder() const { return DataFolder(m_client->dataFolder()); }
+    ProfilePaths dataFolder() const { return ProfilePaths(m_client->dataFolder()); }
 
     /// Verifies that a first process keeps running and that a second process exits with status 0.
     void verifySingleInstance()

@@ -34,12 +34,13 @@ private Q_SLOTS:
         Installation client(folder.path());
         client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
         const QJsonObject entry =
-            client.cli({u"add"_s, u"1"_s, u"--category"_s, text, u"--note"_s, text, u"--json"_s}).json();
+            client.runCli({u"add"_s, u"1"_s, u"--category"_s, text, u"--note"_s, text, u"--json"_s}).json();
         QCOMPARE(entry["note"_L1].toString(), text);
-        QCOMPARE(client.cli({u"list"_s}).output.count(expected.toUtf8()), 2);
+        QCOMPARE(client.runCli({u"list"_s}).output.count(expected.toUtf8()), 2);
         QCOMPARE(
-            client.cli({u"show"_s, entry["clientEntryId"_L1].toString()}).output.count(expected.toUtf8()), 2);
-        QVERIFY(client.cli({u"show"_s, text}).errors.contains(expected.toUtf8()));
+            client.runCli({u"show"_s, entry["clientEntryId"_L1].toString()}).output.count(expected.toUtf8()),
+            2);
+        QVERIFY(client.runCli({u"show"_s, text}).errorOutput.contains(expected.toUtf8()));
     }
 
     void escapesJsonOutput()
@@ -48,8 +49,8 @@ private Q_SLOTS:
         Installation client(folder.path());
         client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
         const QString note = u"a"_s + QChar(0x9B) + QChar(0x202E);
-        QCOMPARE(client.cli({u"add"_s, u"1"_s, u"--note"_s, note}).exitCode, 0);
-        const QByteArray output = client.cli({u"list"_s, u"--json"_s}).output;
+        QCOMPARE(client.runCli({u"add"_s, u"1"_s, u"--note"_s, note}).exitCode, 0);
+        const QByteArray output = client.runCli({u"list"_s, u"--json"_s}).output;
         QVERIFY2(output.contains("a\\u009b\\u202e"), output);
     }
 
@@ -60,9 +61,9 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("date,value\n2026-01-13,1\n2026-01-14,2\n2026-01-15,3\n2026-01-16,\x1b[2J\n");
         file.close();
-        const ProgramEnd result = Installation(folder.path()).cli({u"import"_s, file.fileName()});
-        QVERIFY(!result.errors.contains('\x1b'));
-        QVERIFY2(result.errors.contains("<U+001B>[2J"), result.description());
+        const ProcessResult result = Installation(folder.path()).runCli({u"import"_s, file.fileName()});
+        QVERIFY(!result.errorOutput.contains('\x1b'));
+        QVERIFY2(result.errorOutput.contains("<U+001B>[2J"), result.description());
     }
 };
 

@@ -9,160 +9,165 @@
 
 namespace daybook {
 
-Passage::Passage(Computer &computer, Ledger &ledger, Random &random, Coverage &coverage, Story &story)
-    : m_computer(computer),
-      m_ledger(ledger),
+AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState, Random &random,
+                                   Coverage &coverage, Trace &trace)
+    : m_device(device),
+      m_expectedState(expectedState),
       m_random(random),
-      m_story(story),
-      m_acts("passage", random, coverage)
+      m_trace(trace),
+      m_actions("passage", random, coverage)
 {
-    m_acts.add("record without an account", 3, [this] { return record(); });
-    m_acts.add("move earlier entries in", 3, [this] { return moveIn(); });
-    m_acts.add("back up the data folder", 2, [this] { return backUp(); });
-    m_acts.add("write down what is unsynced", 2, [this] { return writeDown(); });
-    m_acts.add("give up what is written down", 2, [this] { return giveUp(); });
+    m_actions.add("record without an account", 3, [this] { return addLocalEntry(); });
+    m_actions.add("move earlier entries in", 3, [this] { return adoptLocalEntries(); });
+    m_actions.add("back up the data folder", 2, [this] { return backUp(); });
+    m_actions.add("write down what is unsynced", 2, [this] { return exportUnsynced(); });
+    m_actions.add("give up what is written down", 2, [this] { return discardExported(); });
 }
 
 /// What is there again since the data folder was restored is moved in again.
-void Passage::act()
+void AccountLifecycle::performRandomAction()
 {
-    if (!m_computer.window || m_computer.window->process->isStopped())
+    if (!m_device.app || m_device.app->process->isStopped())
         return;
-    if (std::exchange(m_restores, m_computer.restores()) < m_computer.restores())
-        moveIn();
+    if (std::exchange(m_seenRestoreCount, m_device.restoreCount()) < m_device.restoreCount())
+        adoptLocalEntries();
     else
-        m_story.tell(QStringLiteral("%1: %2").arg(m_computer.name, m_acts.draw()));
+        m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
 }
 
-std::unique_ptr<AccountStore> Passage::storeOf(AccountId account)
+std::unique_ptr<EntryStore> AccountLifecycle::openStore(AccountId account)
 {
-    return must(AccountStore::open(m_computer.path(), account, m_computer.clock, m_random));
+    return unwrap(EntryStore::open(m_device.path(), account, m_device.clock, m_random));
 }
 
-std::map<ClientEntryId, EntryFields> Passage::earlier() const
+std::map<ClientEntryId, EntryFields> AccountLifecycle::localOnlyEntries() const
 {
-    return entriesOf(must(AccountRepository(m_computer.connection()).localOnly()).id);
+    return entriesOf(unwrap(AccountRepository(m_device.connection()).localOnly()).id);
 }
 
-std::map<ClientEntryId, EntryFields> Passage::entriesOf(AccountId account) const
+std::map<ClientEntryId, EntryFields> AccountLifecycle::entriesOf(AccountId account) const
 {
     const auto read = [](const Statement &row) -> Result<std::pair<ClientEntryId, EntryFields>> {
-        const Entry entry = must(readEntry(row));
+        const Entry entry = unwrap(readEntry(row));
         return std::pair(entry.id, entry.fields);
     };
     std::map<ClientEntryId, EntryFields> entries;
     for (const auto &[id, fields] :
-         must(selectAll(m_computer.connection(),
-                        QStringLiteral("SELECT %1 FROM entries WHERE account_id = ?").arg(entryColumns()),
-                        read, account)))
+         unwrap(selectAll(m_device.connection(),
+                          QStringLiteral("SELECT %1 FROM entries WHERE account_id = ?").arg(entryColumns()),
+                          read, account)))
         entries.emplace(id, fields);
     return entries;
 }
 
-bool Passage::record()
+bool AccountLifecycle::addLocalEntry()
 {
     EntryFields fields;
-    fields.value = DecimalValue::fromThousandths(++m_made).value();
-    fields.recordedAt = {m_computer.clock.now(), {}};
-    fields.note = QStringLiteral("%1, before").arg(m_computer.name);
-    const auto nobodys = storeOf(must(AccountRepository(m_computer.connection()).localOnly()).id);
+    fields.value = Decimal::fromThousandths(++m_counter).value();
+    fields.recordedAt = {m_device.clock.now(), {}};
+    fields.note = QStringLiteral("%1, before").arg(m_device.name);
+    const auto localStore = openStore(unwrap(AccountRepository(m_device.connection()).localOnly()).id);
     std::optional<ClientEntryId> id;
-    run([&] { id = must(nobodys->addEntry(fields)); });
-    if (id && earlier().count(*id) == 0)
-        m_story.fail(QStringLiteral("what was recorded without an account is not there"));
+    run([&] { id = unwrap(localStore->addEntry(fields)); });
+    if (id && localOnlyEntries().count(*id) == 0)
+        m_trace.fail(QStringLiteral("what was recorded without an account is not there"));
     return id.has_value();
 }
 
 /// Just before something is moved in, which is undone here where the data folder is restored, and nowhere
 /// else.
-bool Passage::backUp()
+bool AccountLifecycle::backUp()
 {
-    record();
-    m_computer.backUp();
-    return moveIn();
+    addLocalEntry();
+    m_device.backUp();
+    return adoptLocalEntries();
 }
 
 /// Wherever it crashes, each is in one of the two; what a restored data folder has once more may be in both.
-bool Passage::moveIn()
+bool AccountLifecycle::adoptLocalEntries()
 {
-    const Owner owner = m_computer.window->owner;
-    const auto before = earlier();
-    const Meanings &ofOther = m_ledger[owner == Owner::Ann ? Owner::Bob : Owner::Ann];
-    const auto isOfOther = [&ofOther](const auto &entry) { return ofOther.count(entry.first) > 0; };
-    if (std::any_of(before.begin(), before.end(), isOfOther)) // moved in before the data folder was restored
+    const UserName user = m_device.app->user;
+    const auto before = localOnlyEntries();
+    const ExpectedEntries &otherUserEntries =
+        m_expectedState[user == UserName::Ann ? UserName::Bob : UserName::Ann];
+    const auto belongsToOtherUser = [&otherUserEntries](const auto &entry) {
+        return otherUserEntries.count(entry.first) > 0;
+    };
+    if (std::any_of(before.begin(), before.end(),
+                    belongsToOtherUser)) // moved in before the data folder was restored
         return false;
-    const auto known = entriesOf(m_computer.accountOf(owner));
-    const auto handover =
-        must(Handover::open(m_computer.path(), m_computer.accountOf(owner), m_computer.clock, m_random));
-    run([&] { must(handover->adoptSome()); });
-    const auto after = earlier();
-    const auto store = storeOf(m_computer.accountOf(owner));
+    const auto existing = entriesOf(m_device.accountId(user));
+    const auto transfer =
+        unwrap(AccountTransfer::open(m_device.path(), m_device.accountId(user), m_device.clock, m_random));
+    run([&] { unwrap(transfer->transferBatch()); });
+    const auto after = localOnlyEntries();
+    const auto store = openStore(m_device.accountId(user));
     for (const auto &[id, fields] : before) {
-        if (known.count(id) > 0) {
+        if (existing.count(id) > 0) {
             // Adopted content that replaces a synced entry leads to a conflict.
-            if (known.at(id) != fields && shownFields(*store, id) == fields)
-                m_ledger[owner][id] = {fields, &m_computer, true};
+            if (existing.at(id) != fields && visibleFields(*store, id) == fields)
+                m_expectedState[user][id] = {fields, &m_device, true};
             continue;
         }
         const bool isMoved = after.count(id) == 0;
-        if (shownFields(*store, id) != (isMoved ? std::optional(fields) : std::nullopt))
-            m_story.fail(QStringLiteral("%1 is not in one place after moving").arg(id.toString()));
+        if (visibleFields(*store, id) != (isMoved ? std::optional(fields) : std::nullopt))
+            m_trace.fail(QStringLiteral("%1 is not in one place after moving").arg(id.toString()));
         if (isMoved)
-            m_ledger[owner][id] = {fields, &m_computer, m_ledger[owner].count(id) > 0};
+            m_expectedState[user][id] = {fields, &m_device, m_expectedState[user].count(id) > 0};
     }
-    for (const auto &[id, fields] : entriesOf(m_computer.accountOf(owner))) {
-        if (known.count(id) > 0 || before.count(id) > 0)
+    for (const auto &[id, fields] : entriesOf(m_device.accountId(user))) {
+        if (existing.count(id) > 0 || before.count(id) > 0)
             continue;
         const auto isSame = [&content = fields](const auto &other) { return other.second == content; };
-        if (std::any_of(known.begin(), known.end(), isSame))
-            m_story.fail(QStringLiteral("%1 is there twice after moving").arg(describe(fields)));
-        m_ledger[owner][id] = {fields, &m_computer};
+        if (std::any_of(existing.begin(), existing.end(), isSame))
+            m_trace.fail(QStringLiteral("%1 is there twice after moving").arg(describe(fields)));
+        m_expectedState[user][id] = {fields, &m_device};
     }
-    run([worker = m_computer.window->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
+    run([worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
     return after.size() < before.size();
 }
 
-bool Passage::writeDown()
+bool AccountLifecycle::exportUnsynced()
 {
-    m_writer = m_computer.window->owner;
-    m_written = must(
-        must(Handover::open(m_computer.path(), m_computer.accountOf(m_writer), m_computer.clock, m_random))
-            ->unsynced());
-    return !m_written.isEmpty();
+    m_exportUser = m_device.app->user;
+    m_exported = unwrap(unwrap(AccountTransfer::open(m_device.path(), m_device.accountId(m_exportUser),
+                                                     m_device.clock, m_random))
+                            ->unsyncedEntries());
+    return !m_exported.isEmpty();
 }
 
 /// What the server is known to have is left; what changed since it was written down stays.
-bool Passage::giveUp()
+bool AccountLifecycle::discardExported()
 {
-    const Owner owner = m_computer.window->owner;
-    const QList<Entry> written = std::exchange(m_written, {});
-    if (written.isEmpty() || owner != m_writer)
+    const UserName user = m_device.app->user;
+    const QList<Entry> exported = std::exchange(m_exported, {});
+    if (exported.isEmpty() || user != m_exportUser)
         return false;
-    const AccountId account = m_computer.accountOf(owner);
+    const AccountId account = m_device.accountId(user);
     QHash<ClientEntryId, Entry> before;
-    for (const Entry &entry : written)
-        if (const auto now = storeOf(account)->entry(entry.id))
-            before.insert(entry.id, *now);
-    const auto handover = must(Handover::open(m_computer.path(), account, m_computer.clock, m_random));
-    run([&] { must(handover->discard(written)); });
-    const auto store = storeOf(account);
-    for (const Entry &known : written) {
-        if (!before.contains(known.id))
+    for (const Entry &entry : exported)
+        if (const auto current = openStore(account)->entry(entry.id))
+            before.insert(entry.id, *current);
+    const auto transfer = unwrap(AccountTransfer::open(m_device.path(), account, m_device.clock, m_random));
+    run([&] { unwrap(transfer->discard(exported)); });
+    const auto store = openStore(account);
+    for (const Entry &exportedEntry : exported) {
+        if (!before.contains(exportedEntry.id))
             continue;
-        const Entry was = before.value(known.id);
-        const auto shownBefore = was.deleted ? std::nullopt : std::optional(was.fields);
-        const auto shown = shownFields(*store, known.id);
-        m_ledger[owner][known.id].saved.clear(); // nothing of it stays
-        if (shown == shownBefore)
+        const Entry previous = before.value(exportedEntry.id);
+        const auto visibleBefore = previous.deleted ? std::nullopt : std::optional(previous.fields);
+        const auto visible = visibleFields(*store, exportedEntry.id);
+        m_expectedState[user][exportedEntry.id].savedVersions.clear(); // nothing of it stays
+        if (visible == visibleBefore)
             continue;
-        if (was.fields != known.fields || was.deleted != known.deleted)
-            m_story.fail(QStringLiteral("%1 was given up with a change that nobody wrote down")
-                             .arg(known.id.toString()));
-        Meant &meant = m_ledger[owner][known.id];
-        meant.fields = shown;
-        meant.isGivenUp = true;
+        if (previous.fields != exportedEntry.fields || previous.deleted != exportedEntry.deleted)
+            m_trace.fail(QStringLiteral("%1 was given up with a change that nobody wrote down")
+                             .arg(exportedEntry.id.toString()));
+        ExpectedEntry &expected = m_expectedState[user][exportedEntry.id];
+        expected.fields = visible;
+        expected.isCancelRequested = true;
     }
-    run([worker = m_computer.window->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
+    run([worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
     return true;
 }
 

@@ -10,38 +10,39 @@ namespace daybook {
 
 /// People who come to a computer and go: they record before they sign in and take that along, and write down
 /// and give up what is unsynced when they leave. Knows what each of that must leave behind.
-class Passage
+class AccountLifecycle
 {
 public:
-    Passage(Computer &computer, Ledger &ledger, Random &random, Coverage &coverage, Story &story);
-    Q_DISABLE_COPY_MOVE(Passage)
+    AccountLifecycle(Device &device, ExpectedState &expectedState, Random &random, Coverage &coverage,
+                     Trace &trace);
+    Q_DISABLE_COPY_MOVE(AccountLifecycle)
 
     /// Does one thing. Nothing where no window answers.
-    void act();
+    void performRandomAction();
 
 private:
-    bool record();
+    bool addLocalEntry();
     bool backUp();
-    bool moveIn();
-    bool writeDown();
-    bool giveUp();
+    bool adoptLocalEntries();
+    bool exportUnsynced();
+    bool discardExported();
 
     /// Also those that are shown as deleted.
     std::map<ClientEntryId, EntryFields> entriesOf(AccountId account) const;
     /// Entries that belong to no account.
-    std::map<ClientEntryId, EntryFields> earlier() const;
-    std::unique_ptr<AccountStore> storeOf(AccountId account);
-    void run(const std::function<void()> &work) { m_computer.window->process->run(work); }
+    std::map<ClientEntryId, EntryFields> localOnlyEntries() const;
+    std::unique_ptr<EntryStore> openStore(AccountId account);
+    void run(const std::function<void()> &action) { m_device.app->process->run(action); }
 
-    Computer &m_computer;
-    Ledger &m_ledger;
+    Device &m_device;
+    ExpectedState &m_expectedState;
     Random &m_random;
-    Story &m_story;
-    Lot<> m_acts;
-    QList<Entry> m_written; ///< unsynced when it was written down, of `m_writer`
-    Owner m_writer = Owner::Ann;
-    int m_made = 0;
-    int m_restores = 0; ///< of the data folder, as far as it was looked at since
+    Trace &m_trace;
+    WeightedChoice<> m_actions;
+    QList<Entry> m_exported; ///< unsynced when it was written down, of `m_writer`
+    UserName m_exportUser = UserName::Ann;
+    int m_counter = 0;
+    int m_seenRestoreCount = 0; ///< of the data folder, as far as it was looked at since
 };
 
 } // namespace daybook

@@ -15,12 +15,12 @@ namespace {
 
 using std::chrono::hours;
 
-constexpr std::chrono::minutes longestPause(11); ///< that the server asked for before everything worked
-constexpr Milliseconds longEnough = hours(6);    ///< for everything to arrive once everything works
-constexpr int maximumRounds = 20; ///< of waiting and of what the person does about what is left
+constexpr std::chrono::minutes maxRetryAfter(11);     ///< that the server asked for before everything worked
+constexpr Milliseconds convergenceTimeout = hours(6); ///< for everything to arrive once everything works
+constexpr int maxResolveRounds = 20; ///< of waiting and of what the person does about what is left
 
 /// What is still to be sent and held back by nothing; and where it stands, for whoever looks into a failure.
-QStringList whatIsOnItsWay(Computer &computer)
+QStringList describeSendableOperations(Device &device)
 {
     const auto describe = [](const Statement &row) -> Result<QString> {
         return QStringLiteral("%1 of %2, %3 attempts, %4")
@@ -28,209 +28,213 @@ QStringList whatIsOnItsWay(Computer &computer)
             .arg(row.number(2))
             .arg(row.text(3));
     };
-    return must(selectAll(computer.connection(),
-                          QStringLiteral("SELECT state, local_entity_id, attempt_count, last_error_code "
-                                         "FROM offline_operations AS one WHERE account_id = ? AND state <= 2 "
-                                         "AND NOT EXISTS (SELECT 1 FROM offline_operations AS other "
-                                         "WHERE other.account_id = one.account_id AND other.state <= 5 "
-                                         "AND other.local_entity_id = one.local_entity_id "
-                                         "AND other.seq < one.seq) ORDER BY seq"),
-                          describe, computer.accountOf(computer.current())));
+    return unwrap(
+        selectAll(device.connection(),
+                  QStringLiteral("SELECT state, local_entity_id, attempt_count, last_error_code "
+                                 "FROM offline_operations AS one WHERE account_id = ? AND state <= 2 "
+                                 "AND NOT EXISTS (SELECT 1 FROM offline_operations AS other "
+                                 "WHERE other.account_id = one.account_id AND other.state <= 5 "
+                                 "AND other.local_entity_id = one.local_entity_id "
+                                 "AND other.seq < one.seq) ORDER BY seq"),
+                  describe, device.accountId(device.currentUser())));
 }
 
-std::optional<EntryFields> fieldsOf(const ServedEntries &served, const ClientEntryId &id)
+std::optional<EntryFields> serverFields(const ServerSideEntries &serverEntries, const ClientEntryId &id)
 {
-    const auto found = served.find(id);
-    const bool isThere = found != served.end() && !found->second.deleted;
-    return isThere ? std::optional(found->second.fields) : std::nullopt;
+    const auto it = serverEntries.find(id);
+    const bool exists = it != serverEntries.end() && !it->second.deleted;
+    return exists ? std::optional(it->second.fields) : std::nullopt;
 }
 
 } // namespace
 
 /// Everything works again; whoever is at a computer sees to it that all is sent.
-void World::settle()
+void Simulation::converge()
 {
-    m_story.tell(QStringLiteral("everything works again"));
-    m_network.weather = {};
+    m_trace.log(QStringLiteral("everything works again"));
+    m_network.faultRates = {};
     m_network.isUp = true;
     m_crashAt.reset();
-    m_stopsWhenItSends = nullptr;
+    m_deviceToSuspend = nullptr;
     m_server.crashAt(std::nullopt);
-    settleAll();
+    drainAllQueues();
     if (m_isServerRestored) // some learn only now what it lost
-        settleAll();
+        drainAllQueues();
 }
 
-void World::settleAll()
+void Simulation::drainAllQueues()
 {
-    for (Place &place : m_places) {
-        place.computer->isPluggedIn = true;
-        if (place.computer->window && place.computer->window->process->isStopped())
-            place.computer->window->process->resume();
-        pass(std::chrono::minutes(2)); // also for what crashed to be started again
-        for (const Owner owner : place.computer->owners()) {
-            if (m_story.goesOn())
-                settle(place, owner);
+    for (Node &node : m_nodes) {
+        node.device->isConnected = true;
+        if (node.device->app && node.device->app->process->isStopped())
+            node.device->app->process->resume();
+        advance(std::chrono::minutes(2)); // also for what crashed to be started again
+        for (const UserName user : node.device->users()) {
+            if (m_trace.isPassing())
+                drainQueue(node, user);
         }
     }
-    pass(longestPause);
-    for (Place &place : m_places) {
-        for (const Owner owner : place.computer->owners())
-            catchUp(place, owner);
+    advance(maxRetryAfter);
+    for (Node &node : m_nodes) {
+        for (const UserName user : node.device->users())
+            catchUp(node, user);
     }
 }
 
 /// With what the others have sent since.
-void World::catchUp(Place &place, Owner owner)
+void Simulation::catchUp(Node &node, UserName user)
 {
-    place.computer->signIn(owner);
-    startWindow(place);
-    for (int halfMinutes = 4; halfMinutes > 0 && m_story.goesOn(); --halfMinutes) {
-        signInWhereAsked(*place.computer);
-        pass(std::chrono::seconds(30));
+    node.device->signIn(user);
+    startApp(node);
+    for (int halfMinutes = 4; halfMinutes > 0 && m_trace.isPassing(); --halfMinutes) {
+        signInIfRequired(*node.device);
+        advance(std::chrono::seconds(30));
     }
 }
 
-void World::settle(Place &place, Owner owner)
+void Simulation::drainQueue(Node &node, UserName user)
 {
-    Computer &computer = *place.computer;
-    computer.signIn(owner);
-    startWindow(place);
-    for (int round = 0; round < maximumRounds && m_story.goesOn(); ++round) {
-        const Milliseconds end = m_schedule.now() + longEnough;
-        while (!whatIsOnItsWay(computer).isEmpty() && m_schedule.now() < end && m_story.goesOn()) {
-            signInWhereAsked(computer);
-            pass(std::chrono::seconds(30));
+    Device &device = *node.device;
+    device.signIn(user);
+    startApp(node);
+    for (int round = 0; round < maxResolveRounds && m_trace.isPassing(); ++round) {
+        const Milliseconds end = m_scheduler.now() + convergenceTimeout;
+        while (!describeSendableOperations(device).isEmpty() && m_scheduler.now() < end &&
+               m_trace.isPassing()) {
+            signInIfRequired(device);
+            advance(std::chrono::seconds(30));
         }
-        if (const QStringList left = whatIsOnItsWay(computer); !left.isEmpty())
-            return m_story.fail(
-                QStringLiteral("%1 does not send %2").arg(computer.name, left.join(QLatin1String("; "))));
-        if (must(computer.window->store->queueSummary()).unfinished() == 0)
-            return place.user->lookAtAll();
-        place.user->resolveAll();
+        if (const QStringList unsent = describeSendableOperations(device); !unsent.isEmpty())
+            return m_trace.fail(
+                QStringLiteral("%1 does not send %2").arg(device.name, unsent.join(QLatin1String("; "))));
+        if (unwrap(device.app->store->queueSummary()).unfinished() == 0)
+            return node.user->verifyAllEntries();
+        node.user->resolveAll();
     }
-    if (m_story.goesOn())
-        m_story.fail(QStringLiteral("what the person does about the queue of %1 does not empty it")
-                         .arg(computer.name));
+    if (m_trace.isPassing())
+        m_trace.fail(
+            QStringLiteral("what the person does about the queue of %1 does not empty it").arg(device.name));
 }
 
-void World::compare()
+void Simulation::verifyFinalState()
 {
-    for (const Owner owner : bothOwners) {
-        const ServedEntries there = served(owner);
-        compareWithMeant(owner, there);
-        checkNothingVanished(owner, there);
-        for (const Place &place : m_places)
-            if (place.computer->knows(owner))
-                compareWithShown(*place.computer, owner, there);
+    for (const UserName user : allUsers) {
+        const ServerSideEntries serverEntries = readServerEntries(user);
+        verifyServerState(user, serverEntries);
+        verifyNoDataLoss(user, serverEntries);
+        for (const Node &node : m_nodes)
+            if (node.device->hasAccount(user))
+                verifyDeviceState(*node.device, user, serverEntries);
     }
-    for (const Place &place : m_places)
-        checkStore(*place.computer);
+    for (const Node &node : m_nodes)
+        verifyStore(*node.device);
 }
 
-ServedEntries World::served(Owner owner) const
+ServerSideEntries Simulation::readServerEntries(UserName user) const
 {
-    ServedEntries served;
-    for (const ServedEntry &entry : m_server.entries(owner))
-        served[entry.id] = entry;
-    return served;
+    ServerSideEntries serverEntries;
+    for (const ServerSideEntry &entry : m_server.entries(user))
+        serverEntries[entry.id] = entry;
+    return serverEntries;
 }
 
 /// The server has what was meant, all of it and nothing else.
-void World::compareWithMeant(Owner owner, const ServedEntries &served)
+void Simulation::verifyServerState(UserName user, const ServerSideEntries &serverEntries)
 {
-    for (const auto &[id, meant] : m_ledger[owner]) {
-        const auto there = fieldsOf(served, id);
-        if (!meant.isContested && there != meant.fields)
-            m_story.fail(QStringLiteral("%1 is %2 on the server instead of %3")
-                             .arg(id.toString(), describe(there), describe(meant.fields)));
+    for (const auto &[id, expected] : m_expectedState[user]) {
+        const auto actual = serverFields(serverEntries, id);
+        if (!expected.isConcurrentlyEdited && actual != expected.fields)
+            m_trace.fail(QStringLiteral("%1 is %2 on the server instead of %3")
+                             .arg(id.toString(), describe(actual), describe(expected.fields)));
     }
-    for (const auto &[id, entry] : served) {
-        if (m_ledger[owner].count(id) == 0)
-            m_story.fail(QStringLiteral("the server has %1, which nobody recorded").arg(id.toString()));
+    for (const auto &[id, entry] : serverEntries) {
+        if (m_expectedState[user].count(id) == 0)
+            m_trace.fail(QStringLiteral("the server has %1, which nobody recorded").arg(id.toString()));
     }
 }
 
-void World::compareWithShown(const Computer &computer, Owner owner, const ServedEntries &served)
+void Simulation::verifyDeviceState(const Device &device, UserName user,
+                                   const ServerSideEntries &serverEntries)
 {
     const auto store =
-        must(AccountStore::open(computer.path(), computer.accountOf(owner), m_server.clock(), m_random));
+        unwrap(EntryStore::open(device.path(), device.accountId(user), m_server.clock(), m_random));
     std::set<ClientEntryId> ids;
-    for (const auto &[id, entry] : served)
+    for (const auto &[id, entry] : serverEntries)
         ids.insert(id);
-    for (const Entry &entry : must(store->entriesAfter({}, {}, 1'000'000)))
+    for (const Entry &entry : unwrap(store->entriesAfter({}, {}, 1'000'000)))
         ids.insert(entry.id);
     for (const ClientEntryId &id : ids) {
-        if (const auto shown = shownFields(*store, id); shown != fieldsOf(served, id))
-            m_story.fail(
-                QStringLiteral("%1 shows %2 as %3, the server has %4")
-                    .arg(computer.name, id.toString(), describe(shown), describe(fieldsOf(served, id))));
+        if (const auto visible = visibleFields(*store, id); visible != serverFields(serverEntries, id))
+            m_trace.fail(QStringLiteral("%1 shows %2 as %3, the server has %4")
+                             .arg(device.name, id.toString(), describe(visible),
+                                  describe(serverFields(serverEntries, id))));
     }
 }
 
 /// What is still known of an entry: on the server, on some screen or in its past.
-QStringList World::partsLeft(Owner owner, const ClientEntryId &id, const ServedEntries &served) const
+QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id,
+                                          const ServerSideEntries &serverEntries) const
 {
-    QStringList left;
-    if (const auto fields = fieldsOf(served, id))
-        left += partsOf(*fields);
-    for (const Place &place : m_places) {
-        const Computer &computer = *place.computer;
-        if (!computer.knows(owner))
+    QStringList values;
+    if (const auto fields = serverFields(serverEntries, id))
+        values += fieldValues(*fields);
+    for (const Node &node : m_nodes) {
+        const Device &device = *node.device;
+        if (!device.hasAccount(user))
             continue;
-        const AccountId account = computer.accountOf(owner);
-        if (const auto entry = must(EntryRepository(computer.connection(), account).find(id)))
-            left += partsOf(entry->fields);
-        for (const PastEntry &past : historyOf(computer.connection(), account, id))
-            left += partsOf(past.fields);
-        const auto purged = must(selectAll(
-            computer.connection(),
+        const AccountId account = device.accountId(user);
+        if (const auto entry = unwrap(RecordTable(device.connection(), account).find(id)))
+            values += fieldValues(entry->fields);
+        for (const Revision &revision : historyOf(device.connection(), account, id))
+            values += fieldValues(revision.fields);
+        const auto purged = unwrap(selectAll(
+            device.connection(),
             QStringLiteral("SELECT value, recorded_at, recorded_offset, category, note "
                            "FROM simulation_purged WHERE account_id = ? AND local_id = ?"),
             [](const Statement &row) { return readFields(row, 0); }, account, id));
         for (const EntryFields &fields : purged)
-            left += partsOf(fields);
+            values += fieldValues(fields);
     }
-    return left;
+    return values;
 }
 
 /// Whatever people made of an entry is what it is by now, or can be found in its past.
-void World::checkNothingVanished(Owner owner, const ServedEntries &served)
+void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries)
 {
-    for (const auto &[id, meant] : m_ledger[owner]) {
-        const QStringList left = partsLeft(owner, id, served);
-        for (const EntryFields &saved : meant.saved) {
-            for (const QString &part : partsOf(saved)) {
-                if (!left.contains(part))
-                    return m_story.fail(
-                        QStringLiteral("\"%1\" of %2 is nowhere any more").arg(part, id.toString()));
+    for (const auto &[id, expected] : m_expectedState[user]) {
+        const QStringList recoverable = recoverableValues(user, id, serverEntries);
+        for (const EntryFields &saved : expected.savedVersions) {
+            for (const QString &value : fieldValues(saved)) {
+                if (!recoverable.contains(value))
+                    return m_trace.fail(
+                        QStringLiteral("\"%1\" of %2 is nowhere any more").arg(value, id.toString()));
             }
         }
     }
 }
 
-void World::checkStore(const Computer &computer)
+void Simulation::verifyStore(const Device &device)
 {
-    Connection &connection = computer.connection();
-    for (const Finding &finding : must(audit(connection)).findings)
-        m_story.fail(QStringLiteral("invariant %1 on %2: %3")
-                         .arg(finding.invariant)
-                         .arg(computer.name, finding.detail));
+    Connection &connection = device.connection();
+    for (const Violation &violation : unwrap(checkIntegrity(connection)).violations)
+        m_trace.fail(QStringLiteral("invariant %1 on %2: %3")
+                         .arg(violation.invariant)
+                         .arg(device.name, violation.detail));
     const auto readText = [](const Statement &row) -> Result<QString> { return row.text(0); };
-    for (const QString &what :
-         must(selectAll(connection, QStringLiteral("SELECT what FROM simulation_broken"), readText)))
-        m_story.fail(what);
-    const auto readMove = [this](const Statement &row) -> Result<bool> {
+    for (const QString &message :
+         unwrap(selectAll(connection, QStringLiteral("SELECT what FROM simulation_broken"), readText)))
+        m_trace.fail(message);
+    const auto readTransition = [this](const Statement &row) -> Result<bool> {
         const auto from = static_cast<OperationState>(row.number(0));
         const auto to = static_cast<OperationState>(row.number(1));
-        if (!mayBecome(from, to))
-            m_story.fail(QStringLiteral("%1 became %2").arg(name(from), name(to)));
+        if (!canTransition(from, to))
+            m_trace.fail(QStringLiteral("%1 became %2").arg(name(from), name(to)));
         m_coverage.count(transitionName(from, to), row.number(2));
         return true;
     };
-    must(selectAll(connection,
-                   QStringLiteral("SELECT from_state, to_state, times FROM simulation_transitions"),
-                   readMove));
+    unwrap(selectAll(connection,
+                     QStringLiteral("SELECT from_state, to_state, times FROM simulation_transitions"),
+                     readTransition));
 }
 
 } // namespace daybook

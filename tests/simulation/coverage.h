@@ -15,7 +15,7 @@ public:
     void expect(const QString &name) { m_counts.try_emplace(name, 0); }
     void count(const QString &name, qint64 times = 1) { m_counts[name] += times; }
 
-    QStringList missed() const
+    QStringList uncovered() const
     {
         QStringList names;
         for (const auto &[name, count] : m_counts) {

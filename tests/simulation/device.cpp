@@ -13,46 +13,46 @@ namespace daybook {
 namespace {
 
 /// Longer than in life, since each answer that nothing has changed takes real time.
-constexpr std::chrono::seconds holdOfWindow = std::chrono::minutes(5);
+constexpr std::chrono::seconds appLongPollTimeout = std::chrono::minutes(5);
 
 } // namespace
 
-Computer::Computer(QString computerName, Schedule &schedule, Network &network,
-                   const std::map<Owner, QString> &accountIds, const Sessions &sessions, quint64 seed)
-    : name(std::move(computerName)),
-      m_schedule(schedule),
+Device::Device(QString deviceName, Scheduler &scheduler, SimulatedNetwork &network,
+               const std::map<UserName, QString> &accountIds, const Sessions &sessions, quint64 seed)
+    : name(std::move(deviceName)),
+      m_scheduler(scheduler),
       m_network(network),
       m_random(seed),
-      m_connection(must(Connection::open(path())))
+      m_connection(unwrap(Connection::open(path())))
 {
-    schedule.drive(clock);
-    for (const auto &[owner, person] : sessions) {
+    scheduler.attachClock(clock);
+    for (const auto &[user, session] : sessions) {
         Account account;
         account.serverOrigin = QStringLiteral("https://sync.example");
-        account.serverAccountId = accountIds.at(owner);
-        account.username = owner == Owner::Ann ? QStringLiteral("ann") : QStringLiteral("bob");
+        account.serverAccountId = accountIds.at(user);
+        account.username = user == UserName::Ann ? QStringLiteral("ann") : QStringLiteral("bob");
         account.signedIn = true;
-        auto transaction = must(Transaction::begin(*m_connection));
-        m_known[owner] = must(AccountRepository(*m_connection).signIn(transaction, account));
-        must(transaction.commit());
-        const auto tokens = std::make_shared<MemoryTokenStore::Place>();
+        auto transaction = unwrap(Transaction::begin(*m_connection));
+        m_accountRecords[user] = unwrap(AccountRepository(*m_connection).signIn(transaction, account));
+        unwrap(transaction.commit());
+        const auto tokens = std::make_shared<MemoryTokenStore::Storage>();
         tokens->lockPath = m_folder.filePath(QStringLiteral("%1.lock").arg(account.username));
-        m_accounts[owner] = {m_known[owner].id, tokens};
-        renewSession(owner, person);
+        m_accounts[user] = {m_accountRecords[user].id, tokens};
+        renewSession(user, session);
     }
-    watchTransitions();
+    installInvariantTriggers();
     signIn(sessions.begin()->first);
 }
 
-Computer::~Computer()
+Device::~Device()
 {
-    for (const std::unique_ptr<Program> *program : {&window, &commandLine})
-        if (*program)
-            (*program)->process->kill();
+    for (const std::unique_ptr<Client> *client : {&app, &cli})
+        if (*client)
+            (*client)->process->kill();
 }
 
 /// What no look at the end could tell: every change of state, every broken promise about what never changes.
-void Computer::watchTransitions()
+void Device::installInvariantTriggers()
 {
     const char *const statements[] = {
         R"(CREATE TABLE simulation_transitions (from_state INTEGER, to_state INTEGER, times INTEGER,
@@ -85,126 +85,127 @@ void Computer::watchTransitions()
            VALUES ('an older version replaced a newer one of ' || lower(hex(old.local_id))); END)",
     };
     for (const char *statement : statements)
-        must(execute(*m_connection, QLatin1String(statement)));
+        unwrap(execute(*m_connection, QLatin1String(statement)));
 }
 
-std::vector<Owner> Computer::owners() const
+std::vector<UserName> Device::users() const
 {
-    std::vector<Owner> owners;
-    for (const auto &[owner, account] : m_accounts)
-        owners.push_back(owner);
-    return owners;
+    std::vector<UserName> users;
+    for (const auto &[user, account] : m_accounts)
+        users.push_back(user);
+    return users;
 }
 
-std::unique_ptr<Computer::Program> Computer::launch(std::chrono::seconds hold)
+std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTimeout)
 {
-    auto program = std::make_unique<Program>();
-    program->owner = m_current;
-    const AccountId account = accountOf(m_current);
-    const std::shared_ptr<Process> process = program->process;
-    const QString leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launched);
-    const auto isOnline = [this] { return isPluggedIn; };
-    program->store = must(AccountStore::open(path(), account, clock, m_random));
-    program->worker = std::make_unique<SyncWorker>(SyncWorker::Parts{
-        must(SyncJournal::open(path(), account, leaseOwner, clock, m_random)),
-        m_network.transportFor(process, isOnline), m_network.transportFor(process, isOnline),
-        m_network.transportFor(process, isOnline),
-        std::make_unique<MemoryTokenStore>(m_accounts.at(m_current).tokens),
-        std::make_unique<SimulatedWakeup>(m_schedule, process),
-        std::make_unique<SimulatedWakeup>(m_schedule, process), clock, m_random, hold});
-    SyncWorker *worker = program->worker.get();
-    QObject::connect(worker, &SyncWorker::entriesChanged, worker,
-                     [this, seen = program.get()](const QList<ClientEntryId> &ids) { changed(*seen, ids); });
-    QObject::connect(worker, &SyncWorker::factsChanged, worker,
-                     [seen = program.get()](const SyncFacts &facts) { seen->facts = facts; });
+    auto client = std::make_unique<Client>();
+    client->user = m_currentUser;
+    const AccountId account = accountId(m_currentUser);
+    const std::shared_ptr<SimulatedProcess> process = client->process;
+    const QString leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launchCount);
+    const auto isOnline = [this] { return isConnected; };
+    client->store = unwrap(EntryStore::open(path(), account, clock, m_random));
+    client->worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
+        unwrap(SyncStore::open(path(), account, leaseOwner, clock, m_random)),
+        m_network.createTransport(process, isOnline), m_network.createTransport(process, isOnline),
+        m_network.createTransport(process, isOnline),
+        std::make_unique<MemoryTokenStore>(m_accounts.at(m_currentUser).tokens),
+        std::make_unique<SimulatedTimer>(m_scheduler, process),
+        std::make_unique<SimulatedTimer>(m_scheduler, process), clock, m_random, longPollTimeout});
+    SyncWorker *worker = client->worker.get();
+    QObject::connect(
+        worker, &SyncWorker::entriesChanged, worker,
+        [this, target = client.get()](const QList<ClientEntryId> &ids) { onEntriesChanged(*target, ids); });
+    QObject::connect(worker, &SyncWorker::statusChanged, worker,
+                     [target = client.get()](const ServiceStatus &status) { target->status = status; });
     QObject::connect(worker, &SyncWorker::storeFailed, worker,
-                     [this](const Error &error) { storeFailed(error); });
+                     [this](const Error &error) { onStoreFailed(error); });
     // As the account session of the window does it: the worker hears of it in a thread of its own.
-    QObject::connect(program->store.get(), &AccountStore::operationQueued, worker, [this, worker, process] {
-        m_schedule.after(Milliseconds(0), [worker, process] {
+    QObject::connect(client->store.get(), &EntryStore::operationQueued, worker, [this, worker, process] {
+        m_scheduler.postDelayed(Milliseconds(0), [worker, process] {
             process->run([worker] { worker->wake(AttemptTrigger::NewOperation); });
         });
     });
-    return program;
+    return client;
 }
 
-void Computer::start()
+void Device::startApp()
 {
-    window = launch(holdOfWindow);
-    window->process->run([worker = window->worker.get()] { worker->start(); });
+    app = launch(appLongPollTimeout);
+    app->process->run([worker = app->worker.get()] { worker->start(); });
 }
 
-void Computer::startCommandLine()
+void Device::startCli()
 {
-    commandLine = launch({});
-    commandLine->process->run([worker = commandLine->worker.get()] { worker->start(); });
+    cli = launch({});
+    cli->process->run([worker = cli->worker.get()] { worker->start(); });
 }
 
-void Computer::quit(std::unique_ptr<Program> &program)
+void Device::quit(std::unique_ptr<Client> &client)
 {
-    if (program->process->isStopped()) // it gets the signal when it goes on
-        program->process->resume();
-    program->process->run([worker = program->worker.get()] { worker->stop(); });
-    if (!program->process->isAlive())
-        return kill(program);
-    program->process->kill();
-    program.reset();
+    if (client->process->isStopped()) // it gets the signal when it goes on
+        client->process->resume();
+    client->process->run([worker = client->worker.get()] { worker->stop(); });
+    if (!client->process->isAlive())
+        return kill(client);
+    client->process->kill();
+    client.reset();
 }
 
-void Computer::kill(std::unique_ptr<Program> &program)
+void Device::kill(std::unique_ptr<Client> &client)
 {
-    program->process->kill();
-    m_dead.push_back(std::move(program));
-    for (const auto &[owner, account] : m_accounts) // the lock of a dead process is none
+    client->process->kill();
+    m_killedClients.push_back(std::move(client));
+    for (const auto &[user, account] : m_accounts) // the lock of a dead process is none
         QFile::remove(account.tokens->lockPath);
 }
 
-bool Computer::runs(const Process &process) const
+bool Device::ownsProcess(const SimulatedProcess &process) const
 {
-    return (window && window->process.get() == &process) ||
-           (commandLine && commandLine->process.get() == &process);
+    return (app && app->process.get() == &process) || (cli && cli->process.get() == &process);
 }
 
-void Computer::setClock(Instant now)
+void Device::setClock(Instant now)
 {
     clock.setNow(now);
     m_clockSetAt = clock.steady();
 }
 
-void Computer::signIn(Owner owner)
+void Device::signIn(UserName user)
 {
-    for (std::unique_ptr<Program> *program : {&window, &commandLine})
-        if (*program)
-            quit(*program);
-    auto transaction = must(Transaction::begin(*m_connection));
-    m_known[owner] = must(AccountRepository(*m_connection).signIn(transaction, m_known[owner]));
-    must(transaction.commit());
-    m_current = owner;
+    for (std::unique_ptr<Client> *client : {&app, &cli})
+        if (*client)
+            quit(*client);
+    auto transaction = unwrap(Transaction::begin(*m_connection));
+    m_accountRecords[user] =
+        unwrap(AccountRepository(*m_connection).signIn(transaction, m_accountRecords[user]));
+    unwrap(transaction.commit());
+    m_currentUser = user;
 }
 
-void Computer::backUp()
+void Device::backUp()
 {
-    const QString copy = pathOf(m_restores + 1);
+    const QString copy = databasePath(m_restoreCount + 1);
     QFile::remove(copy);
-    must(execute(*m_connection, QStringLiteral("VACUUM INTO '%1'").arg(copy)));
+    unwrap(execute(*m_connection, QStringLiteral("VACUUM INTO '%1'").arg(copy)));
 }
 
 /// What killed programs still have open is the former file.
-bool Computer::restore()
+bool Device::restore()
 {
-    if (!QFile::exists(pathOf(m_restores + 1)))
+    if (!QFile::exists(databasePath(m_restoreCount + 1)))
         return false;
-    ++m_restores;
-    m_connection = must(Connection::open(path()));
+    ++m_restoreCount;
+    m_connection = unwrap(Connection::open(path()));
     return true;
 }
 
-void Computer::renewSession(Owner owner, const Person &person)
+void Device::renewSession(UserName user, const server::TestAccount &session)
 {
-    m_accounts.at(owner).tokens->tokens = {QString::fromLatin1(person.accessToken),
-                                           QString::fromLatin1(person.refreshToken)};
-    if (window && window->owner == owner)
-        window->process->run([worker = window->worker.get()] { worker->sessionRenewed(); });
+    m_accounts.at(user).tokens->tokens = {QString::fromLatin1(session.accessToken),
+                                          QString::fromLatin1(session.refreshToken)};
+    if (app && app->user == user)
+        app->process->run([worker = app->worker.get()] { worker->resumeAfterSignIn(); });
 }
 
 } // namespace daybook

@@ -5,228 +5,231 @@ namespace daybook {
 using std::chrono::hours;
 using std::chrono::seconds;
 
-void World::addHappenings()
+void Simulation::registerEvents()
 {
-    const auto endWindow = [](void (Computer::*how)(std::unique_ptr<Computer::Program> &)) {
-        return [how](Computer &computer) {
-            const bool isOpen = computer.window != nullptr;
-            if (isOpen)
-                (computer.*how)(computer.window);
-            return isOpen;
+    const auto endApp = [](void (Device::*method)(std::unique_ptr<Device::Client> &)) {
+        return [method](Device &device) {
+            const bool isRunning = device.app != nullptr;
+            if (isRunning)
+                (device.*method)(device.app);
+            return isRunning;
         };
     };
-    m_happenings.add("crash is near", 2, [this](Computer &) {
-        m_crashAt = anyCrashPoint(Crashing::Program);
+    m_events.add("crash is near", 2, [this](Device &) {
+        m_crashAt = randomFailpoint(FailpointTarget::Client);
         return true;
     });
-    m_happenings.add("server crash is near", 2, [this](Computer &) {
-        m_server.crashAt(anyCrashPoint(Crashing::Server));
+    m_events.add("server crash is near", 2, [this](Device &) {
+        m_server.crashAt(randomFailpoint(FailpointTarget::Server));
         return true;
     });
-    m_happenings.add("window killed", 1, endWindow(&Computer::kill));
-    m_happenings.add("window closed", 1, endWindow(&Computer::quit));
-    m_happenings.add("window works offline", 2, [this](Computer &at) { return workOffline(at); });
-    m_happenings.add("window stopped", 1, [this](Computer &at) { return stopWindow(at); });
-    m_happenings.add("stopped while sending", 4, [this](Computer &at) { return stopWhileSending(at); });
-    m_happenings.add("command line starts or ends", 3, [this](Computer &at) { return useCommandLine(at); });
-    m_happenings.add("used by another", 1, [this](Computer &at) { return switchOwner(at); });
-    m_happenings.add("signed in again", 4, [this](Computer &at) { return signInWhereAsked(at); });
-    m_happenings.add("clock set", 1, [this](Computer &at) { return setClock(at); });
-    m_happenings.add("unplugged", 1, [this](Computer &at) { return interrupt(at.isPluggedIn); });
-    m_happenings.add("server gone", 1, [this](Computer &) { return interrupt(m_network.isUp); });
-    m_happenings.add("server restarted", 1, [this](Computer &) {
+    m_events.add("window killed", 1, endApp(&Device::kill));
+    m_events.add("window closed", 1, endApp(&Device::quit));
+    m_events.add("window works offline", 2, [this](Device &device) { return workOffline(device); });
+    m_events.add("window stopped", 1, [this](Device &device) { return suspendApp(device); });
+    m_events.add("stopped while sending", 4, [this](Device &device) { return suspendOnNextSend(device); });
+    m_events.add("command line starts or ends", 3, [this](Device &device) { return toggleCli(device); });
+    m_events.add("used by another", 1, [this](Device &device) { return switchUser(device); });
+    m_events.add("signed in again", 4, [this](Device &device) { return signInIfRequired(device); });
+    m_events.add("clock set", 1, [this](Device &device) { return jumpClock(device); });
+    m_events.add("unplugged", 1,
+                 [this](Device &device) { return disconnectTemporarily(device.isConnected); });
+    m_events.add("server gone", 1, [this](Device &) { return disconnectTemporarily(m_network.isUp); });
+    m_events.add("server restarted", 1, [this](Device &) {
         m_server.restart();
         return true;
     });
-    m_happenings.add("another device writes", 2, [this](Computer &) { return writeElsewhere(); });
-    m_happenings.add("everybody away", 1, [this](Computer &) { return beAway(); });
-    m_happenings.add("weather changes", 1, [this](Computer &) { return changeWeather(); });
-    if (!m_withPassages)
+    m_events.add("another device writes", 2, [this](Device &) { return writeFromExternalDevice(); });
+    m_events.add("everybody away", 1, [this](Device &) { return simulateLongAbsence(); });
+    m_events.add("weather changes", 1, [this](Device &) { return randomizeFaultRates(); });
+    if (!m_withLifecycle)
         return;
-    m_happenings.add("data folder restored", 4, [this](Computer &at) { return restoreFolder(at); });
-    m_happenings.add("server backed up or restored", 3, [this](Computer &) { return restoreServer(); });
+    m_events.add("data folder restored", 4, [this](Device &device) { return restoreDataFolder(device); });
+    m_events.add("server backed up or restored", 3, [this](Device &) { return backUpOrRestoreServer(); });
 }
 
-bool World::interrupt(bool &connection)
+bool Simulation::disconnectTemporarily(bool &isAvailable)
 {
-    const bool wasThere = std::exchange(connection, false);
-    m_schedule.after(Milliseconds(dice(1'200'000)), [&connection] { connection = true; });
-    return wasThere;
+    const bool wasAvailable = std::exchange(isAvailable, false);
+    m_scheduler.postDelayed(Milliseconds(randomInt(1'200'000)), [&isAvailable] { isAvailable = true; });
+    return wasAvailable;
 }
 
-bool World::workOffline(Computer &computer)
+bool Simulation::workOffline(Device &device)
 {
-    if (!computer.window || computer.window->process->isStopped())
+    if (!device.app || device.app->process->isStopped())
         return false;
-    const auto set = [process = computer.window->process,
-                      worker = computer.window->worker.get()](bool offline) {
+    const auto setOffline = [process = device.app->process, worker = device.app->worker.get()](bool offline) {
         process->run([worker, offline] { worker->setWorkingOffline(offline); });
     };
-    set(true);
-    m_schedule.after(Milliseconds(dice(600'000)), [set] { set(false); });
+    setOffline(true);
+    m_scheduler.postDelayed(Milliseconds(randomInt(600'000)), [setOffline] { setOffline(false); });
     return true;
 }
 
 /// As SIGSTOP does it, a debugger, or a computer that has no memory left.
-void World::stopForAWhile(const std::shared_ptr<Process> &process, Milliseconds time)
+void Simulation::suspendFor(const std::shared_ptr<SimulatedProcess> &process, Milliseconds duration)
 {
-    m_story.tell(m_witness.nameOf(*process) + QStringLiteral(" stops"));
+    m_trace.log(m_checker.processName(*process) + QStringLiteral(" stops"));
     process->stop();
-    m_schedule.after(time, [this, process] {
-        m_story.tell(m_witness.nameOf(*process) + QStringLiteral(" goes on"));
+    m_scheduler.postDelayed(duration, [this, process] {
+        m_trace.log(m_checker.processName(*process) + QStringLiteral(" goes on"));
         process->resume();
     });
 }
 
-bool World::stopWindow(Computer &computer)
+bool Simulation::suspendApp(Device &device)
 {
-    if (!computer.window || computer.window->process->isStopped())
+    if (!device.app || device.app->process->isStopped())
         return false;
-    stopForAWhile(computer.window->process, Milliseconds(dice(600'000)));
+    suspendFor(device.app->process, Milliseconds(randomInt(600'000)));
     return true;
 }
 
-bool World::stopWhileSending(Computer &computer)
+bool Simulation::suspendOnNextSend(Device &device)
 {
-    if (!computer.window || computer.window->process->isStopped())
+    if (!device.app || device.app->process->isStopped())
         return false;
-    m_stopsWhenItSends = &computer;
+    m_deviceToSuspend = &device;
     return true;
 }
 
 /// Nothing goes out any more, so the person has the other program send it.
-void World::takeOver(Computer &computer)
+void Simulation::syncFromOtherClient(Device &device)
 {
     if (m_isAway)
         return;
-    if (computer.window && !computer.window->process->isStopped())
-        return computer.window->process->run([worker = computer.window->worker.get()] { worker->syncNow(); });
-    if (computer.commandLine)
-        computer.quit(computer.commandLine);
-    computer.startCommandLine();
+    if (device.app && !device.app->process->isStopped())
+        return device.app->process->run([worker = device.app->worker.get()] { worker->syncNow(); });
+    if (device.cli)
+        device.quit(device.cli);
+    device.startCli();
 }
 
-bool World::useCommandLine(Computer &computer)
+bool Simulation::toggleCli(Device &device)
 {
-    if (!computer.commandLine)
-        computer.startCommandLine();
-    else if (dice(2) == 0)
-        computer.quit(computer.commandLine);
+    if (!device.cli)
+        device.startCli();
+    else if (randomInt(2) == 0)
+        device.quit(device.cli);
     else
-        computer.kill(computer.commandLine);
+        device.kill(device.cli);
     return true;
 }
 
-bool World::switchOwner(Computer &computer)
+bool Simulation::switchUser(Device &device)
 {
-    const std::vector<Owner> owners = computer.owners();
-    if (owners.size() < 2)
+    const std::vector<UserName> users = device.users();
+    if (users.size() < 2)
         return false;
-    computer.signIn(computer.current() == owners[0] ? owners[1] : owners[0]);
+    device.signIn(device.currentUser() == users[0] ? users[1] : users[0]);
     return true;
 }
 
-CrashPoint World::anyCrashPoint(Crashing who)
+Failpoint Simulation::randomFailpoint(FailpointTarget target)
 {
-    const std::vector<CrashPoint> points = crashPointsOf(who);
-    return points[static_cast<size_t>(dice(static_cast<int>(points.size())))];
+    const std::vector<Failpoint> points = failpointsFor(target);
+    return points[static_cast<size_t>(randomInt(static_cast<int>(points.size())))];
 }
 
-bool World::signInWhereAsked(Computer &computer)
+bool Simulation::signInIfRequired(Device &device)
 {
-    using Reach = SyncFacts::Connection;
-    if (!computer.window || computer.window->process->isStopped())
+    using Connection = ServiceStatus::Connection;
+    if (!device.app || device.app->process->isStopped())
         return false;
-    const Reach reach = computer.window->facts.connection;
-    if (reach != Reach::SignInNeeded && reach != Reach::Paused)
+    const Connection connection = device.app->status.connection;
+    if (connection != Connection::SignInNeeded && connection != Connection::Paused)
         return false;
-    m_story.tell(computer.name + QStringLiteral(" signs in"));
-    computer.renewSession(computer.current(), m_server.signInAgain(computer.current()));
+    m_trace.log(device.name + QStringLiteral(" signs in"));
+    device.renewSession(device.currentUser(), m_server.createSession(device.currentUser()));
     return true;
 }
 
-bool World::setClock(Computer &computer)
+bool Simulation::jumpClock(Device &device)
 {
     constexpr std::array<seconds, 7> jumps = {hours(24 * 365), -hours(24 * 365), hours(25), -hours(1),
                                               seconds(100),    -seconds(40),     hours(1)};
-    computer.setClock(computer.clock.now() + jumps[static_cast<size_t>(dice(jumps.size()))]);
+    device.setClock(device.clock.now() + jumps[static_cast<size_t>(randomInt(jumps.size()))]);
     return true;
 }
 
 /// Weeks without a computer on, but with a phone; the server forgets replies meanwhile, and tokens end.
-bool World::beAway()
+bool Simulation::simulateLongAbsence()
 {
-    switchAllOff();
-    for (int left = dice(4); left >= 0; --left) {
-        pass(hours(dice(24 * 20)));
-        writeElsewhere();
+    quitAllClients();
+    for (int remaining = randomInt(4); remaining >= 0; --remaining) {
+        advance(hours(randomInt(24 * 20)));
+        writeFromExternalDevice();
     }
-    switchAllOn();
+    startAllApps();
     return true;
 }
 
-void World::switchAllOff()
+void Simulation::quitAllClients()
 {
     m_isAway = true;
-    for (const Place &place : m_places) {
-        for (std::unique_ptr<Computer::Program> *program :
-             {&place.computer->window, &place.computer->commandLine}) {
-            if (*program)
-                place.computer->quit(*program);
+    for (const Node &node : m_nodes) {
+        for (std::unique_ptr<Device::Client> *client : {&node.device->app, &node.device->cli}) {
+            if (*client)
+                node.device->quit(*client);
         }
     }
 }
 
-void World::switchAllOn()
+void Simulation::startAllApps()
 {
     m_isAway = false;
-    for (Place &place : m_places)
-        startWindow(place);
+    for (Node &node : m_nodes)
+        startApp(node);
 }
 
-bool World::changeWeather()
+bool Simulation::randomizeFaultRates()
 {
-    const int mood = dice(4);
-    const int most = mood == 0 ? 10 : mood == 1 ? 40 : 90;
-    for (int &share : m_network.weather.perMille)
-        share = dice(most);
-    m_network.weather.perMille[static_cast<size_t>(Mishap::Refusal)] = dice(mood == 3 ? 300 : 30);
+    const int severity = randomInt(4);
+    const int maxRate = severity == 0 ? 10 : severity == 1 ? 40 : 90;
+    for (int &rate : m_network.faultRates.perMille)
+        rate = randomInt(maxRate);
+    m_network.faultRates.perMille[static_cast<size_t>(NetworkFault::Rejection)] =
+        randomInt(severity == 3 ? 300 : 30);
     return true;
 }
 
 /// A phone, say: it edits or deletes what the server has.
-bool World::writeElsewhere()
+bool Simulation::writeFromExternalDevice()
 {
-    const Owner owner = bothOwners[static_cast<size_t>(dice(2))];
-    const std::vector<ServedEntry> entries = m_server.entries(owner);
+    const UserName user = allUsers[static_cast<size_t>(randomInt(2))];
+    const std::vector<ServerSideEntry> entries = m_server.entries(user);
     if (entries.empty())
         return false;
     // Often the one that is worked on at home.
-    const ClientEntryId &latest = anyPlace().user->latest();
-    const auto same = std::find_if(entries.begin(), entries.end(),
-                                   [&](const ServedEntry &served) { return served.id == latest; });
-    const ServedEntry &entry =
-        same != entries.end() ? *same : entries[static_cast<size_t>(dice(static_cast<int>(entries.size())))];
+    const ClientEntryId &latest = randomNode().user->lastEntryId();
+    const auto match = std::find_if(entries.begin(), entries.end(),
+                                    [&](const ServerSideEntry &candidate) { return candidate.id == latest; });
+    const ServerSideEntry &entry =
+        match != entries.end() ? *match
+                               : entries[static_cast<size_t>(randomInt(static_cast<int>(entries.size())))];
     if (entry.deleted)
         return false;
     std::optional<EntryFields> fields = entry.fields;
-    if (dice(4) == 0)
+    if (randomInt(4) == 0)
         fields.reset();
-    else if (dice(2) == 0)
+    else if (randomInt(2) == 0)
         fields->category = QStringLiteral("phone");
     else
-        fields->value = DecimalValue::fromThousandths(1'000'000 + dice(1000)).value();
+        fields->value = Decimal::fromThousandths(1'000'000 + randomInt(1000)).value();
     // Where the data folder was restored and has not shown it again, what this writes over is nowhere else.
-    Meant &meant = m_ledger[owner][entry.id];
-    if (meant.computer != nullptr && meant.computer->restores() > 0)
-        meant.saved.removeIf([known = partsLeft(owner, entry.id, {})](const EntryFields &saved) {
-            const QStringList parts = partsOf(saved);
-            return !std::all_of(parts.begin(), parts.end(),
-                                [&known](const QString &part) { return known.contains(part); });
-        });
-    m_witness.noteElsewhere(owner, entry.id, entry.fields, fields);
-    m_server.writeElsewhere(owner, entry.id, fields, OperationId::random(m_random));
-    m_network.tellWhoWaits();
+    ExpectedEntry &expected = m_expectedState[user][entry.id];
+    if (expected.device != nullptr && expected.device->restoreCount() > 0)
+        expected.savedVersions.removeIf(
+            [recoverable = recoverableValues(user, entry.id, {})](const EntryFields &saved) {
+                const QStringList parts = fieldValues(saved);
+                return !std::all_of(parts.begin(), parts.end(), [&recoverable](const QString &part) {
+                    return recoverable.contains(part);
+                });
+            });
+    m_checker.recordExternalWrite(user, entry.id, entry.fields, fields);
+    m_server.writeFromExternalDevice(user, entry.id, fields, OperationId::random(m_random));
+    m_network.wakeLongPolls();
     return true;
 }
 

@@ -11,7 +11,7 @@ namespace {
 
 /// The rows of "What a result means", but for what only happens after a server or a person copied a database:
 /// 404 on an update, 409 CLIENT_ENTRY_ID_TAKEN.
-constexpr std::array results = {
+constexpr std::array expectedResults = {
     "2xx",
     "2xx replayed",
     "no connection",
@@ -40,23 +40,23 @@ constexpr std::array results = {
     "no receipt of what was not done",
 };
 
-bool isNotNow(int status)
+bool isTransientStatus(int status)
 {
     return status == 408 || status == 425 || status == 429 || (status >= 502 && status <= 504);
 }
 
-QString rowOfForeign(int status)
+QString foreignResultLabel(int status)
 {
     if (status == 407)
         return QStringLiteral("407 of a proxy");
-    if (isNotNow(status))
+    if (isTransientStatus(status))
         return QStringLiteral("408, 425, 429, 502, 503 or 504 of a gateway");
     return status >= 300 && status < 400 ? QStringLiteral("3xx") : QStringLiteral("not ours");
 }
 
-QString rowOfProblem(const TransportRequest &request, int status, ProblemCode code)
+QString problemResultLabel(const TransportRequest &request, int status, ProblemCode code)
 {
-    if (isNotNow(status))
+    if (isTransientStatus(status))
         return QStringLiteral("408, 425, 429, 502, 503 or 504");
     if (code == ProblemCode::OperationUnknown)
         return QStringLiteral("no receipt of what was not done");
@@ -65,24 +65,24 @@ QString rowOfProblem(const TransportRequest &request, int status, ProblemCode co
     if (request.method == "DELETE" &&
         (code == ProblemCode::EntryNotFound || code == ProblemCode::EntryDeleted))
         return QStringLiteral("404 or 410 on a delete");
-    return QStringLiteral("%1 %2").arg(status).arg(info(code).name);
+    return QStringLiteral("%1 %2").arg(status).arg(problemInfo(code).name);
 }
 
-QString rowOf(const Delivery &delivery)
+QString resultLabel(const Delivery &delivery)
 {
     const TransportReply &reply = delivery.reply;
-    if (delivery.mishap == Mishap::Refusal && isBatch(delivery.request))
+    if (delivery.fault == NetworkFault::Rejection && isBatch(delivery.request))
         return QStringLiteral("any refusal of a batch");
-    if (reply.end == TransportReply::End::NotConnected)
+    if (reply.completion == TransportReply::Completion::NotConnected)
         return QStringLiteral("no connection");
-    if (reply.end != TransportReply::End::Complete)
+    if (reply.completion != TransportReply::Completion::Complete)
         return reply.status == 0 ? QStringLiteral("no reply in time") : QStringLiteral("cut reply");
-    if (delivery.mishap == Mishap::Foreign || delivery.mishap == Mishap::Gateway)
-        return rowOfForeign(reply.status);
+    if (delivery.fault == NetworkFault::ForeignReply || delivery.fault == NetworkFault::GatewayError)
+        return foreignResultLabel(reply.status);
     if (delivery.request.url.path() == QLatin1String(path::receipts) && reply.status == 200)
         return QStringLiteral("the receipt of what was done");
     if (const auto problem = decodeProblem(reply.body, reply.status))
-        return rowOfProblem(delivery.request, reply.status, problem->code);
+        return problemResultLabel(delivery.request, reply.status, problem->code);
     return reply.header(header::idempotentReplayed) == "true" ? QStringLiteral("2xx replayed")
                                                               : QStringLiteral("2xx");
 }
@@ -90,7 +90,7 @@ QString rowOf(const Delivery &delivery)
 /// Only a payload of a newer program is quarantined, and there is none here. A lease that ran out is pending
 /// for a moment before somebody else has it. What may have arrived is withdrawn before it is given up, so
 /// that no proof comes late.
-bool neverHappens(OperationState from, OperationState to)
+bool isUnreachableTransition(OperationState from, OperationState to)
 {
     return from == to || to == OperationState::Quarantined || from == OperationState::Quarantined ||
            from == OperationState::Superseded || from == OperationState::Discarded;
@@ -103,25 +103,22 @@ QString transitionName(OperationState from, OperationState to)
     return QStringLiteral("transition: %1 -> %2").arg(name(from), name(to));
 }
 
-QString resultName(const Delivery &delivery) { return QStringLiteral("result: ") + rowOf(delivery); }
+QString resultName(const Delivery &delivery) { return QStringLiteral("result: ") + resultLabel(delivery); }
 
-QString crashName(CrashPoint point)
-{
-    return QStringLiteral("crash: ") + QLatin1String(crashPointName(point));
-}
+QString crashName(Failpoint point) { return QStringLiteral("crash: ") + QLatin1String(failpointName(point)); }
 
-void expectEverything(Coverage &coverage)
+void addCoverageGoals(Coverage &coverage)
 {
     for (const OperationState from : allOperationStates) {
         for (const OperationState to : allOperationStates) {
-            if (mayBecome(from, to) && !neverHappens(from, to))
+            if (canTransition(from, to) && !isUnreachableTransition(from, to))
                 coverage.expect(transitionName(from, to));
         }
     }
-    for (const char *result : results)
+    for (const char *result : expectedResults)
         coverage.expect(QStringLiteral("result: ") + QLatin1String(result));
-    for (const Crashing who : {Crashing::Program, Crashing::Server}) {
-        for (const CrashPoint point : crashPointsOf(who))
+    for (const FailpointTarget target : {FailpointTarget::Client, FailpointTarget::Server}) {
+        for (const Failpoint point : failpointsFor(target))
             coverage.expect(crashName(point));
     }
 }

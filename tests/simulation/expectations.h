@@ -9,9 +9,9 @@ namespace daybook {
 QString transitionName(OperationState from, OperationState to);
 /// The row that the answer to an operation has in the table of results.
 QString resultName(const Delivery &delivery);
-QString crashName(CrashPoint point);
+QString crashName(Failpoint point);
 
 /// Everything that a run of many seeds has to meet at least once, beside what people and the world do.
-void expectEverything(Coverage &coverage);
+void addCoverageGoals(Coverage &coverage);
 
 } // namespace daybook

@@ -7,18 +7,19 @@
 
 namespace daybook {
 
-class Computer;
+class Device;
 
 /// What the people mean, known from what they did and nothing else.
-struct Meant
+struct ExpectedEntry
 {
-    std::optional<EntryFields> fields;  ///< empty: it shall not be there
-    const Computer *computer = nullptr; ///< where it is recorded
-    bool isContested =
+    std::optional<EntryFields> fields; ///< empty: it shall not be there
+    const Device *device = nullptr;    ///< where it is recorded
+    bool isConcurrentlyEdited =
         false; ///< another device wrote it too: what is meant is decided by merging and by the person
-    bool wasRefused = false;
-    bool isGivenUp = false;        ///< the server is being asked whether it has the change
-    QList<EntryFields> saved = {}; ///< all that people made of it: none of that may vanish without a trace
+    bool wasRejected = false;
+    bool isCancelRequested = false; ///< the server is being asked whether it has the change
+    QList<EntryFields> savedVersions =
+        {}; ///< all that people made of it: none of that may vanish without a trace
 };
 
 /// For people, such as `1.5 weight "after breakfast"`.
@@ -30,15 +31,15 @@ inline QString describe(const std::optional<EntryFields> &fields)
 }
 
 /// Each field on its own, none of them null.
-inline QStringList partsOf(const EntryFields &fields)
+inline QStringList fieldValues(const EntryFields &fields)
 {
     return {QStringLiteral("value ") + fields.value.toString(),
             QStringLiteral("time %1").arg(toEpochMilliseconds(fields.recordedAt.instant)),
             QStringLiteral("category ") + fields.category, QStringLiteral("note ") + fields.note};
 }
 
-using Meanings = std::map<ClientEntryId, Meant>;
+using ExpectedEntries = std::map<ClientEntryId, ExpectedEntry>;
 /// Of each owner; an entry is recorded on one computer.
-using Ledger = std::map<Owner, Meanings>;
+using ExpectedState = std::map<UserName, ExpectedEntries>;
 
 } // namespace daybook

@@ -8,44 +8,44 @@ namespace daybook {
 
 /// Who can end at a crash point of the simulation. Signing in is the app's, and the server purges in a thread
 /// of its own: tst_crashrecovery looks after those.
-enum class Crashing { Program, Server, Nobody };
+enum class FailpointTarget { Client, Server, None };
 
-constexpr Crashing crashingAt(CrashPoint point)
+constexpr FailpointTarget failpointTarget(Failpoint point)
 {
     switch (point) {
-    case CrashPoint::EntryInserted:
-    case CrashPoint::OperationInserted:
-    case CrashPoint::SaveCommitted:
-    case CrashPoint::OperationsReplaced:
-    case CrashPoint::OperationsMoved:
-    case CrashPoint::LeaseCommitted:
-    case CrashPoint::ReplyReceived:
-    case CrashPoint::AttemptClosed:
-    case CrashPoint::ReconcileHalfDone:
-    case CrashPoint::ReconcileCommitted:
-    case CrashPoint::PullHalfDone:
-    case CrashPoint::PullCommitted:
-    case CrashPoint::HalfForgotten:
-    case CrashPoint::TokensRenewed:
-    case CrashPoint::TokensStored: return Crashing::Program;
-    case CrashPoint::ServerClaimed:
-    case CrashPoint::ServerEntryWritten:
-    case CrashPoint::ServerBeforeCommit:
-    case CrashPoint::ServerCommitted: return Crashing::Server;
-    case CrashPoint::AccountMade:
-    case CrashPoint::SessionStarted:
-    case CrashPoint::SessionKept:
-    case CrashPoint::AccountLeft:
-    case CrashPoint::ServerHalfPurged: break;
+    case Failpoint::EntryInserted:
+    case Failpoint::OperationInserted:
+    case Failpoint::SaveCommitted:
+    case Failpoint::OperationsSuperseded:
+    case Failpoint::OperationsMoved:
+    case Failpoint::LeaseCommitted:
+    case Failpoint::ReplyReceived:
+    case Failpoint::AttemptClosed:
+    case Failpoint::ReconcileHalfDone:
+    case Failpoint::ReconcileCommitted:
+    case Failpoint::PullHalfDone:
+    case Failpoint::PullCommitted:
+    case Failpoint::PurgeHalfDone:
+    case Failpoint::TokensRefreshed:
+    case Failpoint::TokensStored: return FailpointTarget::Client;
+    case Failpoint::ServerClaimed:
+    case Failpoint::ServerEntryWritten:
+    case Failpoint::ServerBeforeCommit:
+    case Failpoint::ServerCommitted: return FailpointTarget::Server;
+    case Failpoint::AccountCreated:
+    case Failpoint::SessionStarted:
+    case Failpoint::SessionStored:
+    case Failpoint::SignedOutLocally:
+    case Failpoint::ServerHalfPurged: break;
     }
-    return Crashing::Nobody;
+    return FailpointTarget::None;
 }
 
-inline std::vector<CrashPoint> crashPointsOf(Crashing who)
+inline std::vector<Failpoint> failpointsFor(FailpointTarget target)
 {
-    std::vector<CrashPoint> points;
-    for (int i = 0; crashPointName(static_cast<CrashPoint>(i)) != nullptr; ++i) {
-        if (const auto point = static_cast<CrashPoint>(i); crashingAt(point) == who)
+    std::vector<Failpoint> points;
+    for (int i = 0; failpointName(static_cast<Failpoint>(i)) != nullptr; ++i) {
+        if (const auto point = static_cast<Failpoint>(i); failpointTarget(point) == target)
             points.push_back(point);
     }
     return points;

@@ -17,12 +17,12 @@ using namespace daybook;
 
 namespace {
 
-struct Seeds
+struct RunOptions
 {
-    quint64 first = 1;
-    quint64 count = 1;
-    bool areTold = false; ///< else only those that fail
-    bool withPassages = false;
+    quint64 firstSeed = 1;
+    quint64 seedCount = 1;
+    bool printsTrace = false; ///< else only those that fail
+    bool withLifecycle = false;
 };
 
 void print(const QString &line)
@@ -32,46 +32,47 @@ void print(const QString &line)
 }
 
 /// Where nothing is written to a disk, since no computer is switched off here.
-void useMemoryForFiles()
+void useTmpfs()
 {
     if (qEnvironmentVariableIsEmpty("TMPDIR") && QFileInfo(QStringLiteral("/dev/shm")).isWritable())
         qputenv("TMPDIR", "/dev/shm");
 }
 
 /// How many of them failed.
-int play(const ServerOrigin &origin, const Seeds &seeds, Coverage &coverage)
+int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage &coverage)
 {
-    int failed = 0;
-    for (quint64 seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
-        World world(origin, seed, coverage, seeds.withPassages);
-        world.run();
-        const Story &story = world.story();
-        if (seeds.areTold || !story.goesOn())
-            print(story.lines().join(QLatin1Char('\n')));
-        if (story.goesOn())
+    int failureCount = 0;
+    for (quint64 seed = options.firstSeed; seed < options.firstSeed + options.seedCount; ++seed) {
+        Simulation simulation(snapshot, seed, coverage, options.withLifecycle);
+        simulation.run();
+        const Trace &trace = simulation.trace();
+        if (options.printsTrace || !trace.isPassing())
+            print(trace.lines().join(QLatin1Char('\n')));
+        if (trace.isPassing())
             continue;
-        print(QStringLiteral("seed %1: %2").arg(seed).arg(story.failure()));
-        ++failed;
+        print(QStringLiteral("seed %1: %2").arg(seed).arg(trace.failure()));
+        ++failureCount;
     }
-    return failed;
+    return failureCount;
 }
 
 #ifdef DAYBOOK_MUTANTS
 /// Returns true if one of the seeds fails with the mutant named \p mistake and passes without it.
-bool isNoticed(const ServerOrigin &origin, const Seeds &seeds, const QString &mistake)
+bool detectsMutant(const ServerSnapshot &snapshot, const RunOptions &options, const QString &mutantName)
 {
-    const auto mutant = std::find_if(allMutants.begin(), allMutants.end(),
-                                     [&mistake](Mutant one) { return mistake == QLatin1String(name(one)); });
+    const auto mutant = std::find_if(allMutants.begin(), allMutants.end(), [&mutantName](Mutant candidate) {
+        return mutantName == QLatin1String(name(candidate));
+    });
     if (mutant == allMutants.end())
-        qFatal("there is no mutant %s", qUtf8Printable(mistake));
+        qFatal("there is no mutant %s", qUtf8Printable(mutantName));
     const auto findFailure = [&](quint64 seed, Mutant active) {
         setMutant(active);
         Coverage coverage;
-        World world(origin, seed, coverage, seeds.withPassages);
-        world.run();
-        return world.story().goesOn() ? std::nullopt : std::optional(world.story().failure());
+        Simulation simulation(snapshot, seed, coverage, options.withLifecycle);
+        simulation.run();
+        return simulation.trace().isPassing() ? std::nullopt : std::optional(simulation.trace().failure());
     };
-    for (quint64 seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
+    for (quint64 seed = options.firstSeed; seed < options.firstSeed + options.seedCount; ++seed) {
         const auto failure = findFailure(seed, *mutant);
         if (!failure)
             continue;
@@ -87,20 +88,20 @@ bool isNoticed(const ServerOrigin &origin, const Seeds &seeds, const QString &mi
     return false;
 }
 #else
-bool isNoticed(const ServerOrigin &, const Seeds &, const QString &)
+bool detectsMutant(const ServerSnapshot &, const Seeds &, const QString &)
 {
     qFatal("built without DAYBOOK_MUTANTS");
 }
 #endif
 
-int report(const Coverage &coverage, bool hasToBeComplete)
+int reportCoverage(const Coverage &coverage, bool requireAll)
 {
     for (const auto &[name, count] : coverage.counts())
         print(QStringLiteral("%1  %2").arg(count, 10).arg(name));
-    const QStringList missed = hasToBeComplete ? coverage.missed() : QStringList();
-    for (const QString &name : missed)
+    const QStringList missing = requireAll ? coverage.uncovered() : QStringList();
+    for (const QString &name : missing)
         print(QStringLiteral("never met: ") + name);
-    return static_cast<int>(missed.size());
+    return static_cast<int>(missing.size());
 }
 
 } // namespace
@@ -108,7 +109,7 @@ int report(const Coverage &coverage, bool hasToBeComplete)
 int main(int argc, char **argv)
 {
     QHashSeed::setDeterministicGlobalSeed();
-    useMemoryForFiles();
+    useTmpfs();
     // The story tells it; and what a killed program leaves behind it cannot remove itself.
     QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false\ndaybook.*=false"));
     const QCoreApplication application(argc, argv);
@@ -117,33 +118,33 @@ int main(int argc, char **argv)
                                    QStringLiteral("N"), QStringLiteral("1"));
     const QCommandLineOption count(QStringLiteral("seeds"), QStringLiteral("How many seeds."),
                                    QStringLiteral("K"), QStringLiteral("1"));
-    const QCommandLineOption story(QStringLiteral("story"), QStringLiteral("Tell what happens."));
-    const QCommandLineOption everything(QStringLiteral("everything"),
-                                        QStringLiteral("Fail where something was never met."));
-    const QCommandLineOption passages(QStringLiteral("passages"),
-                                      QStringLiteral("People also record before they sign in, and leave; "
-                                                     "data folders and the server are restored."));
+    const QCommandLineOption trace(QStringLiteral("story"), QStringLiteral("Tell what happens."));
+    const QCommandLineOption fullCoverage(QStringLiteral("everything"),
+                                          QStringLiteral("Fail where something was never met."));
+    const QCommandLineOption lifecycle(QStringLiteral("passages"),
+                                       QStringLiteral("People also record before they sign in, and leave; "
+                                                      "data folders and the server are restored."));
     const QCommandLineOption mutant(QStringLiteral("mutant"),
                                     QStringLiteral("Make a mistake, and fail unless it is noticed."),
                                     QStringLiteral("NAME"));
-    parser.addOptions({first, count, story, everything, passages, mutant});
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle, mutant});
     parser.addHelpOption();
     parser.process(application);
 
-    const Seeds seeds{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
-                      parser.isSet(story), parser.isSet(passages)};
-    const ServerOrigin origin;
+    const RunOptions options{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
+                             parser.isSet(trace), parser.isSet(lifecycle)};
+    const ServerSnapshot snapshot;
     if (parser.isSet(mutant))
-        return isNoticed(origin, seeds, parser.value(mutant)) ? 0 : 1;
+        return detectsMutant(snapshot, options, parser.value(mutant)) ? 0 : 1;
     QElapsedTimer timer;
     timer.start();
     Coverage coverage;
-    expectEverything(coverage);
-    const int failed = play(origin, seeds, coverage);
-    const int missed = report(coverage, parser.isSet(everything));
+    addCoverageGoals(coverage);
+    const int failureCount = runSeeds(snapshot, options, coverage);
+    const int uncoveredCount = reportCoverage(coverage, parser.isSet(fullCoverage));
     print(QStringLiteral("%1 seeds in %2 s, %3 failed")
-              .arg(seeds.count)
+              .arg(options.seedCount)
               .arg(static_cast<double>(timer.elapsed()) / 1000.0, 0, 'f', 1)
-              .arg(failed));
-    return failed > 0 || missed > 0 ? 1 : 0;
+              .arg(failureCount));
+    return failureCount > 0 || uncoveredCount > 0 ? 1 : 0;
 }

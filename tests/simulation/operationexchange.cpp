@@ -6,34 +6,35 @@ namespace daybook {
 
 namespace {
 
-TransportReply replyOf(const std::vector<BatchResult> &results, const QByteArray &key)
+TransportReply findReply(const std::vector<BatchResult> &results, const QByteArray &key)
 {
     TransportReply reply;
     for (const BatchResult &result : results) {
         if (result.operationId.toLatin1() == key)
-            reply = ownReply(result.status, result.body, result.headers);
+            reply = serverReply(result.status, result.body, result.headers);
     }
     return reply;
 }
 
 } // namespace
 
-QList<TransportRequest> operationsIn(const TransportRequest &request)
+QList<TransportRequest> splitOperations(const TransportRequest &request)
 {
     if (isBatch(request))
-        return requestsIn(request);
+        return unpackBatch(request);
     return request.header(header::idempotencyKey).isEmpty() ? QList<TransportRequest>() : QList{request};
 }
 
-QList<Told> answersIn(const TransportRequest &request, const TransportReply &reply)
+QList<OperationExchange> splitExchanges(const TransportRequest &request, const TransportReply &reply)
 {
     const auto results = isBatch(request) ? decodeBatchResults(reply.body) : std::nullopt;
-    QList<Told> answers;
-    for (const TransportRequest &operation : operationsIn(request)) {
+    QList<OperationExchange> exchanges;
+    for (const TransportRequest &operation : splitOperations(request)) {
         const QByteArray key = operation.header(header::idempotencyKey);
-        answers.append(results ? Told{key, operation, replyOf(*results, key)} : Told{key, request, reply});
+        exchanges.append(results ? OperationExchange{key, operation, findReply(*results, key)}
+                                 : OperationExchange{key, request, reply});
     }
-    return answers;
+    return exchanges;
 }
 
 } // namespace daybook

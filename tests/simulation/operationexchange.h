@@ -5,7 +5,7 @@
 namespace daybook {
 
 /// One operation in a request, as it would be alone, and what was said to it.
-struct Told
+struct OperationExchange
 {
     QByteArray key;
     TransportRequest request; ///< the whole frame where that was answered as one
@@ -13,7 +13,7 @@ struct Told
 };
 
 /// The operations in \p request, alone or many; none where it is about none.
-QList<TransportRequest> operationsIn(const TransportRequest &request);
-QList<Told> answersIn(const TransportRequest &request, const TransportReply &reply);
+QList<TransportRequest> splitOperations(const TransportRequest &request);
+QList<OperationExchange> splitExchanges(const TransportRequest &request, const TransportReply &reply);
 
 } // namespace daybook

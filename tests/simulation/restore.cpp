@@ -7,75 +7,77 @@ namespace daybook {
 namespace {
 
 /// Only a cursor tells a restored server from the former one: who never read anything has none.
-bool hasConfirmedUnread(const Computer &computer)
+bool hasSyncedEntriesWithoutCursor(const Device &device)
 {
     const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN entries USING (account_id) "
                                        "WHERE change_cursor = '' AND version > 0");
-    return must(selectOnly(computer.connection(), sql, readNumber)) > 0;
+    return unwrap(selectOne(device.connection(), sql, readNumber)) > 0;
 }
 
 } // namespace
 
 /// What was not sent since the backup is lost with the folder.
-bool World::restoreFolder(Computer &computer)
+bool Simulation::restoreDataFolder(Device &device)
 {
-    if (!computer.window) // nobody has seen yet what a crash has left, and the server may have that
+    if (!device.app) // nobody has seen yet what a crash has left, and the server may have that
         return false;
-    switchAllOff();
-    pass(std::chrono::minutes(1)); // what is on its way arrives
-    const bool isRestored = computer.restore();
-    for (const Owner owner : isRestored ? computer.owners() : std::vector<Owner>()) {
-        for (auto &[id, meant] : m_ledger[owner])
-            meant.isContested = meant.isContested || meant.computer == &computer;
+    quitAllClients();
+    advance(std::chrono::minutes(1)); // what is on its way arrives
+    const bool isRestored = device.restore();
+    for (const UserName user : isRestored ? device.users() : std::vector<UserName>()) {
+        for (auto &[id, expected] : m_expectedState[user])
+            expected.isConcurrentlyEdited = expected.isConcurrentlyEdited || expected.device == &device;
     }
     if (isRestored) {
-        m_witness.noteRestored(computer);
-        forgetWhatIsNowhere();
+        m_checker.recordDeviceRestore(device);
+        dropUnrecoverableVersions();
     }
-    switchAllOn();
+    startAllApps();
     return isRestored;
 }
 
 /// While everybody goes on. Each computer has what the server lost, and its people decide about that.
-bool World::restoreServer()
+bool Simulation::backUpOrRestoreServer()
 {
-    if (dice(2) == 0) {
+    if (randomInt(2) == 0) {
         m_server.backUp();
         return true;
     }
-    if (std::any_of(m_places.begin(), m_places.end(),
-                    [](const Place &place) { return hasConfirmedUnread(*place.computer); }))
+    if (std::any_of(m_nodes.begin(), m_nodes.end(),
+                    [](const Node &node) { return hasSyncedEntriesWithoutCursor(*node.device); }))
         return false;
-    std::map<Owner, ServedEntries> before;
-    for (const Owner owner : bothOwners)
-        before[owner] = served(owner);
+    std::map<UserName, ServerSideEntries> before;
+    for (const UserName user : allUsers)
+        before[user] = readServerEntries(user);
     if (!m_server.restore())
         return false;
     m_isServerRestored = true;
-    for (const Owner owner : bothOwners) {
-        const ServedEntries after = served(owner);
-        for (const auto &[id, entry] : before[owner]) {
-            if (const auto found = after.find(id); found != after.end() && found->second == entry)
+    for (const UserName user : allUsers) {
+        const ServerSideEntries after = readServerEntries(user);
+        for (const auto &[id, entry] : before[user]) {
+            if (const auto it = after.find(id); it != after.end() && it->second == entry)
                 continue;
-            m_ledger[owner][id].isContested = true;
-            m_witness.noteLostByServer(id);
+            m_expectedState[user][id].isConcurrentlyEdited = true;
+            m_checker.recordServerLoss(id);
         }
     }
-    forgetWhatIsNowhere();
+    dropUnrecoverableVersions();
     return true;
 }
 
 /// Nobody can bring it back; all else has to stay.
-void World::forgetWhatIsNowhere()
+void Simulation::dropUnrecoverableVersions()
 {
-    for (const Owner owner : bothOwners) {
-        const ServedEntries onServer = served(owner);
-        for (auto &[id, meant] : m_ledger[owner])
-            meant.saved.removeIf([left = partsLeft(owner, id, onServer)](const EntryFields &saved) {
-                const QStringList parts = partsOf(saved);
-                return !std::all_of(parts.begin(), parts.end(),
-                                    [&left](const QString &part) { return left.contains(part); });
-            });
+    for (const UserName user : allUsers) {
+        const ServerSideEntries onServer = readServerEntries(user);
+        for (auto &[id, expected] : m_expectedState[user])
+            expected.savedVersions.removeIf(
+                [recoverable = recoverableValues(user, id, onServer)](const EntryFields &saved) {
+                    const QStringList values = fieldValues(saved);
+                    return !std::all_of(values.begin(), values.end(), [&recoverable](const QString &value) {
+                        return recoverable.contains(value);
+                    });
+                });
     }
 }
 

@@ -13,59 +13,60 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr seconds longestJourney{20}; ///< of a request whose sender is gone, too
+constexpr seconds maxTransitTime{20}; ///< of a request whose sender is gone, too
 
 TransportReply noReply(int status = 0)
 {
     TransportReply reply;
-    reply.end = TransportReply::End::NoReply;
+    reply.completion = TransportReply::Completion::NoReply;
     reply.status = status;
     return reply;
 }
 
-bool isAboutEntries(const TransportRequest &request)
+bool isEntryRequest(const TransportRequest &request)
 {
     return request.url.path().startsWith(QLatin1String(path::entries)) || isBatch(request);
 }
 
 } // namespace
 
-const char *name(Mishap mishap)
+const char *name(NetworkFault fault)
 {
-    switch (mishap) {
-    case Mishap::None: return "none";
-    case Mishap::NotConnected: return "not connected";
-    case Mishap::LoseRequest: return "request lost";
-    case Mishap::LoseReply: return "reply lost";
-    case Mishap::CutReply: return "reply cut";
-    case Mishap::Late: return "late";
-    case Mishap::Twice: return "arrived twice";
-    case Mishap::Foreign: return "foreign answer";
-    case Mishap::Gateway: return "gateway gave up";
-    case Mishap::Trouble: return "server in trouble";
-    case Mishap::Refusal: return "refused";
+    switch (fault) {
+    case NetworkFault::None: return "none";
+    case NetworkFault::NotConnected: return "not connected";
+    case NetworkFault::LoseRequest: return "request lost";
+    case NetworkFault::LoseReply: return "reply lost";
+    case NetworkFault::TruncateReply: return "reply cut";
+    case NetworkFault::DelayRequest: return "late";
+    case NetworkFault::DuplicateRequest: return "arrived twice";
+    case NetworkFault::ForeignReply: return "foreign answer";
+    case NetworkFault::GatewayError: return "gateway gave up";
+    case NetworkFault::TransientError: return "server in trouble";
+    case NetworkFault::Rejection: return "refused";
     }
     return nullptr;
 }
 
-struct Network::Exchange
+struct SimulatedNetwork::Exchange
 {
-    std::shared_ptr<Process> process;
+    std::shared_ptr<SimulatedProcess> process;
     TransportRequest request;
     Transport::Handler handler; ///< empty once answered or aborted
-    Mishap mishap = Mishap::None;
+    NetworkFault fault = NetworkFault::None;
     Milliseconds sentAt{};
     QByteArrayList keys = {};
-    bool isHeldBack = false;
+    bool isLongPollHeld = false;
 };
 
-class Network::Way final : public Transport
+class SimulatedNetwork::Way final : public Transport
 {
 public:
-    Way(Network &network, std::shared_ptr<Process> process, std::function<bool()> isPluggedIn)
+    Way(SimulatedNetwork &network, std::shared_ptr<SimulatedProcess> process,
+        std::function<bool()> isConnected)
         : m_network(network),
           m_process(std::move(process)),
-          m_isPluggedIn(std::move(isPluggedIn))
+          m_isConnected(std::move(isConnected))
     {
     }
 
@@ -74,181 +75,189 @@ public:
     {
         const auto exchange =
             std::make_shared<Exchange>(Exchange{m_process, request, std::move(handler),
-                                                m_network.chooseMishap(request), m_network.m_schedule.now()});
-        for (const TransportRequest &operation : operationsIn(request))
+                                                m_network.chooseFault(request), m_network.m_scheduler.now()});
+        for (const TransportRequest &operation : splitOperations(request))
             exchange->keys.append(operation.header(header::idempotencyKey));
-        m_network.m_open.push_back(exchange);
-        m_network.sent(m_process, request);
-        m_network.begin(exchange, m_network.isUp && m_isPluggedIn());
+        m_network.m_exchanges.push_back(exchange);
+        m_network.onSent(m_process, request);
+        m_network.begin(exchange, m_network.isUp && m_isConnected());
         return std::make_unique<Call>(exchange);
     }
 
-    bool takesBatches() const override { return true; }
+    bool supportsBatches() const override { return true; }
 
 private:
     struct Call final : TransportCall
     {
-        explicit Call(std::shared_ptr<Exchange> sent) : exchange(std::move(sent)) {}
+        explicit Call(std::shared_ptr<Exchange> pending) : exchange(std::move(pending)) {}
         ~Call() override { exchange->handler = nullptr; }
         std::shared_ptr<Exchange> exchange;
     };
 
-    Network &m_network;
-    std::shared_ptr<Process> m_process;
-    std::function<bool()> m_isPluggedIn;
+    SimulatedNetwork &m_network;
+    std::shared_ptr<SimulatedProcess> m_process;
+    std::function<bool()> m_isConnected;
 };
 
-Network::Network(Schedule &schedule, Random &random, SimulatedServer &server, Coverage &coverage)
-    : m_schedule(schedule),
+SimulatedNetwork::SimulatedNetwork(Scheduler &scheduler, Random &random, SimulatedServer &server,
+                                   Coverage &coverage)
+    : m_scheduler(scheduler),
       m_random(random),
       m_server(server),
       m_coverage(coverage)
 {
-    for (const Mishap mishap : allMishaps)
-        m_coverage.expect(QLatin1String("network: ") + QLatin1String(name(mishap)));
+    for (const NetworkFault fault : allNetworkFaults)
+        m_coverage.expect(QLatin1String("network: ") + QLatin1String(name(fault)));
 }
 
-std::unique_ptr<Transport> Network::transportFor(std::shared_ptr<Process> process,
-                                                 std::function<bool()> isPluggedIn)
+std::unique_ptr<Transport> SimulatedNetwork::createTransport(std::shared_ptr<SimulatedProcess> process,
+                                                             std::function<bool()> isConnected)
 {
-    return std::make_unique<Way>(*this, std::move(process), std::move(isPluggedIn));
+    return std::make_unique<Way>(*this, std::move(process), std::move(isConnected));
 }
 
-Milliseconds Network::between(int from, int to) { return Milliseconds(from + dice(to - from)); }
+Milliseconds SimulatedNetwork::randomDelay(int minMs, int maxMs)
+{
+    return Milliseconds(minMs + randomInt(maxMs - minMs));
+}
 
 /// A refusal for good is about an operation; of a session it would be the person's password.
-Mishap Network::chooseMishap(const TransportRequest &request)
+NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
 {
-    int throwOf1000 = dice(1000);
-    for (const Mishap mishap : allMishaps) {
-        const int share = weather.perMille[static_cast<size_t>(mishap)];
-        if (mishap != Mishap::None && throwOf1000 < share)
-            return mishap == Mishap::Refusal && (request.method == "GET" || !isAboutEntries(request))
-                       ? Mishap::None
-                       : mishap;
-        throwOf1000 -= mishap == Mishap::None ? 0 : share;
+    int roll = randomInt(1000);
+    for (const NetworkFault fault : allNetworkFaults) {
+        const int rate = faultRates.perMille[static_cast<size_t>(fault)];
+        if (fault != NetworkFault::None && roll < rate)
+            return fault == NetworkFault::Rejection && (request.method == "GET" || !isEntryRequest(request))
+                       ? NetworkFault::None
+                       : fault;
+        roll -= fault == NetworkFault::None ? 0 : rate;
     }
-    return Mishap::None;
+    return NetworkFault::None;
 }
 
 /// Who was stopped may still read the entry that an answer was about, while another one sends the operation.
-int Network::countUnderWay(const QByteArray &key) const
+int SimulatedNetwork::countInFlight(const QByteArray &key) const
 {
-    return static_cast<int>(std::count_if(m_open.begin(), m_open.end(), [&](const auto &open) {
-        const auto exchange = open.lock();
-        return exchange && exchange->handler && exchange->process->isAlive() &&
-               exchange->sentAt + leaseLength > m_schedule.now() && exchange->keys.contains(key) &&
-               exchange->request.method != "GET";
-    }));
+    return static_cast<int>(
+        std::count_if(m_exchanges.begin(), m_exchanges.end(), [&](const auto &weakExchange) {
+            const auto exchange = weakExchange.lock();
+            return exchange && exchange->handler && exchange->process->isAlive() &&
+                   exchange->sentAt + leaseDuration > m_scheduler.now() && exchange->keys.contains(key) &&
+                   exchange->request.method != "GET";
+        }));
 }
 
-void Network::begin(const std::shared_ptr<Exchange> &exchange, bool connects)
+void SimulatedNetwork::begin(const std::shared_ptr<Exchange> &exchange, bool canConnect)
 {
-    if (!connects)
-        exchange->mishap = Mishap::NotConnected;
-    m_coverage.count(QLatin1String("network: ") + QLatin1String(name(exchange->mishap)));
-    const Milliseconds deadline = exchange->request.deadline;
-    switch (exchange->mishap) {
-    case Mishap::NotConnected: {
+    if (!canConnect)
+        exchange->fault = NetworkFault::NotConnected;
+    m_coverage.count(QLatin1String("network: ") + QLatin1String(name(exchange->fault)));
+    const Milliseconds deadline = exchange->request.timeout;
+    switch (exchange->fault) {
+    case NetworkFault::NotConnected: {
         TransportReply reply;
-        reply.end = TransportReply::End::NotConnected;
-        return endLater(exchange, between(1, 50), reply);
+        reply.completion = TransportReply::Completion::NotConnected;
+        return finishLater(exchange, randomDelay(1, 50), reply);
     }
-    case Mishap::LoseRequest: return endLater(exchange, deadline, lateReply());
-    case Mishap::Foreign: return endLater(exchange, between(5, 400), foreignAnswer());
-    case Mishap::Trouble: return endLater(exchange, between(5, 400), troubled(exchange->request));
-    case Mishap::Refusal: return endLater(exchange, between(5, 400), refused());
-    case Mishap::Late: {
-        const Milliseconds lostAfter = between(100, static_cast<int>(deadline.count()));
-        endLater(exchange, lostAfter, lateReply());
-        return m_schedule.after(lostAfter +
-                                    between(0, static_cast<int>(Milliseconds(longestJourney).count())),
-                                [this, exchange] { arrive(exchange); });
+    case NetworkFault::LoseRequest: return finishLater(exchange, deadline, timeoutReply());
+    case NetworkFault::ForeignReply: return finishLater(exchange, randomDelay(5, 400), randomForeignReply());
+    case NetworkFault::TransientError:
+        return finishLater(exchange, randomDelay(5, 400), randomTransientError(exchange->request));
+    case NetworkFault::Rejection: return finishLater(exchange, randomDelay(5, 400), randomRejection());
+    case NetworkFault::DelayRequest: {
+        const Milliseconds lostAfter = randomDelay(100, static_cast<int>(deadline.count()));
+        finishLater(exchange, lostAfter, timeoutReply());
+        return m_scheduler.postDelayed(
+            lostAfter + randomDelay(0, static_cast<int>(Milliseconds(maxTransitTime).count())),
+            [this, exchange] { arrive(exchange); });
     }
-    case Mishap::Twice:
-        m_schedule.after(between(500, static_cast<int>(Milliseconds(longestJourney).count())),
-                         [this, exchange] { m_server.answer(exchange->request); });
+    case NetworkFault::DuplicateRequest:
+        m_scheduler.postDelayed(randomDelay(500, static_cast<int>(Milliseconds(maxTransitTime).count())),
+                                [this, exchange] { m_server.handleRequest(exchange->request); });
         break;
-    case Mishap::None:
-    case Mishap::LoseReply:
-    case Mishap::CutReply:
-    case Mishap::Gateway: break;
+    case NetworkFault::None:
+    case NetworkFault::LoseReply:
+    case NetworkFault::TruncateReply:
+    case NetworkFault::GatewayError: break;
     }
-    const int slowest = dice(20) == 0 ? static_cast<int>(Milliseconds(longestJourney).count()) : 400;
-    m_schedule.after(between(2, slowest), [this, exchange] { arrive(exchange); });
+    const int maxDelayMs = randomInt(20) == 0 ? static_cast<int>(Milliseconds(maxTransitTime).count()) : 400;
+    m_scheduler.postDelayed(randomDelay(2, maxDelayMs), [this, exchange] { arrive(exchange); });
 }
 
-void Network::arrive(const std::shared_ptr<Exchange> &exchange)
+void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
 {
     if (!isUp) // it was on its way when the server went
-        return endLater(exchange, between(1, 2000), noReply());
-    const TransportReply reply = m_server.answer(exchange->request);
-    if (holdBack(exchange, reply))
+        return finishLater(exchange, randomDelay(1, 2000), noReply());
+    const TransportReply reply = m_server.handleRequest(exchange->request);
+    if (holdLongPoll(exchange, reply))
         return;
-    switch (exchange->mishap) {
-    case Mishap::Late: return;
-    case Mishap::LoseReply:
-        return endLater(exchange, dice(2) == 0 ? between(1, 100) : between(5000, 9000), noReply());
-    case Mishap::CutReply: return endLater(exchange, between(2, 400), noReply(reply.status));
-    case Mishap::Gateway:
-        return endLater(exchange, between(2, 400),
-                        foreignReply(dice(2) == 0 ? 502 : 504, "<html>Bad gateway</html>"));
-    default: return endLater(exchange, between(2, 400), reply);
+    switch (exchange->fault) {
+    case NetworkFault::DelayRequest: return;
+    case NetworkFault::LoseReply:
+        return finishLater(exchange, randomInt(2) == 0 ? randomDelay(1, 100) : randomDelay(5000, 9000),
+                           noReply());
+    case NetworkFault::TruncateReply:
+        return finishLater(exchange, randomDelay(2, 400), noReply(reply.status));
+    case NetworkFault::GatewayError:
+        return finishLater(exchange, randomDelay(2, 400),
+                           foreignReply(randomInt(2) == 0 ? 502 : 504, "<html>Bad gateway</html>"));
+    default: return finishLater(exchange, randomDelay(2, 400), reply);
     }
 }
 
 /// That nothing has changed is said when the time that the request gives is over.
-bool Network::holdBack(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
+bool SimulatedNetwork::holdLongPoll(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
 {
     const auto page = reply.status == 200 && exchange->request.url.path() == QLatin1String(path::changes)
                           ? decodeChangePage(reply.body)
                           : std::nullopt;
-    const Milliseconds left =
-        exchange->sentAt + exchange->request.deadline - exchangeDeadline - m_schedule.now();
-    if (!page || !page->changes.empty() || left <= Milliseconds(0))
+    const Milliseconds remaining =
+        exchange->sentAt + exchange->request.timeout - requestTimeout - m_scheduler.now();
+    if (!page || !page->changes.empty() || remaining <= Milliseconds(0))
         return false;
-    exchange->isHeldBack = true;
-    m_schedule.after(left, [this, exchange] {
-        if (std::exchange(exchange->isHeldBack, false))
+    exchange->isLongPollHeld = true;
+    m_scheduler.postDelayed(remaining, [this, exchange] {
+        if (std::exchange(exchange->isLongPollHeld, false))
             arrive(exchange);
     });
     return true;
 }
 
-void Network::tellWhoWaits()
+void SimulatedNetwork::wakeLongPolls()
 {
-    for (const auto &open : m_open) {
-        const auto exchange = open.lock();
-        if (exchange && exchange->handler && std::exchange(exchange->isHeldBack, false))
-            m_schedule.after(between(1, 50), [this, exchange] { arrive(exchange); });
+    for (const auto &weakExchange : m_exchanges) {
+        const auto exchange = weakExchange.lock();
+        if (exchange && exchange->handler && std::exchange(exchange->isLongPollHeld, false))
+            m_scheduler.postDelayed(randomDelay(1, 50), [this, exchange] { arrive(exchange); });
     }
 }
 
-void Network::endLater(const std::shared_ptr<Exchange> &exchange, Milliseconds delay,
-                       const TransportReply &reply)
+void SimulatedNetwork::finishLater(const std::shared_ptr<Exchange> &exchange, Milliseconds delay,
+                                   const TransportReply &reply)
 {
-    m_schedule.after(delay, [this, exchange, reply] {
-        exchange->process->run([this, exchange, reply] { end(exchange, reply); });
+    m_scheduler.postDelayed(delay, [this, exchange, reply] {
+        exchange->process->run([this, exchange, reply] { finish(exchange, reply); });
     });
 }
 
-void Network::end(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
+void SimulatedNetwork::finish(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
 {
     const Transport::Handler handler = std::exchange(exchange->handler, nullptr);
     if (!handler)
         return;
-    m_open.erase(
-        std::remove_if(m_open.begin(), m_open.end(), [](const auto &open) { return open.expired(); }),
-        m_open.end());
-    delivered(*exchange->process, {exchange->request, reply, exchange->mishap},
-              [&handler, &reply] { handler(reply); });
+    m_exchanges.erase(std::remove_if(m_exchanges.begin(), m_exchanges.end(),
+                                     [](const auto &weakExchange) { return weakExchange.expired(); }),
+                      m_exchanges.end());
+    onDelivered(*exchange->process, {exchange->request, reply, exchange->fault},
+                [&handler, &reply] { handler(reply); });
 }
 
-TransportReply Network::foreignAnswer()
+TransportReply SimulatedNetwork::randomForeignReply()
 {
     const QByteArray page = "<!doctype html><title>Sign in</title>";
-    const QByteArray later = httpDate(m_server.clock().now() + between(1000, 120'000));
-    switch (dice(15)) {
+    const QByteArray retryAfter = server::httpDate(m_server.clock().now() + randomDelay(1000, 120'000));
+    switch (randomInt(15)) {
     case 0: return foreignReply(302, page, {{"Location", "https://portal.example/"}});
     case 1: return foreignReply(403, page);
     case 2: return foreignReply(404, page);
@@ -257,10 +266,11 @@ TransportReply Network::foreignAnswer()
     case 5: return foreignReply(502, page);
     case 6: return foreignReply(503, page, {{header::retryAfter, "20"}});
     case 7:
-        return foreignReply(429, page,
-                            {{header::retryAfter, later}, {"Date", httpDate(m_server.clock().now())}});
+        return foreignReply(
+            429, page,
+            {{header::retryAfter, retryAfter}, {"Date", server::httpDate(m_server.clock().now())}});
     case 8: return foreignReply(200, {});
-    case 9: return ownReply(201, "{\"entryId\":7}");
+    case 9: return serverReply(201, "{\"entryId\":7}");
     case 10: return foreignReply(204, {});
     case 11: return foreignReply(401, page);
     case 12: return foreignReply(422, "{\"detail\":\"no\"}");
@@ -269,18 +279,18 @@ TransportReply Network::foreignAnswer()
     }
 }
 
-TransportReply Network::troubled(const TransportRequest &request)
+TransportReply SimulatedNetwork::randomTransientError(const TransportRequest &request)
 {
-    const bool isSession = !isAboutEntries(request) && request.method == "POST";
-    const QList later = {
-        std::pair<QByteArray, QByteArray>(header::retryAfter, QByteArray::number(1 + dice(600)))};
-    switch (dice(isSession ? 6 : 12)) {
+    const bool isSession = !isEntryRequest(request) && request.method == "POST";
+    const QList retryAfter = {
+        std::pair<QByteArray, QByteArray>(header::retryAfter, QByteArray::number(1 + randomInt(600)))};
+    switch (randomInt(isSession ? 6 : 12)) {
     case 0:
-    case 1: return problemReply(503, "STORAGE_UNAVAILABLE", later);
+    case 1: return problemReply(503, "STORAGE_UNAVAILABLE", retryAfter);
     case 2:
-    case 3: return problemReply(429, "RATE_LIMITED", later);
+    case 3: return problemReply(429, "RATE_LIMITED", retryAfter);
     case 4: return problemReply(408, "REQUEST_TIMEOUT");
-    case 6: return problemReply(409, "OPERATION_IN_PROGRESS", later);
+    case 6: return problemReply(409, "OPERATION_IN_PROGRESS", retryAfter);
     case 7: return problemReply(424, "DEPENDENCY_FAILED");
     case 8: return problemReply(401, "TOKEN_EXPIRED");
     case 9: return problemReply(401, "UNAUTHENTICATED");
@@ -289,9 +299,9 @@ TransportReply Network::troubled(const TransportRequest &request)
     }
 }
 
-TransportReply Network::refused()
+TransportReply SimulatedNetwork::randomRejection()
 {
-    switch (dice(4)) {
+    switch (randomInt(4)) {
     case 0: return problemReply(403, "FORBIDDEN");
     case 1: return problemReply(413, "PAYLOAD_TOO_LARGE");
     case 2: return problemReply(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");

@@ -8,30 +8,38 @@
 namespace daybook {
 
 /// What can happen to one exchange.
-enum class Mishap {
+enum class NetworkFault {
     None,
-    NotConnected, ///< nothing gets out
-    LoseRequest,  ///< it never arrives, and nobody says so
-    LoseReply,    ///< the server acts, nothing comes back
-    CutReply,     ///< the server acts, the connection breaks in the middle of its answer
-    Late,         ///< the server acts when nobody waits for it any more
-    Twice,        ///< it arrives twice, the second time later
-    Foreign,      ///< somebody else answers
-    Gateway,      ///< the server acts, and a gateway says 502 or 504
-    Trouble,      ///< the server cannot or will not, this time
-    Refusal,      ///< the server refuses for good
+    NotConnected,     ///< nothing gets out
+    LoseRequest,      ///< it never arrives, and nobody says so
+    LoseReply,        ///< the server acts, nothing comes back
+    TruncateReply,    ///< the server acts, the connection breaks in the middle of its answer
+    DelayRequest,     ///< the server acts when nobody waits for it any more
+    DuplicateRequest, ///< it arrives twice, the second time later
+    ForeignReply,     ///< somebody else answers
+    GatewayError,     ///< the server acts, and a gateway says 502 or 504
+    TransientError,   ///< the server cannot or will not, this time
+    Rejection,        ///< the server refuses for good
 };
-inline constexpr std::array allMishaps = {
-    Mishap::None,     Mishap::NotConnected, Mishap::LoseRequest, Mishap::LoseReply,
-    Mishap::CutReply, Mishap::Late,         Mishap::Twice,       Mishap::Foreign,
-    Mishap::Gateway,  Mishap::Trouble,      Mishap::Refusal,
+inline constexpr std::array allNetworkFaults = {
+    NetworkFault::None,
+    NetworkFault::NotConnected,
+    NetworkFault::LoseRequest,
+    NetworkFault::LoseReply,
+    NetworkFault::TruncateReply,
+    NetworkFault::DelayRequest,
+    NetworkFault::DuplicateRequest,
+    NetworkFault::ForeignReply,
+    NetworkFault::GatewayError,
+    NetworkFault::TransientError,
+    NetworkFault::Rejection,
 };
-const char *name(Mishap mishap);
+const char *name(NetworkFault fault);
 
 /// How likely what is, in per mille of the exchanges.
-struct Weather
+struct FaultRates
 {
-    std::array<int, allMishaps.size()> perMille{}; ///< of None: not looked at
+    std::array<int, allNetworkFaults.size()> perMille{}; ///< of None: not looked at
 };
 
 /// An answer as it comes back to the process that asked.
@@ -39,53 +47,55 @@ struct Delivery
 {
     const TransportRequest &request;
     const TransportReply &reply;
-    Mishap mishap;
+    NetworkFault fault;
 };
 
 /// The way between all computers and the server.
-class Network
+class SimulatedNetwork
 {
 public:
-    Network(Schedule &schedule, Random &random, SimulatedServer &server, Coverage &coverage);
+    SimulatedNetwork(Scheduler &scheduler, Random &random, SimulatedServer &server, Coverage &coverage);
 
-    Weather weather;
+    FaultRates faultRates;
     bool isUp = true; ///< else nothing connects
 
     /// Called when a process asks.
-    std::function<void(const std::shared_ptr<Process> &, const TransportRequest &)> sent;
+    std::function<void(const std::shared_ptr<SimulatedProcess> &, const TransportRequest &)> onSent;
     /// Called with each answer and with what has it handled.
-    std::function<void(const Process &, const Delivery &, const std::function<void()> &)> delivered;
+    std::function<void(const SimulatedProcess &, const Delivery &, const std::function<void()> &)>
+        onDelivered;
 
     /// Something has changed on the server: who waits for that hears of it.
-    void tellWhoWaits();
+    void wakeLongPolls();
     /// How many wait for an answer to the operation under a lease that cannot have ended.
-    int countUnderWay(const QByteArray &key) const;
+    int countInFlight(const QByteArray &key) const;
 
-    /// How a process of one computer asks. \p isPluggedIn: whether that computer has a network.
-    std::unique_ptr<Transport> transportFor(std::shared_ptr<Process> process,
-                                            std::function<bool()> isPluggedIn);
+    /// How a process of one computer asks. \p isConnected: whether that computer has a network.
+    std::unique_ptr<Transport> createTransport(std::shared_ptr<SimulatedProcess> process,
+                                               std::function<bool()> isConnected);
 
 private:
     class Way;
     struct Exchange;
 
-    Mishap chooseMishap(const TransportRequest &request);
-    void begin(const std::shared_ptr<Exchange> &exchange, bool connects);
+    NetworkFault chooseFault(const TransportRequest &request);
+    void begin(const std::shared_ptr<Exchange> &exchange, bool canConnect);
     void arrive(const std::shared_ptr<Exchange> &exchange);
-    bool holdBack(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply);
-    void endLater(const std::shared_ptr<Exchange> &exchange, Milliseconds delay, const TransportReply &reply);
-    void end(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply);
-    TransportReply foreignAnswer();
-    TransportReply troubled(const TransportRequest &request);
-    TransportReply refused();
-    Milliseconds between(int from, int to);
-    int dice(int sides) { return static_cast<int>(m_random.bits() % static_cast<quint64>(sides)); }
+    bool holdLongPoll(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply);
+    void finishLater(const std::shared_ptr<Exchange> &exchange, Milliseconds delay,
+                     const TransportReply &reply);
+    void finish(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply);
+    TransportReply randomForeignReply();
+    TransportReply randomTransientError(const TransportRequest &request);
+    TransportReply randomRejection();
+    Milliseconds randomDelay(int minMs, int maxMs);
+    int randomInt(int bound) { return static_cast<int>(m_random.next64() % static_cast<quint64>(bound)); }
 
-    Schedule &m_schedule;
+    Scheduler &m_scheduler;
     Random &m_random;
     SimulatedServer &m_server;
     Coverage &m_coverage;
-    std::vector<std::weak_ptr<Exchange>> m_open;
+    std::vector<std::weak_ptr<Exchange>> m_exchanges;
 };
 
 } // namespace daybook

@@ -12,12 +12,12 @@ namespace daybook {
 /// Thrown at a crash point; whatever it passes is what a killed process leaves undone.
 struct SimulatedCrash
 {
-    CrashPoint point;
+    Failpoint point;
 };
 
 /// A program of a simulated computer. Everything that happens in it goes through run(), so that it can be
 /// stopped, continued and killed.
-class Process
+class SimulatedProcess
 {
 public:
     bool isAlive() const { return m_alive; }
@@ -27,17 +27,17 @@ public:
     void resume()
     {
         m_stopped = false;
-        for (const Schedule::Event &event : std::exchange(m_held, {}))
+        for (const Scheduler::Event &event : std::exchange(m_deferredEvents, {}))
             run(event);
     }
 
     /// Later where it is stopped, never where it is dead. A crash within kills it.
-    void run(const Schedule::Event &event)
+    void run(const Scheduler::Event &event)
     {
         if (!m_alive)
             return;
         if (m_stopped) {
-            m_held.push_back(event);
+            m_deferredEvents.push_back(event);
             return;
         }
         try {
@@ -49,32 +49,32 @@ public:
     }
 
     /// Where it crashed by itself.
-    const std::optional<CrashPoint> &crashedAt() const { return m_crashedAt; }
+    const std::optional<Failpoint> &crashedAt() const { return m_crashedAt; }
 
 private:
     bool m_alive = true;
     bool m_stopped = false;
-    std::optional<CrashPoint> m_crashedAt;
-    std::vector<Schedule::Event> m_held;
+    std::optional<Failpoint> m_crashedAt;
+    std::vector<Scheduler::Event> m_deferredEvents;
 };
 
 /// A timer of a process.
-class SimulatedWakeup final : public Wakeup
+class SimulatedTimer final : public AbstractTimer
 {
 public:
-    SimulatedWakeup(Schedule &schedule, std::shared_ptr<Process> process)
-        : m_schedule(schedule),
+    SimulatedTimer(Scheduler &scheduler, std::shared_ptr<SimulatedProcess> process)
+        : m_scheduler(scheduler),
           m_process(std::move(process))
     {
     }
-    ~SimulatedWakeup() override { cancel(); }
+    ~SimulatedTimer() override { stop(); }
 
-    void onWake(std::function<void()> handler) override { m_handler = std::move(handler); }
-    void schedule(Milliseconds delay) override
+    void setCallback(std::function<void()> handler) override { m_handler = std::move(handler); }
+    void start(Milliseconds delay) override
     {
-        cancel();
+        stop();
         m_pending = std::make_shared<bool>(true);
-        m_schedule.after(delay, [this, pending = std::weak_ptr(m_pending), process = m_process] {
+        m_scheduler.postDelayed(delay, [this, pending = std::weak_ptr(m_pending), process = m_process] {
             process->run([this, pending] {
                 if (!pending.expired()) {
                     m_pending.reset();
@@ -83,11 +83,11 @@ public:
             });
         });
     }
-    void cancel() override { m_pending.reset(); }
+    void stop() override { m_pending.reset(); }
 
 private:
-    Schedule &m_schedule;
-    std::shared_ptr<Process> m_process;
+    Scheduler &m_scheduler;
+    std::shared_ptr<SimulatedProcess> m_process;
     std::function<void()> m_handler;
     std::shared_ptr<bool> m_pending; ///< alive while a call-back is due
 };

@@ -17,13 +17,13 @@ namespace {
 
 const QString connectionName = QStringLiteral("simulation-server");
 
-QString usernameOf(Owner owner)
+QString usernameOf(UserName user)
 {
-    return owner == Owner::Ann ? QStringLiteral("ann") : QStringLiteral("bob");
+    return user == UserName::Ann ? QStringLiteral("ann") : QStringLiteral("bob");
 }
 
 /// Whether an answer is held back is up to the network, whose time it is.
-ServerRequest serverRequest(const TransportRequest &request)
+server::ServerRequest serverRequest(const TransportRequest &request)
 {
     QUrl url = request.url;
     QUrlQuery query(url);
@@ -33,35 +33,36 @@ ServerRequest serverRequest(const TransportRequest &request)
             request.body, QStringLiteral("127.0.0.1")};
 }
 
-constexpr std::array parts = {"", "-wal"}; ///< of a database; the rest is made anew
+constexpr std::array databaseSuffixes = {"", "-wal"}; ///< of a database; the rest is made anew
 
-QString leftBehind(const ServiceFixture &fixture, const char *part)
+QString crashImagePath(const server::ServiceFixture &fixture, const char *suffix)
 {
-    return fixture.databasePath() + QStringLiteral(".crashed") + QLatin1String(part);
+    return fixture.databasePath() + QStringLiteral(".crashed") + QLatin1String(suffix);
 }
 
 } // namespace
 
-ServerOrigin::ServerOrigin()
+ServerSnapshot::ServerSnapshot()
 {
-    ServiceFixture fixture;
+    server::ServiceFixture fixture;
     fixture.start();
-    for (const Owner owner : bothOwners) {
-        std::vector<Person> &persons = sessions[owner];
-        persons.push_back(signUp(fixture, usernameOf(owner)));
-        while (persons.size() < sessionsOfOwner)
-            persons.push_back(signIn(fixture, usernameOf(owner), QLatin1String(passwordOfAll)));
-        accountIds[owner] = QString::fromLatin1(persons.front().accountId);
+    for (const UserName user : allUsers) {
+        std::vector<server::TestAccount> &userSessions = sessions[user];
+        userSessions.push_back(server::signUp(fixture, usernameOf(user)));
+        while (userSessions.size() < sessionsPerUser)
+            userSessions.push_back(
+                server::signIn(fixture, usernameOf(user), QLatin1String(simulationPassword)));
+        accountIds[user] = QString::fromLatin1(userSessions.front().accountId);
     }
     fixture.stop();
-    fixture.write(QStringLiteral("UPDATE token_pairs SET access_expires_at = 9e15 WHERE session_id IN "
-                                 "(SELECT max(session_id) FROM sessions GROUP BY actor_id)"));
+    fixture.executeSql(QStringLiteral("UPDATE token_pairs SET access_expires_at = 9e15 WHERE session_id IN "
+                                      "(SELECT max(session_id) FROM sessions GROUP BY actor_id)"));
     database = fixture.databaseBytes();
 }
 
-SimulatedServer::SimulatedServer(const ServerOrigin &origin)
-    : m_origin(origin),
-      m_fixture(origin.database),
+SimulatedServer::SimulatedServer(const ServerSnapshot &snapshot)
+    : m_snapshot(snapshot),
+      m_fixture(snapshot.database),
       m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), connectionName))
 {
     m_fixture.start();
@@ -112,97 +113,100 @@ bool SimulatedServer::restore()
 }
 
 /// What a killed process leaves on the disk is put aside; what this one does from here on never was.
-void SimulatedServer::pass(CrashPoint point)
+void SimulatedServer::handleFailpoint(Failpoint point)
 {
     if (m_crashAt != point)
         return;
     m_crashAt.reset();
     m_crashedAt = point;
-    for (const char *part : parts)
-        QFile::copy(m_fixture.databasePath() + QLatin1String(part), leftBehind(m_fixture, part));
+    for (const char *suffix : databaseSuffixes)
+        QFile::copy(m_fixture.databasePath() + QLatin1String(suffix), crashImagePath(m_fixture, suffix));
 }
 
-void SimulatedServer::goOnAfterCrash()
+void SimulatedServer::recoverFromCrash()
 {
     m_database.close();
     m_fixture.stop();
-    for (const char *part : parts) {
-        QFile::remove(m_fixture.databasePath() + QLatin1String(part));
-        QFile::rename(leftBehind(m_fixture, part), m_fixture.databasePath() + QLatin1String(part));
+    for (const char *suffix : databaseSuffixes) {
+        QFile::remove(m_fixture.databasePath() + QLatin1String(suffix));
+        QFile::rename(crashImagePath(m_fixture, suffix), m_fixture.databasePath() + QLatin1String(suffix));
     }
     m_fixture.start();
     openDatabase();
     m_crashedAt.reset();
 }
 
-TransportReply SimulatedServer::answer(const TransportRequest &request)
+TransportReply SimulatedServer::handleRequest(const TransportRequest &request)
 {
-    const ServerRequest asked = serverRequest(request);
-    const TransportReply reply = ask(asked);
-    const std::optional<CrashPoint> crashedAt = m_crashedAt;
+    const server::ServerRequest converted = serverRequest(request);
+    const TransportReply reply = execute(converted);
+    const std::optional<Failpoint> crashedAt = m_crashedAt;
     if (crashedAt)
-        goOnAfterCrash();
-    const bool isCommitted = !crashedAt || crashedAt == CrashPoint::ServerCommitted;
-    const bool isAnns = request.header(header::account) == m_origin.accountIds.at(Owner::Ann).toLatin1();
-    for (const Told &told : isCommitted ? answersIn(request, reply) : QList<Told>()) {
-        if (told.reply.status < 300 && told.reply.header(header::idempotentReplayed) == "false")
-            executed(isAnns ? Owner::Ann : Owner::Bob, told.key);
+        recoverFromCrash();
+    const bool isCommitted = !crashedAt || crashedAt == Failpoint::ServerCommitted;
+    const bool isAnn = request.header(header::account) == m_snapshot.accountIds.at(UserName::Ann).toLatin1();
+    for (const OperationExchange &exchange :
+         isCommitted ? splitExchanges(request, reply) : QList<OperationExchange>()) {
+        if (exchange.reply.status < 300 && exchange.reply.header(header::idempotentReplayed) == "false")
+            onExecuted(isAnn ? UserName::Ann : UserName::Bob, exchange.key);
     }
     if (!crashedAt)
         return reply;
-    crashed(*crashedAt);
+    onCrashed(*crashedAt);
     return {};
 }
 
-TransportReply SimulatedServer::ask(const ServerRequest &request)
+TransportReply SimulatedServer::execute(const server::ServerRequest &request)
 {
-    ServerReply answered = m_fixture.ask(request);
+    server::ServerResponse response = m_fixture.send(request);
     TransportReply reply;
-    reply.end = TransportReply::End::Complete;
-    reply.status = answered.status;
-    reply.headers = std::move(answered.headers);
-    if (!answered.contentType.isEmpty())
-        reply.headers.emplaceBack("Content-Type", answered.contentType);
+    reply.completion = TransportReply::Completion::Complete;
+    reply.status = response.status;
+    reply.headers = std::move(response.headers);
+    if (!response.contentType.isEmpty())
+        reply.headers.emplaceBack("Content-Type", response.contentType);
     reply.headers.emplaceBack(header::protocol, "1");
-    reply.headers.emplaceBack("Date", httpDate(m_fixture.clock.now()));
-    reply.body = answered.body;
+    reply.headers.emplaceBack("Date", server::httpDate(m_fixture.clock.now()));
+    reply.body = response.body;
     return reply;
 }
 
-void SimulatedServer::writeElsewhere(Owner owner, const ClientEntryId &id,
-                                     const std::optional<EntryFields> &fields, const OperationId &operation)
+void SimulatedServer::writeFromExternalDevice(UserName user, const ClientEntryId &id,
+                                              const std::optional<EntryFields> &fields,
+                                              const OperationId &operation)
 {
     m_crashAt.reset(); // that device has no queue to try again from
-    const std::optional<ServedEntry> entry = find(owner, id);
+    const std::optional<ServerSideEntry> entry = find(user, id);
     if (!entry || entry->deleted)
         return;
-    ServerRequest request = jsonRequest(fields ? "PUT" : "DELETE", path::entry(id),
-                                        fields ? encodeUpdateEntry(*fields) : QByteArray());
+    server::ServerRequest request = server::jsonRequest(fields ? "PUT" : "DELETE", path::entry(id),
+                                                        fields ? encodeUpdateEntry(*fields) : QByteArray());
     request.headers.emplaceBack(header::idempotencyKey, operation.toString().toLatin1());
     request.headers.emplaceBack("If-Match", versionTag(entry->version));
-    if (const TransportReply reply = ask(asked(request, m_origin.sessions.at(owner).back()));
+    if (const TransportReply reply =
+            execute(server::authenticated(request, m_snapshot.sessions.at(user).back()));
         reply.status >= 300)
         qFatal("the other device was refused: %s", reply.body.constData());
 }
 
-Person SimulatedServer::signInAgain(Owner owner)
+server::TestAccount SimulatedServer::createSession(UserName user)
 {
-    return signIn(m_fixture, usernameOf(owner), QLatin1String(passwordOfAll));
+    return server::signIn(m_fixture, usernameOf(user), QLatin1String(simulationPassword));
 }
 
-std::optional<ServedEntry> SimulatedServer::find(Owner owner, const ClientEntryId &id) const
+std::optional<ServerSideEntry> SimulatedServer::find(UserName user, const ClientEntryId &id) const
 {
-    const std::vector<ServedEntry> found =
-        select(owner, QStringLiteral(" AND e.client_entry_id = '%1'").arg(id.toString()));
-    return found.empty() ? std::nullopt : std::optional(found.front());
+    const std::vector<ServerSideEntry> matches =
+        select(user, QStringLiteral(" AND e.client_entry_id = '%1'").arg(id.toString()));
+    return matches.empty() ? std::nullopt : std::optional(matches.front());
 }
 
-std::vector<ServedEntry> SimulatedServer::entries(Owner owner) const
+std::vector<ServerSideEntry> SimulatedServer::entries(UserName user) const
 {
-    return select(owner, QStringLiteral(" ORDER BY e.change_number"));
+    return select(user, QStringLiteral(" ORDER BY e.change_number"));
 }
 
-std::vector<ServedEntry> SimulatedServer::select(Owner owner, const QString &condition) const
+std::vector<ServerSideEntry> SimulatedServer::select(UserName user, const QString &condition) const
 {
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
@@ -210,16 +214,16 @@ std::vector<ServedEntry> SimulatedServer::select(Owner owner, const QString &con
         QStringLiteral("SELECT e.client_entry_id, e.version, e.deleted, e.value, e.recorded_at, "
                        "e.recorded_offset, e.category, e.note, e.last_operation_id FROM entries e "
                        "JOIN accounts a USING (actor_id) WHERE a.account_id = '%1'")
-            .arg(m_origin.accountIds.at(owner));
+            .arg(m_snapshot.accountIds.at(user));
     if (!query.exec(sql + condition))
         qFatal("%s", qUtf8Printable(query.lastError().text()));
-    std::vector<ServedEntry> entries;
+    std::vector<ServerSideEntry> entries;
     while (query.next()) {
-        ServedEntry entry;
+        ServerSideEntry entry;
         entry.id = ClientEntryId::fromString(query.value(0).toString()).value();
         entry.version = query.value(1).toLongLong();
         entry.deleted = query.value(2).toBool();
-        entry.fields.value = DecimalValue::fromThousandths(query.value(3).toLongLong()).value();
+        entry.fields.value = Decimal::fromThousandths(query.value(3).toLongLong()).value();
         entry.fields.recordedAt = {fromEpochMilliseconds(query.value(4).toLongLong()),
                                    std::chrono::minutes(query.value(5).toInt())};
         entry.fields.category = query.value(6).toString();

@@ -12,11 +12,11 @@
 namespace daybook {
 
 /// The two people whose entries must never mix.
-enum class Owner { Ann, Bob };
-inline constexpr std::array bothOwners = {Owner::Ann, Owner::Bob};
+enum class UserName { Ann, Bob };
+inline constexpr std::array allUsers = {UserName::Ann, UserName::Bob};
 
 /// An entry as the server has it.
-struct ServedEntry
+struct ServerSideEntry
 {
     ClientEntryId id;
     qint64 version = 0;
@@ -24,32 +24,32 @@ struct ServedEntry
     EntryFields fields;
     QByteArray lastOperation;
 
-    bool operator==(const ServedEntry &) const = default;
+    bool operator==(const ServerSideEntry &) const = default;
 };
 
-using ServedEntries = std::map<ClientEntryId, ServedEntry>;
+using ServerSideEntries = std::map<ClientEntryId, ServerSideEntry>;
 
 /// What every run starts from: a server with both accounts and their sessions, made once since checking
 /// passwords is meant to take time.
-struct ServerOrigin
+struct ServerSnapshot
 {
-    ServerOrigin();
+    ServerSnapshot();
 
     QByteArray database;
-    std::map<Owner, QString> accountIds;
+    std::map<UserName, QString> accountIds;
     /// For each owner as many sessions as computers, and the last one, which never ends, for somebody else of
     /// the same account.
-    std::map<Owner, std::vector<Person>> sessions;
+    std::map<UserName, std::vector<server::TestAccount>> sessions;
 };
 
-inline constexpr int sessionsOfOwner = 3;
-inline constexpr auto passwordOfAll = "a long secret";
+inline constexpr int sessionsPerUser = 3;
+inline constexpr auto simulationPassword = "a long secret";
 
 /// The real service on a file of its own, asked without sockets and one request after the other.
 class SimulatedServer
 {
 public:
-    explicit SimulatedServer(const ServerOrigin &origin);
+    explicit SimulatedServer(const ServerSnapshot &snapshot);
     ~SimulatedServer();
 
     FakeClock &clock() { return m_fixture.clock; }
@@ -59,36 +59,36 @@ public:
     /// Goes back to the last backup; false where there is none.
     bool restore();
     /// Ends the process when it next gets there.
-    void crashAt(std::optional<CrashPoint> point) { m_crashAt = point; }
+    void crashAt(std::optional<Failpoint> point) { m_crashAt = point; }
     /// Called by the server's own threads.
-    void pass(CrashPoint point);
+    void handleFailpoint(Failpoint point);
 
     /// Called for each operation that was executed, not for one that was replayed.
-    std::function<void(Owner, const QByteArray &)> executed;
-    std::function<void(CrashPoint)> crashed;
+    std::function<void(UserName, const QByteArray &)> onExecuted;
+    std::function<void(Failpoint)> onCrashed;
 
-    TransportReply answer(const TransportRequest &request);
+    TransportReply handleRequest(const TransportRequest &request);
     /// Another device of the owner writes an entry that the server has. Nothing where it has not.
-    void writeElsewhere(Owner owner, const ClientEntryId &id, const std::optional<EntryFields> &fields,
-                        const OperationId &operation);
+    void writeFromExternalDevice(UserName user, const ClientEntryId &id,
+                                 const std::optional<EntryFields> &fields, const OperationId &operation);
     /// The person signs in anew.
-    Person signInAgain(Owner owner);
+    server::TestAccount createSession(UserName user);
 
-    std::optional<ServedEntry> find(Owner owner, const ClientEntryId &id) const;
-    std::vector<ServedEntry> entries(Owner owner) const; ///< in the order of their latest changes
+    std::optional<ServerSideEntry> find(UserName user, const ClientEntryId &id) const;
+    std::vector<ServerSideEntry> entries(UserName user) const; ///< in the order of their latest changes
 
 private:
-    TransportReply ask(const ServerRequest &request);
+    TransportReply execute(const server::ServerRequest &request);
     void openDatabase();
-    void goOnAfterCrash();
-    std::vector<ServedEntry> select(Owner owner, const QString &condition) const;
+    void recoverFromCrash();
+    std::vector<ServerSideEntry> select(UserName user, const QString &condition) const;
 
-    const ServerOrigin &m_origin;
-    ServiceFixture m_fixture;
+    const ServerSnapshot &m_snapshot;
+    server::ServiceFixture m_fixture;
     QSqlDatabase m_database;
     QByteArray m_backup;
-    std::optional<CrashPoint> m_crashAt;
-    std::optional<CrashPoint> m_crashedAt; ///< during the present request
+    std::optional<Failpoint> m_crashAt;
+    std::optional<Failpoint> m_crashedAt; ///< during the present request
 };
 
 } // namespace daybook

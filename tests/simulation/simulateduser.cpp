@@ -5,7 +5,7 @@
 
 namespace daybook {
 
-std::optional<EntryFields> shownFields(const AccountStore &store, const ClientEntryId &id)
+std::optional<EntryFields> visibleFields(const EntryStore &store, const ClientEntryId &id)
 {
     const auto entry = store.entry(id);
     if (!entry && entry.error().kind != ErrorKind::NotFound)
@@ -13,237 +13,239 @@ std::optional<EntryFields> shownFields(const AccountStore &store, const ClientEn
     return entry && !entry->deleted ? std::optional(entry->fields) : std::nullopt;
 }
 
-User::User(Computer &computer, Ledger &ledger, Witness &witness, Random &random, Coverage &coverage,
-           Story &story)
-    : m_computer(computer),
-      m_ledger(ledger),
-      m_witness(witness),
+SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker,
+                             Random &random, Coverage &coverage, Trace &trace)
+    : m_device(device),
+      m_expectedState(expectedState),
+      m_checker(checker),
       m_random(random),
-      m_story(story),
-      m_acts("person", random, coverage)
+      m_trace(trace),
+      m_actions("person", random, coverage)
 {
-    const auto toUnfinished = [this](bool (User::*what)(const ClientEntryId &)) {
-        return [this, what] {
-            const auto id = anyEntry(true);
-            return id && (this->*what)(*id);
+    const auto onUnsyncedEntry = [this](bool (SimulatedUser::*method)(const ClientEntryId &)) {
+        return [this, method] {
+            const auto id = randomEntry(true);
+            return id && (this->*method)(*id);
         };
     };
-    m_acts.add("add", 30, [this] { return add(); });
-    m_acts.add("add many", 2, [this] { return addMany(); });
-    m_acts.add("edit", 25, [this] { return edit(); });
-    m_acts.add("open editor", 8, [this] { return openEditor(); });
-    m_acts.add("save open editor", 10, [this] { return saveOpenEditor(); });
-    m_acts.add("delete", 10, [this] { return remove(); });
-    m_acts.add("undo", 7, [this] { return undo(); });
-    m_acts.add("redo", 7, [this] { return redo(); });
-    m_acts.add("retry", 6, toUnfinished(&User::retry));
-    m_acts.add("discard", 8, toUnfinished(&User::discard));
-    m_acts.add("send as new", 6, toUnfinished(&User::sendAsNew));
-    m_acts.add("sync now", 5, [this] {
-        m_computer.window->process->run([this] { m_computer.window->worker->syncNow(); });
+    m_actions.add("add", 30, [this] { return add(); });
+    m_actions.add("add many", 2, [this] { return addMany(); });
+    m_actions.add("edit", 25, [this] { return edit(); });
+    m_actions.add("open editor", 8, [this] { return openEditor(); });
+    m_actions.add("save open editor", 10, [this] { return saveOpenEditor(); });
+    m_actions.add("delete", 10, [this] { return remove(); });
+    m_actions.add("undo", 7, [this] { return undo(); });
+    m_actions.add("redo", 7, [this] { return redo(); });
+    m_actions.add("retry", 6, onUnsyncedEntry(&SimulatedUser::retry));
+    m_actions.add("discard", 8, onUnsyncedEntry(&SimulatedUser::discard));
+    m_actions.add("send as new", 6, onUnsyncedEntry(&SimulatedUser::sendAsNew));
+    m_actions.add("sync now", 5, [this] {
+        m_device.app->process->run([this] { m_device.app->worker->syncNow(); });
         return true;
     });
 }
 
-void User::act()
+void SimulatedUser::performRandomAction()
 {
-    if (m_computer.window && !m_computer.window->process->isStopped())
-        m_story.tell(QStringLiteral("%1: %2").arg(m_computer.name, m_acts.draw()));
+    if (m_device.app && !m_device.app->process->isStopped())
+        m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
 }
 
 /// What the store says it changed is what the person sees and means from now on. False: nothing came of it.
-bool User::perform(const Last &last, const Act &work)
+bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
 {
-    const Owner owner = m_computer.window->owner;
-    m_undecided[owner] = last;
-    if (last.id)
-        noteWriter(meanings()[*last.id]);
+    const UserName user = m_device.app->user;
+    m_interruptedActions[user] = info;
+    if (info.id)
+        recordWriter(expectedEntries()[*info.id]);
     QList<ClientEntryId> ids;
-    AccountStore &onScreen = store();
-    const auto connection = QObject::connect(&onScreen, &AccountStore::entriesChanged, &onScreen,
-                                             [&ids](const QList<ClientEntryId> &changed) { ids += changed; });
-    Result<void> done = Error{ErrorKind::Internal, QStringLiteral("it crashed")};
-    m_computer.window->process->run([&] { done = work(onScreen); });
+    EntryStore &entryStore = store();
+    const auto connection =
+        QObject::connect(&entryStore, &EntryStore::entriesChanged, &entryStore,
+                         [&ids](const QList<ClientEntryId> &changedIds) { ids += changedIds; });
+    Result<void> result = Error{ErrorKind::Internal, QStringLiteral("it crashed")};
+    m_device.app->process->run([&] { result = action(entryStore); });
     QObject::disconnect(connection);
-    if (!m_computer.window->process->isAlive())
+    if (!m_device.app->process->isAlive())
         return false;
-    m_undecided.erase(owner);
-    if (!done && done.error().kind != ErrorKind::Stale && done.error().kind != ErrorKind::NotFound)
-        m_story.fail(QStringLiteral("an act failed: ") + done.error().detail);
-    if (!done)
+    m_interruptedActions.erase(user);
+    if (!result && result.error().kind != ErrorKind::Stale && result.error().kind != ErrorKind::NotFound)
+        m_trace.fail(QStringLiteral("an act failed: ") + result.error().detail);
+    if (!result)
         return false;
     for (const ClientEntryId &id : std::as_const(ids)) {
-        Meant &meant = meanings()[id];
-        noteWriter(meant);
-        meant.fields = shownFields(onScreen, id);
-        if (meant.fields)
-            meant.saved.append(*meant.fields);
-        m_latest = id;
-        m_story.tell(
-            QStringLiteral("%1 shows %2 as %3").arg(m_computer.name, id.toString(), describe(meant.fields)));
+        ExpectedEntry &expected = expectedEntries()[id];
+        recordWriter(expected);
+        expected.fields = visibleFields(entryStore, id);
+        if (expected.fields)
+            expected.savedVersions.append(*expected.fields);
+        m_lastEntryId = id;
+        m_trace.log(
+            QStringLiteral("%1 shows %2 as %3").arg(m_device.name, id.toString(), describe(expected.fields)));
     }
-    if (last.id && last.wanted && shownFields(onScreen, *last.id) != last.wanted)
-        m_story.fail(QStringLiteral("what was saved is not what is shown"));
+    if (info.id && info.expectedFields && visibleFields(entryStore, *info.id) != info.expectedFields)
+        m_trace.fail(QStringLiteral("what was saved is not what is shown"));
     return true;
 }
 
 /// Who writes what was recorded on another computer is another device to that.
-void User::noteWriter(Meant &meant)
+void SimulatedUser::recordWriter(ExpectedEntry &expected)
 {
-    meant.isContested = meant.isContested || (meant.computer != nullptr && meant.computer != &m_computer);
-    meant.computer = &m_computer;
+    expected.isConcurrentlyEdited =
+        expected.isConcurrentlyEdited || (expected.device != nullptr && expected.device != &m_device);
+    expected.device = &m_device;
 }
 
-bool User::add()
+bool SimulatedUser::add()
 {
-    const EntryFields fields = newFields();
+    const EntryFields fields = randomFields();
     std::optional<ClientEntryId> id;
-    const bool isMade = perform({{}, fields, true, false}, [&](AccountStore &onScreen) -> Result<void> {
-        const auto added = onScreen.addEntry(fields);
+    const bool isAdded = perform({{}, fields, true, false}, [&](EntryStore &entryStore) -> Result<void> {
+        const auto added = entryStore.addEntry(fields);
         if (!added)
             return added.error();
         id = *added;
         return {};
     });
-    if (isMade && shownFields(store(), *id) != fields)
-        m_story.fail(QStringLiteral("what was added is not what is shown"));
-    return isMade;
+    if (isAdded && visibleFields(store(), *id) != fields)
+        m_trace.fail(QStringLiteral("what was added is not what is shown"));
+    return isAdded;
 }
 
 /// As an import does it, so that much waits at once.
-bool User::addMany()
+bool SimulatedUser::addMany()
 {
-    for (int left = 10 + dice(10); left > 0; --left) {
+    for (int remaining = 10 + randomInt(10); remaining > 0; --remaining) {
         if (!add())
             return false;
     }
     return true;
 }
 
-bool User::edit()
+bool SimulatedUser::edit()
 {
-    const auto id = anyEntry();
-    const auto editor = id ? editorOf(*id) : std::nullopt;
+    const auto id = randomEntry();
+    const auto editor = id ? createEditor(*id) : std::nullopt;
     return editor && save(*editor);
 }
 
-bool User::openEditor()
+bool SimulatedUser::openEditor()
 {
-    const auto id = m_editor ? std::nullopt : anyEntry();
+    const auto id = m_editor ? std::nullopt : randomEntry();
     if (!id)
         return false;
-    m_latest = *id;
-    m_editor = editorOf(*id);
+    m_lastEntryId = *id;
+    m_editor = createEditor(*id);
     return m_editor.has_value();
 }
 
-bool User::saveOpenEditor()
+bool SimulatedUser::saveOpenEditor()
 {
-    return m_editor && m_editor->owner == m_computer.window->owner &&
-           save(*std::exchange(m_editor, std::nullopt));
+    return m_editor && m_editor->user == m_device.app->user && save(*std::exchange(m_editor, std::nullopt));
 }
 
 /// An editor that was left open while the same field was changed is as good as another device.
-bool User::save(const Editor &editor)
+bool SimulatedUser::save(const Editor &editor)
 {
-    const EntryFields fields = changed(editor.base);
+    const EntryFields fields = modifyRandomField(editor.base);
     const auto entry = store().entry(editor.id);
-    const EntryFields shown = entry && !entry->deleted ? entry->fields : editor.base;
-    const MergeOutcome merged = mergeFields(editor.base, fields, shown);
-    if (!merged.isClean()) {
-        meanings()[editor.id].isContested = true;
-        if (entry->sync.state == SyncState::Synced && m_witness.isLatest(editor.id, shown))
-            m_witness.noteUnseen(editor.id, editor.base, shown);
+    const EntryFields visible = entry && !entry->deleted ? entry->fields : editor.base;
+    const MergeResult merged = mergeFields(editor.base, fields, visible);
+    if (!merged.isConflictFree()) {
+        expectedEntries()[editor.id].isConcurrentlyEdited = true;
+        if (entry->sync.state == SyncState::Synced && m_checker.isLatest(editor.id, visible))
+            m_checker.recordRemoteValues(editor.id, editor.base, visible);
     }
-    return perform({editor.id, merged.fields, false, false}, [&](AccountStore &onScreen) {
-        return onScreen.editEntry({editor.id, editor.base, editor.baseVersion, fields});
+    return perform({editor.id, merged.fields, false, false}, [&](EntryStore &entryStore) {
+        return entryStore.editEntry({editor.id, editor.base, editor.baseVersion, fields});
     });
 }
 
-bool User::remove()
+bool SimulatedUser::remove()
 {
-    const auto id = anyEntry();
+    const auto id = randomEntry();
     if (!id || !perform({*id, {}, false, false},
-                        [&](AccountStore &onScreen) { return onScreen.deleteEntries({*id}); }))
+                        [&](EntryStore &entryStore) { return entryStore.deleteEntries({*id}); }))
         return false;
-    if (shownFields(store(), *id))
-        m_story.fail(QStringLiteral("what was deleted is still shown"));
+    if (visibleFields(store(), *id))
+        m_trace.fail(QStringLiteral("what was deleted is still shown"));
     return true;
 }
 
-bool User::undo()
+bool SimulatedUser::undo()
 {
-    return perform({{}, {}, false, true}, [](AccountStore &onScreen) { return onScreen.undo(); });
+    return perform({{}, {}, false, true}, [](EntryStore &entryStore) { return entryStore.undo(); });
 }
 
-bool User::redo()
+bool SimulatedUser::redo()
 {
-    return perform({{}, {}, false, true}, [](AccountStore &onScreen) { return onScreen.redo(); });
+    return perform({{}, {}, false, true}, [](EntryStore &entryStore) { return entryStore.redo(); });
 }
 
-bool User::retry(const ClientEntryId &id)
+bool SimulatedUser::retry(const ClientEntryId &id)
 {
-    return perform({id, {}, false, true}, [&](AccountStore &onScreen) { return onScreen.retryChange(id); });
+    return perform({id, {}, false, true}, [&](EntryStore &entryStore) { return entryStore.retryChange(id); });
 }
 
-bool User::sendAsNew(const ClientEntryId &id)
+bool SimulatedUser::sendAsNew(const ClientEntryId &id)
 {
-    return perform({id, {}, false, true}, [&](AccountStore &onScreen) { return onScreen.sendAsNew(id); });
+    return perform({id, {}, false, true}, [&](EntryStore &entryStore) { return entryStore.sendAsNew(id); });
 }
 
 /// What is shown then is what shall be; the server may have to be asked first.
-bool User::discard(const ClientEntryId &id)
+bool SimulatedUser::discard(const ClientEntryId &id)
 {
-    return perform({id, {}, false, true}, [&](AccountStore &onScreen) { return onScreen.discardChange(id); });
+    return perform({id, {}, false, true},
+                   [&](EntryStore &entryStore) { return entryStore.discardChange(id); });
 }
 
 /// One side stays, or each of them as an entry.
-bool User::decide(const ClientEntryId &id)
+bool SimulatedUser::resolveConflict(const ClientEntryId &id)
 {
     const auto details = store().details(id);
-    const auto conflict = details ? conflictOf(*details) : std::nullopt;
+    const auto conflict = details ? findConflict(*details) : std::nullopt;
     if (!conflict)
         return false;
-    ConflictDecision decision{id, conflict->version, conflict->theirs, {}};
-    switch (dice(3)) {
+    ConflictResolution decision{id, conflict->serverVersion, conflict->remote, {}};
+    switch (randomInt(3)) {
     case 0: break;
-    case 1: decision.fields = conflict->mine; break;
-    default: decision.apart = conflict->theirs ? conflict->mine : std::nullopt;
+    case 1: decision.fields = conflict->local; break;
+    default: decision.duplicate = conflict->remote ? conflict->local : std::nullopt;
     }
     return perform({id, {}, false, true},
-                   [&](AccountStore &onScreen) { return onScreen.decideConflict(decision); });
+                   [&](EntryStore &entryStore) { return entryStore.resolveConflict(decision); });
 }
 
-void User::resolveAll()
+void SimulatedUser::resolveAll()
 {
     for (const Entry &entry : entries()) {
         if (entry.sync.state == SyncState::NeedsAttention || entry.sync.state == SyncState::Conflict)
-            resolve(entry);
+            resolveEntry(entry);
     }
 }
 
-bool User::resolve(const Entry &entry)
+bool SimulatedUser::resolveEntry(const Entry &entry)
 {
-    const auto conflict = conflictOf(must(store().details(entry.id)));
-    if (conflict && conflict->mine == conflict->theirs)
-        m_story.fail(
+    const auto conflict = findConflict(unwrap(store().details(entry.id)));
+    if (conflict && conflict->local == conflict->remote)
+        m_trace.fail(
             QStringLiteral("a conflict about %1, of which both say the same").arg(entry.id.toString()));
-    const int way = dice(4);
-    if (way == 0)
+    const int choice = randomInt(4);
+    if (choice == 0)
         return discard(entry.id);
-    if (way == 1 && !entry.deleted)
-        return save(*editorOf(entry.id));
-    if (way == 3 && entry.sync.state == SyncState::Conflict)
-        return decide(entry.id);
-    if (way == 2 || entry.sync.state == SyncState::Conflict)
+    if (choice == 1 && !entry.deleted)
+        return save(*createEditor(entry.id));
+    if (choice == 3 && entry.sync.state == SyncState::Conflict)
+        return resolveConflict(entry.id);
+    if (choice == 2 || entry.sync.state == SyncState::Conflict)
         return sendAsNew(entry.id);
     return retry(entry.id);
 }
 
-std::vector<Entry> User::entries()
+std::vector<Entry> SimulatedUser::entries()
 {
     std::vector<Entry> entries;
-    for (const auto &[id, meant] : meanings()) {
+    for (const auto &[id, expected] : expectedEntries()) {
         if (const auto entry = store().entry(id))
             entries.push_back(*entry);
     }
@@ -252,48 +254,49 @@ std::vector<Entry> User::entries()
 
 /// Often the one that was written or opened last: that is where people are at work. Sometimes one that was
 /// recorded on another computer.
-std::optional<ClientEntryId> User::anyEntry(bool unfinished)
+std::optional<ClientEntryId> SimulatedUser::randomEntry(bool unsyncedOnly)
 {
-    const bool isFromElsewhere = dice(4) == 0;
+    const bool includesOtherDevices = randomInt(4) == 0;
     std::vector<ClientEntryId> ids;
     for (const Entry &entry : entries()) {
-        const bool fits = unfinished ? entry.sync.state != SyncState::Synced
-                                     : isFromElsewhere || meanings()[entry.id].computer == &m_computer;
-        if (fits)
+        const bool isCandidate =
+            unsyncedOnly ? entry.sync.state != SyncState::Synced
+                         : includesOtherDevices || expectedEntries()[entry.id].device == &m_device;
+        if (isCandidate)
             ids.push_back(entry.id);
     }
     if (ids.empty())
         return std::nullopt;
-    if (dice(2) == 0 && std::find(ids.begin(), ids.end(), m_latest) != ids.end())
-        return m_latest;
-    return ids[static_cast<size_t>(dice(static_cast<int>(ids.size())))];
+    if (randomInt(2) == 0 && std::find(ids.begin(), ids.end(), m_lastEntryId) != ids.end())
+        return m_lastEntryId;
+    return ids[static_cast<size_t>(randomInt(static_cast<int>(ids.size())))];
 }
 
-std::optional<User::Editor> User::editorOf(const ClientEntryId &id)
+std::optional<SimulatedUser::Editor> SimulatedUser::createEditor(const ClientEntryId &id)
 {
     const auto entry = store().entry(id);
     if (!entry || entry->deleted)
         return std::nullopt;
-    return Editor{m_computer.window->owner, id, entry->fields,
+    return Editor{m_device.app->user, id, entry->fields,
                   entry->server ? std::optional(entry->server->version) : std::nullopt};
 }
 
-EntryFields User::newFields()
+EntryFields SimulatedUser::randomFields()
 {
     EntryFields fields;
-    fields.value = DecimalValue::fromThousandths(1 + dice(900'000)).value();
-    fields.recordedAt = {m_computer.clock.now(), std::chrono::minutes(60 * (dice(24) - 11))};
-    fields.category = dice(2) == 0 ? QString() : QStringLiteral("weight");
-    fields.note = QStringLiteral("%1 %2").arg(m_computer.name).arg(++m_made);
+    fields.value = Decimal::fromThousandths(1 + randomInt(900'000)).value();
+    fields.recordedAt = {m_device.clock.now(), std::chrono::minutes(60 * (randomInt(24) - 11))};
+    fields.category = randomInt(2) == 0 ? QString() : QStringLiteral("weight");
+    fields.note = QStringLiteral("%1 %2").arg(m_device.name).arg(++m_counter);
     return fields;
 }
 
-EntryFields User::changed(EntryFields fields)
+EntryFields SimulatedUser::modifyRandomField(EntryFields fields)
 {
-    if (dice(2) == 0)
-        fields.value = DecimalValue::fromThousandths(1 + dice(900'000)).value();
+    if (randomInt(2) == 0)
+        fields.value = Decimal::fromThousandths(1 + randomInt(900'000)).value();
     else
-        fields.note = QStringLiteral("%1 %2").arg(m_computer.name).arg(++m_made);
+        fields.note = QStringLiteral("%1 %2").arg(m_device.name).arg(++m_counter);
     return fields;
 }
 

@@ -9,50 +9,50 @@
 namespace daybook {
 
 /// Whoever sits at a computer: does what people do with its window, and knows what they mean by it.
-class User
+class SimulatedUser
 {
 public:
-    User(Computer &computer, Ledger &ledger, Witness &witness, Random &random, Coverage &coverage,
-         Story &story);
-    Q_DISABLE_COPY_MOVE(User)
+    SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker, Random &random,
+                  Coverage &coverage, Trace &trace);
+    Q_DISABLE_COPY_MOVE(SimulatedUser)
 
     /// Does one thing. Nothing where no window answers.
-    void act();
+    void performRandomAction();
     /// Does something about each entry that goes no further without a person.
     void resolveAll();
     /// The window was started, perhaps after a crash: what is there is what was meant before or by the last
     /// act.
-    void lookAround();
+    void verifyAfterRestart();
     /// Every entry is shown as it is meant.
-    void lookAtAll();
+    void verifyAllEntries();
     /// What is shown of it may have changed without the person.
-    void look(const Computer::Program &program, const ClientEntryId &id);
+    void verifyEntry(const Device::Client &client, const ClientEntryId &id);
     /// The entry that was written or opened last.
-    const ClientEntryId &latest() const { return m_latest; }
+    const ClientEntryId &lastEntryId() const { return m_lastEntryId; }
 
 private:
-    using Act = std::function<Result<void>(AccountStore &)>;
+    using Action = std::function<Result<void>(EntryStore &)>;
 
     /// What an act is about, in case it does not return.
-    struct Last
+    struct ActionInfo
     {
         std::optional<ClientEntryId> id; ///< empty: one that it makes, or any
-        std::optional<EntryFields> wanted;
-        bool adds = false;
+        std::optional<EntryFields> expectedFields;
+        bool addsEntry = false;
         bool canChangeAny = false;
     };
 
     /// An editor stays open while other things happen.
     struct Editor
     {
-        Owner owner;
+        UserName user;
         ClientEntryId id;
         EntryFields base;
         std::optional<qint64> baseVersion;
     };
 
-    bool perform(const Last &last, const Act &work);
-    void noteWriter(Meant &meant);
+    bool perform(const ActionInfo &info, const Action &action);
+    void recordWriter(ExpectedEntry &expected);
     bool add();
     bool addMany();
     bool edit();
@@ -65,31 +65,31 @@ private:
     bool retry(const ClientEntryId &id);
     bool discard(const ClientEntryId &id);
     bool sendAsNew(const ClientEntryId &id);
-    bool decide(const ClientEntryId &id);
-    bool resolve(const Entry &entry);
+    bool resolveConflict(const ClientEntryId &id);
+    bool resolveEntry(const Entry &entry);
 
-    Meanings &meanings() { return m_ledger[m_computer.window->owner]; }
-    AccountStore &store() { return *m_computer.window->store; }
+    ExpectedEntries &expectedEntries() { return m_expectedState[m_device.app->user]; }
+    EntryStore &store() { return *m_device.app->store; }
     std::vector<Entry> entries();
-    std::optional<ClientEntryId> anyEntry(bool unfinished = false);
-    std::optional<Editor> editorOf(const ClientEntryId &id);
-    EntryFields newFields();
-    EntryFields changed(EntryFields fields);
-    int dice(int sides) { return static_cast<int>(m_random.bits() % static_cast<quint64>(sides)); }
+    std::optional<ClientEntryId> randomEntry(bool unsyncedOnly = false);
+    std::optional<Editor> createEditor(const ClientEntryId &id);
+    EntryFields randomFields();
+    EntryFields modifyRandomField(EntryFields fields);
+    int randomInt(int bound) { return static_cast<int>(m_random.next64() % static_cast<quint64>(bound)); }
 
-    Computer &m_computer;
-    Ledger &m_ledger;
-    Witness &m_witness;
+    Device &m_device;
+    ExpectedState &m_expectedState;
+    TrafficChecker &m_checker;
     Random &m_random;
-    Story &m_story;
-    Lot<> m_acts;
-    std::map<Owner, Last> m_undecided; ///< it is not known yet whether it was done
+    Trace &m_trace;
+    WeightedChoice<> m_actions;
+    std::map<UserName, ActionInfo> m_interruptedActions; ///< it is not known yet whether it was done
     std::optional<Editor> m_editor;
-    ClientEntryId m_latest;
-    int m_made = 0;
+    ClientEntryId m_lastEntryId;
+    int m_counter = 0;
 };
 
 /// As the window shows it; empty where it does not.
-std::optional<EntryFields> shownFields(const AccountStore &store, const ClientEntryId &id);
+std::optional<EntryFields> visibleFields(const EntryStore &store, const ClientEntryId &id);
 
 } // namespace daybook

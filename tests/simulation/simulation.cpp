@@ -15,164 +15,166 @@ namespace {
 using std::chrono::minutes;
 using std::chrono::seconds;
 
-constexpr int momentsOfARun = 120;
+constexpr int stepsPerRun = 120;
 
 } // namespace
 
-World::World(const ServerOrigin &origin, quint64 seed, Coverage &coverage, bool withPassages)
-    : m_origin(origin),
+Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withLifecycle)
+    : m_snapshot(snapshot),
       m_coverage(coverage),
-      m_withPassages(withPassages),
+      m_withLifecycle(withLifecycle),
       m_random(seed),
-      m_server(origin),
-      m_network(m_schedule, m_random, m_server, coverage),
-      m_witness(m_story, m_ledger, coverage),
-      m_happenings("world", m_random, coverage)
+      m_server(snapshot),
+      m_network(m_scheduler, m_random, m_server, coverage),
+      m_checker(m_trace, m_expectedState, coverage),
+      m_events("world", m_random, coverage)
 {
-    m_schedule.drive(m_server.clock());
-    m_server.executed = [this](Owner owner, const QByteArray &key) {
-        m_witness.noteExecution(owner, key);
-        m_network.tellWhoWaits();
+    m_scheduler.attachClock(m_server.clock());
+    m_server.onExecuted = [this](UserName user, const QByteArray &key) {
+        m_checker.checkExecution(user, key);
+        m_network.wakeLongPolls();
     };
-    m_server.crashed = [this](CrashPoint point) { noteCrash(QStringLiteral("server"), point); };
-    m_network.sent = [this](const std::shared_ptr<Process> &process, const TransportRequest &request) {
-        noteSent(process, request);
+    m_server.onCrashed = [this](Failpoint point) { recordCrash(QStringLiteral("server"), point); };
+    m_network.onSent = [this](const std::shared_ptr<SimulatedProcess> &process,
+                              const TransportRequest &request) { handleSent(process, request); };
+    m_network.onDelivered = [this](const SimulatedProcess &process, const Delivery &delivery,
+                                   const std::function<void()> &handle) {
+        m_checker.checkDelivery(process, delivery, handle);
     };
-    m_network.delivered = [this](const Process &process, const Delivery &delivery,
-                                 const std::function<void()> &handle) {
-        m_witness.noteDelivery(process, delivery, handle);
-    };
-    setCrashHandler([this, here = std::this_thread::get_id()](CrashPoint point) {
-        if (std::this_thread::get_id() != here)
-            m_server.pass(point);
+    setFailpointHandler([this, mainThread = std::this_thread::get_id()](Failpoint point) {
+        if (std::this_thread::get_id() != mainThread)
+            m_server.handleFailpoint(point);
         else if (m_crashAt == point)
             throw SimulatedCrash{*std::exchange(m_crashAt, std::nullopt)};
     });
-    const auto &sessions = origin.sessions;
-    addComputer("desk", {{Owner::Ann, sessions.at(Owner::Ann)[0]}, {Owner::Bob, sessions.at(Owner::Bob)[0]}},
-                seed);
-    addComputer("laptop", {{Owner::Ann, sessions.at(Owner::Ann)[1]}}, seed);
-    addComputer("attic", {{Owner::Bob, sessions.at(Owner::Bob)[1]}}, seed);
-    addHappenings();
+    const auto &sessions = snapshot.sessions;
+    addDevice(
+        "desk",
+        {{UserName::Ann, sessions.at(UserName::Ann)[0]}, {UserName::Bob, sessions.at(UserName::Bob)[0]}},
+        seed);
+    addDevice("laptop", {{UserName::Ann, sessions.at(UserName::Ann)[1]}}, seed);
+    addDevice("attic", {{UserName::Bob, sessions.at(UserName::Bob)[1]}}, seed);
+    registerEvents();
 }
 
-World::~World()
+Simulation::~Simulation()
 {
     m_crashAt.reset();
-    for (const Place &place : m_places) // programs that end now have nobody to tell
-        place.computer->changed = [](const Computer::Program &, const QList<ClientEntryId> &) {};
-    m_places.clear();
-    setCrashHandler(nullptr);
+    for (const Node &node : m_nodes) // programs that end now have nobody to tell
+        node.device->onEntriesChanged = [](const Device::Client &, const QList<ClientEntryId> &) {};
+    m_nodes.clear();
+    setFailpointHandler(nullptr);
 }
 
-void World::addComputer(const char *name, const Computer::Sessions &sessions, quint64 seed)
+void Simulation::addDevice(const char *name, const Device::Sessions &sessions, quint64 seed)
 {
-    Place place;
-    const quint64 own = seed * 7919 + m_places.size();
-    place.computer = std::make_unique<Computer>(QLatin1String(name), m_schedule, m_network,
-                                                m_origin.accountIds, sessions, own);
-    place.user = std::make_unique<User>(*place.computer, m_ledger, m_witness, m_random, m_coverage, m_story);
-    if (m_withPassages)
-        place.passage = std::make_unique<Passage>(*place.computer, m_ledger, m_random, m_coverage, m_story);
-    User *user = place.user.get();
-    place.computer->changed = [user](const Computer::Program &program, const QList<ClientEntryId> &ids) {
+    Node node;
+    const quint64 deviceSeed = seed * 7919 + m_nodes.size();
+    node.device = std::make_unique<Device>(QLatin1String(name), m_scheduler, m_network, m_snapshot.accountIds,
+                                           sessions, deviceSeed);
+    node.user = std::make_unique<SimulatedUser>(*node.device, m_expectedState, m_checker, m_random,
+                                                m_coverage, m_trace);
+    if (m_withLifecycle)
+        node.lifecycle =
+            std::make_unique<AccountLifecycle>(*node.device, m_expectedState, m_random, m_coverage, m_trace);
+    SimulatedUser *user = node.user.get();
+    node.device->onEntriesChanged = [user](const Device::Client &client, const QList<ClientEntryId> &ids) {
         for (const ClientEntryId &id : ids)
-            user->look(program, id);
+            user->verifyEntry(client, id);
     };
-    place.computer->storeFailed = [this](const Error &error) {
-        m_story.fail(QStringLiteral("store: ") + error.detail);
+    node.device->onStoreFailed = [this](const Error &error) {
+        m_trace.fail(QStringLiteral("store: ") + error.detail);
     };
-    m_witness.watch(*place.computer);
-    place.computer->start();
-    m_places.push_back(std::move(place));
+    m_checker.addDevice(*node.device);
+    node.device->startApp();
+    m_nodes.push_back(std::move(node));
 }
 
-void World::noteSent(const std::shared_ptr<Process> &process, const TransportRequest &request)
+void Simulation::handleSent(const std::shared_ptr<SimulatedProcess> &process, const TransportRequest &request)
 {
-    for (const TransportRequest &operation : operationsIn(request))
-        m_witness.noteSent(*process, operation,
-                           m_network.countUnderWay(operation.header(header::idempotencyKey)));
-    if (m_stopsWhenItSends == nullptr || !m_stopsWhenItSends->runs(*process))
+    for (const TransportRequest &operation : splitOperations(request))
+        m_checker.checkSent(*process, operation,
+                            m_network.countInFlight(operation.header(header::idempotencyKey)));
+    if (m_deviceToSuspend == nullptr || !m_deviceToSuspend->ownsProcess(*process))
         return;
-    Computer &computer = *std::exchange(m_stopsWhenItSends, nullptr);
-    stopForAWhile(process, leaseLength + Milliseconds(dice(dice(2) == 0 ? 800 : 600'000)));
-    m_schedule.after(leaseLength, [this, &computer] { takeOver(computer); });
+    Device &device = *std::exchange(m_deviceToSuspend, nullptr);
+    suspendFor(process, leaseDuration + Milliseconds(randomInt(randomInt(2) == 0 ? 800 : 600'000)));
+    m_scheduler.postDelayed(leaseDuration, [this, &device] { syncFromOtherClient(device); });
 }
 
-void World::run()
+void Simulation::run()
 {
-    live();
-    if (m_story.goesOn())
-        settle();
-    if (m_story.goesOn())
-        compare();
+    runRandomSteps();
+    if (m_trace.isPassing())
+        converge();
+    if (m_trace.isPassing())
+        verifyFinalState();
 }
 
-void World::live()
+void Simulation::runRandomSteps()
 {
-    changeWeather();
-    for (int left = momentsOfARun; left > 0 && m_story.goesOn(); --left) {
-        Place &place = anyPlace();
-        if (place.passage && dice(4) == 0)
-            place.passage->act();
-        else if (dice(3) > 0)
-            place.user->act();
+    randomizeFaultRates();
+    for (int remaining = stepsPerRun; remaining > 0 && m_trace.isPassing(); --remaining) {
+        Node &node = randomNode();
+        if (node.lifecycle && randomInt(4) == 0)
+            node.lifecycle->performRandomAction();
+        else if (randomInt(3) > 0)
+            node.user->performRandomAction();
         else
-            m_story.tell(
-                QStringLiteral("%1: %2").arg(place.computer->name, m_happenings.draw(*place.computer)));
-        const int kind = dice(100);
-        pass(kind < 70   ? Milliseconds(dice(5000))
-             : kind < 92 ? Milliseconds(dice(120'000))
-                         : Milliseconds(minutes(dice(12))));
+            m_trace.log(QStringLiteral("%1: %2").arg(node.device->name, m_events.runRandom(*node.device)));
+        const int roll = randomInt(100);
+        advance(roll < 70   ? Milliseconds(randomInt(5000))
+                : roll < 92 ? Milliseconds(randomInt(120'000))
+                            : Milliseconds(minutes(randomInt(12))));
     }
 }
 
-void World::pass(Milliseconds time)
+void Simulation::advance(Milliseconds duration)
 {
-    for (const Milliseconds end = m_schedule.now() + time; m_story.goesOn();) {
-        const bool more = m_schedule.runNext(end);
+    for (const Milliseconds end = m_scheduler.now() + duration; m_trace.isPassing();) {
+        const bool hasMore = m_scheduler.runNext(end);
         QCoreApplication::sendPostedEvents();
-        tidy();
-        if (!more)
+        restartCrashedClients();
+        if (!hasMore)
             return;
     }
 }
 
 /// A program that crashed is started again by its user some time later.
-void World::tidy()
+void Simulation::restartCrashedClients()
 {
-    for (Place &place : m_places) {
-        Computer &computer = *place.computer;
-        for (std::unique_ptr<Computer::Program> *program : {&computer.window, &computer.commandLine}) {
-            if (!*program || (*program)->process->isAlive())
+    for (Node &node : m_nodes) {
+        Device &device = *node.device;
+        for (std::unique_ptr<Device::Client> *client : {&device.app, &device.cli}) {
+            if (!*client || (*client)->process->isAlive())
                 continue;
-            noteCrash(computer.name, (*program)->process->crashedAt().value());
-            computer.kill(*program);
+            recordCrash(device.name, (*client)->process->crashedAt().value());
+            device.kill(*client);
         }
-        if (computer.window || place.isRestartPlanned || m_isAway)
+        if (device.app || node.isRestartScheduled || m_isAway)
             continue;
-        place.isRestartPlanned = true;
-        m_schedule.after(Milliseconds(dice(60'000)), [this, &place] {
-            place.isRestartPlanned = false;
-            startWindow(place);
+        node.isRestartScheduled = true;
+        m_scheduler.postDelayed(Milliseconds(randomInt(60'000)), [this, &node] {
+            node.isRestartScheduled = false;
+            startApp(node);
         });
     }
 }
 
-void World::noteCrash(const QString &where, CrashPoint point)
+void Simulation::recordCrash(const QString &location, Failpoint point)
 {
     m_coverage.count(crashName(point));
-    m_story.tell(QStringLiteral("%1: %2").arg(where, crashName(point)));
+    m_trace.log(QStringLiteral("%1: %2").arg(location, crashName(point)));
 }
 
-void World::startWindow(Place &place)
+void Simulation::startApp(Node &node)
 {
-    if (place.computer->window || m_isAway) // whoever signs in or comes back starts it as well
+    if (node.device->app || m_isAway) // whoever signs in or comes back starts it as well
         return;
-    m_story.tell(place.computer->name + QStringLiteral(" starts"));
-    place.computer->start();
-    if (place.computer->window->process->isAlive())
-        place.user->lookAround();
+    m_trace.log(node.device->name + QStringLiteral(" starts"));
+    node.device->startApp();
+    if (node.device->app->process->isAlive())
+        node.user->verifyAfterRestart();
 }
 
 } // namespace daybook

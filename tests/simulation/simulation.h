@@ -10,87 +10,88 @@ namespace daybook {
 /// One run from one seed: two computers of Ann's and one of Bob's, the first of which Bob uses as well, one
 /// server, and whatever may go wrong between them. At the end everything works again, and all that was meant
 /// has to be on the server, once.
-class World
+class Simulation
 {
 public:
-    /// \p withPassages: people also record before they sign in, and leave nothing behind; backups of their
+    /// \p withLifecycle: people also record before they sign in, and leave nothing behind; backups of their
     /// computers and of the server are restored.
-    World(const ServerOrigin &origin, quint64 seed, Coverage &coverage, bool withPassages = false);
-    ~World();
-    Q_DISABLE_COPY_MOVE(World)
+    Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withLifecycle = false);
+    ~Simulation();
+    Q_DISABLE_COPY_MOVE(Simulation)
 
     void run();
-    const Story &story() const { return m_story; }
+    const Trace &trace() const { return m_trace; }
 
 private:
-    struct Place
+    struct Node
     {
-        std::unique_ptr<Computer> computer;
-        std::unique_ptr<User> user;
-        std::unique_ptr<Passage> passage; ///< null where that does not happen
-        bool isRestartPlanned = false;
+        std::unique_ptr<Device> device;
+        std::unique_ptr<SimulatedUser> user;
+        std::unique_ptr<AccountLifecycle> lifecycle; ///< null where that does not happen
+        bool isRestartScheduled = false;
     };
 
-    void addComputer(const char *name, const Computer::Sessions &sessions, quint64 seed);
-    void addHappenings();
-    void noteSent(const std::shared_ptr<Process> &process, const TransportRequest &request);
-    void live();
-    void pass(Milliseconds time);
-    void tidy();
-    void noteCrash(const QString &where, CrashPoint point);
-    void startWindow(Place &place);
+    void addDevice(const char *name, const Device::Sessions &sessions, quint64 seed);
+    void registerEvents();
+    void handleSent(const std::shared_ptr<SimulatedProcess> &process, const TransportRequest &request);
+    void runRandomSteps();
+    void advance(Milliseconds duration);
+    void restartCrashedClients();
+    void recordCrash(const QString &location, Failpoint point);
+    void startApp(Node &node);
 
-    bool interrupt(bool &connection);
-    bool workOffline(Computer &computer);
-    void stopForAWhile(const std::shared_ptr<Process> &process, Milliseconds time);
-    bool stopWindow(Computer &computer);
-    bool stopWhileSending(Computer &computer);
-    void takeOver(Computer &computer);
-    bool switchOwner(Computer &computer);
-    bool setClock(Computer &computer);
-    bool useCommandLine(Computer &computer);
-    CrashPoint anyCrashPoint(Crashing who);
-    bool signInWhereAsked(Computer &computer);
-    bool beAway();
-    void switchAllOff();
-    void switchAllOn();
-    bool restoreFolder(Computer &computer);
-    bool restoreServer();
-    void forgetWhatIsNowhere();
-    bool changeWeather();
-    bool writeElsewhere();
+    bool disconnectTemporarily(bool &isAvailable);
+    bool workOffline(Device &device);
+    void suspendFor(const std::shared_ptr<SimulatedProcess> &process, Milliseconds duration);
+    bool suspendApp(Device &device);
+    bool suspendOnNextSend(Device &device);
+    void syncFromOtherClient(Device &device);
+    bool switchUser(Device &device);
+    bool jumpClock(Device &device);
+    bool toggleCli(Device &device);
+    Failpoint randomFailpoint(FailpointTarget target);
+    bool signInIfRequired(Device &device);
+    bool simulateLongAbsence();
+    void quitAllClients();
+    void startAllApps();
+    bool restoreDataFolder(Device &device);
+    bool backUpOrRestoreServer();
+    void dropUnrecoverableVersions();
+    bool randomizeFaultRates();
+    bool writeFromExternalDevice();
 
-    void settle();
-    void settleAll();
-    void settle(Place &place, Owner owner);
-    void catchUp(Place &place, Owner owner);
-    void compare();
-    ServedEntries served(Owner owner) const;
-    QStringList partsLeft(Owner owner, const ClientEntryId &id, const ServedEntries &served) const;
-    void compareWithMeant(Owner owner, const ServedEntries &served);
-    void compareWithShown(const Computer &computer, Owner owner, const ServedEntries &served);
-    void checkNothingVanished(Owner owner, const ServedEntries &served);
-    void checkStore(const Computer &computer);
+    void converge();
+    void drainAllQueues();
+    void drainQueue(Node &node, UserName user);
+    void catchUp(Node &node, UserName user);
+    void verifyFinalState();
+    ServerSideEntries readServerEntries(UserName user) const;
+    QStringList recoverableValues(UserName user, const ClientEntryId &id,
+                                  const ServerSideEntries &serverEntries) const;
+    void verifyServerState(UserName user, const ServerSideEntries &serverEntries);
+    void verifyDeviceState(const Device &device, UserName user, const ServerSideEntries &serverEntries);
+    void verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries);
+    void verifyStore(const Device &device);
 
-    Place &anyPlace() { return m_places[static_cast<size_t>(dice(static_cast<int>(m_places.size())))]; }
-    int dice(int sides) { return static_cast<int>(m_random.bits() % static_cast<quint64>(sides)); }
+    Node &randomNode() { return m_nodes[static_cast<size_t>(randomInt(static_cast<int>(m_nodes.size())))]; }
+    int randomInt(int bound) { return static_cast<int>(m_random.next64() % static_cast<quint64>(bound)); }
 
-    const ServerOrigin &m_origin;
+    const ServerSnapshot &m_snapshot;
     Coverage &m_coverage;
-    const bool m_withPassages;
+    const bool m_withLifecycle;
     SeededRandom m_random;
-    Schedule m_schedule;
-    Story m_story{m_schedule};
+    Scheduler m_scheduler;
+    Trace m_trace{m_scheduler};
     SimulatedServer m_server;
-    Network m_network;
-    Ledger m_ledger;
-    Witness m_witness;
-    std::vector<Place> m_places;
-    Lot<Computer &> m_happenings;
+    SimulatedNetwork m_network;
+    ExpectedState m_expectedState;
+    TrafficChecker m_checker;
+    std::vector<Node> m_nodes;
+    WeightedChoice<Device &> m_events;
     bool m_isAway = false;
     bool m_isServerRestored = false;
-    Computer *m_stopsWhenItSends = nullptr;
-    std::optional<CrashPoint> m_crashAt;
+    Device *m_deviceToSuspend = nullptr;
+    std::optional<Failpoint> m_crashAt;
 };
 
 } // namespace daybook

@@ -7,30 +7,30 @@
 namespace daybook {
 
 /// What happened, in the order in which it did, and the first thing that must not.
-class Story
+class Trace
 {
 public:
-    explicit Story(const Schedule &schedule) : m_schedule(schedule) {}
+    explicit Trace(const Scheduler &scheduler) : m_scheduler(scheduler) {}
 
-    void tell(const QString &what)
+    void log(const QString &message)
     {
         m_lines.append(QStringLiteral("%1 %2")
-                           .arg(static_cast<double>(m_schedule.now().count()) / 1000, 12, 'f', 3)
-                           .arg(what));
+                           .arg(static_cast<double>(m_scheduler.now().count()) / 1000, 12, 'f', 3)
+                           .arg(message));
     }
-    void fail(const QString &what)
+    void fail(const QString &message)
     {
-        tell(QStringLiteral("FAILED: ") + what);
+        log(QStringLiteral("FAILED: ") + message);
         if (m_failure.isEmpty())
-            m_failure = what;
+            m_failure = message;
     }
 
-    bool goesOn() const { return m_failure.isEmpty(); }
+    bool isPassing() const { return m_failure.isEmpty(); }
     const QString &failure() const { return m_failure; }
     const QStringList &lines() const { return m_lines; }
 
 private:
-    const Schedule &m_schedule;
+    const Scheduler &m_scheduler;
     QString m_failure;
     QStringList m_lines;
 };

@@ -7,59 +7,60 @@
 namespace daybook {
 
 /// Sees everything that goes between the computers and the server, and knows what must never happen there.
-class Witness
+class TrafficChecker
 {
 public:
-    Witness(Story &story, Ledger &ledger, Coverage &coverage);
+    TrafficChecker(Trace &trace, ExpectedState &expectedState, Coverage &coverage);
 
     /// \p computer must outlive the last thing that happens.
-    void watch(Computer &computer) { m_computers.push_back(&computer); }
+    void addDevice(Device &device) { m_devices.push_back(&device); }
 
     /// A device that is not watched changed an entry from \p before to \p after; empty: deleted it.
-    void noteElsewhere(Owner owner, const ClientEntryId &id, const EntryFields &before,
-                       const std::optional<EntryFields> &after);
+    void recordExternalWrite(UserName user, const ClientEntryId &id, const EntryFields &before,
+                             const std::optional<EntryFields> &after);
     /// What is on the server by now, as \p after, is not what an editor still shows, \p before.
     /// Who wrote it has seen it; null: a device that is not watched.
-    void noteUnseen(const ClientEntryId &id, const EntryFields &before,
-                    const std::optional<EntryFields> &after, const Computer *writer = nullptr);
+    void recordRemoteValues(const ClientEntryId &id, const EntryFields &before,
+                            const std::optional<EntryFields> &after, const Device *writer = nullptr);
     /// Nothing newer than \p fields is known to be on the server.
     bool isLatest(const ClientEntryId &id, const EntryFields &fields) const;
     /// The computer has an older data folder: what it wrote since is foreign to it.
-    void noteRestored(const Computer &computer);
+    void recordDeviceRestore(const Device &device);
     /// The server has an older database, without what was last done to the entry.
-    void noteLostByServer(const ClientEntryId &id);
-    void noteExecution(Owner owner, const QByteArray &key);
+    void recordServerLoss(const ClientEntryId &id);
+    void checkExecution(UserName user, const QByteArray &key);
     /// \p underWay: how many wait for an answer to the operation.
-    void noteSent(const Process &process, const TransportRequest &operation, int underWay);
+    void checkSent(const SimulatedProcess &process, const TransportRequest &operation, int inFlightCount);
     /// \p handle: what the process makes of it.
-    void noteDelivery(const Process &process, const Delivery &delivery, const std::function<void()> &handle);
+    void checkDelivery(const SimulatedProcess &process, const Delivery &delivery,
+                       const std::function<void()> &handle);
 
-    QString nameOf(const Process &process) const;
+    QString processName(const SimulatedProcess &process) const;
 
 private:
-    struct Known
+    struct TrackedOperation
     {
-        Computer &computer;
-        Owner owner;
+        Device &device;
+        UserName user;
         Operation operation;
     };
 
-    std::optional<Known> find(const QByteArray &key) const;
-    void checkNothingUnseenIsLost(const Known &known);
+    std::optional<TrackedOperation> find(const QByteArray &key) const;
+    void checkNoLostUpdate(const TrackedOperation &tracked);
 
-    Story &m_story;
-    Ledger &m_ledger;
+    Trace &m_trace;
+    ExpectedState &m_expectedState;
     Coverage &m_coverage;
-    std::vector<Computer *> m_computers;
-    std::map<QByteArray, int> m_executions;       ///< how often each operation was executed
-    std::map<ClientEntryId, QByteArray> m_latest; ///< operation of an entry that was executed
+    std::vector<Device *> m_devices;
+    std::map<QByteArray, int> m_executions;             ///< how often each operation was executed
+    std::map<ClientEntryId, QByteArray> m_lastExecuted; ///< operation of an entry that was executed
     /// What not everybody has seen of an entry, see partsOf(); null where there is nothing.
-    struct Foreign
+    struct RemoteValue
     {
-        QString part;
-        const Computer *writer = nullptr;
+        QString value;
+        const Device *writer = nullptr;
     };
-    std::map<ClientEntryId, QList<Foreign>> m_foreign;
+    std::map<ClientEntryId, QList<RemoteValue>> m_remoteValues;
 };
 
 } // namespace daybook

@@ -4,62 +4,64 @@
 
 namespace daybook {
 
-void User::lookAround()
+void SimulatedUser::verifyAfterRestart()
 {
-    const auto undecided = m_undecided.extract(m_computer.window->owner);
-    const Last last = undecided ? undecided.mapped() : Last();
+    const auto interrupted = m_interruptedActions.extract(m_device.app->user);
+    const ActionInfo action = interrupted ? interrupted.mapped() : ActionInfo();
     m_editor.reset();
-    const auto shown = must(store().entriesAfter({}, {}, 1'000'000));
-    int made = 0;
-    for (const Entry &entry : shown) {
+    const auto visible = unwrap(store().entriesAfter({}, {}, 1'000'000));
+    int createdCount = 0;
+    for (const Entry &entry : visible) {
         // What came from elsewhere may be what somebody there saved in a crash, and has not looked at yet.
-        if (meanings().count(entry.id) > 0 || must(store().operations(entry.id)).isEmpty())
+        if (expectedEntries().count(entry.id) > 0 || unwrap(store().operations(entry.id)).isEmpty())
             continue;
-        ++made;
-        const bool isTheOne = last.canChangeAny || (last.adds && entry.fields == last.wanted);
-        if (!isTheOne)
-            m_story.fail(QStringLiteral("after a crash there is an entry that nobody made"));
-        meanings()[entry.id] = {entry.fields, &m_computer};
+        ++createdCount;
+        const bool isExpected =
+            action.canChangeAny || (action.addsEntry && entry.fields == action.expectedFields);
+        if (!isExpected)
+            m_trace.fail(QStringLiteral("after a crash there is an entry that nobody made"));
+        expectedEntries()[entry.id] = {entry.fields, &m_device};
     }
-    if (made > 1)
-        m_story.fail(QStringLiteral("after a crash one entry is there twice"));
-    for (auto &[id, meant] : meanings()) {
-        if (meant.computer != &m_computer || meant.isContested || meant.isGivenUp)
+    if (createdCount > 1)
+        m_trace.fail(QStringLiteral("after a crash one entry is there twice"));
+    for (auto &[id, expected] : expectedEntries()) {
+        if (expected.device != &m_device || expected.isConcurrentlyEdited || expected.isCancelRequested)
             continue;
-        const auto fields = shownFields(store(), id);
-        if (fields == meant.fields)
+        const auto fields = visibleFields(store(), id);
+        if (fields == expected.fields)
             continue;
-        const bool isLast = last.canChangeAny || (last.id == id && fields == last.wanted);
-        if (!isLast)
-            m_story.fail(QStringLiteral("after a crash %1 is %2, neither as before (%3) nor as saved")
-                             .arg(id.toString(), describe(fields), describe(meant.fields)));
-        meant.fields = fields;
-    }
-}
-
-void User::lookAtAll()
-{
-    for (const auto &[id, meant] : meanings()) {
-        if (meant.computer == &m_computer)
-            look(*m_computer.window, id);
+        const bool isFromLastAction =
+            action.canChangeAny || (action.id == id && fields == action.expectedFields);
+        if (!isFromLastAction)
+            m_trace.fail(QStringLiteral("after a crash %1 is %2, neither as before (%3) nor as saved")
+                             .arg(id.toString(), describe(fields), describe(expected.fields)));
+        expected.fields = fields;
     }
 }
 
-void User::look(const Computer::Program &program, const ClientEntryId &id)
+void SimulatedUser::verifyAllEntries()
 {
-    const Meanings &known = m_ledger[program.owner];
-    const auto found = known.find(id);
-    if (m_undecided.count(program.owner) > 0 || found == known.end() || found->second.isContested ||
-        found->second.isGivenUp || found->second.computer != &m_computer)
+    for (const auto &[id, expected] : expectedEntries()) {
+        if (expected.device == &m_device)
+            verifyEntry(*m_device.app, id);
+    }
+}
+
+void SimulatedUser::verifyEntry(const Device::Client &client, const ClientEntryId &id)
+{
+    const ExpectedEntries &expectedEntries = m_expectedState[client.user];
+    const auto it = expectedEntries.find(id);
+    if (m_interruptedActions.count(client.user) > 0 || it == expectedEntries.end() ||
+        it->second.isConcurrentlyEdited || it->second.isCancelRequested || it->second.device != &m_device)
         return;
-    const Meant &meant = found->second;
-    const auto fields = shownFields(*program.store, id);
-    if (fields != meant.fields)
-        m_story.fail(QStringLiteral("%1 shows %2 instead of %3")
-                         .arg(id.toString(), describe(fields), describe(meant.fields)));
-    const auto entry = program.store->entry(id);
-    if (entry && entry->sync.state == SyncState::Conflict && !meant.wasRefused)
-        m_story.fail(QStringLiteral("a conflict about %1, which nobody else wrote").arg(id.toString()));
+    const ExpectedEntry &expected = it->second;
+    const auto fields = visibleFields(*client.store, id);
+    if (fields != expected.fields)
+        m_trace.fail(QStringLiteral("%1 shows %2 instead of %3")
+                         .arg(id.toString(), describe(fields), describe(expected.fields)));
+    const auto entry = client.store->entry(id);
+    if (entry && entry->sync.state == SyncState::Conflict && !expected.wasRejected)
+        m_trace.fail(QStringLiteral("a conflict about %1, which nobody else wrote").arg(id.toString()));
 }
 
 } // namespace daybook

@@ -10,58 +10,58 @@ namespace daybook {
 
 /// What may happen next, each thing as often as its weight says.
 template<typename... Where>
-class Lot
+class WeightedChoice
 {
 public:
     /// False where there was nothing to do.
-    using Act = std::function<bool(Where...)>;
+    using Action = std::function<bool(Where...)>;
 
-    Lot(const char *kind, Random &random, Coverage &coverage)
-        : m_kind(kind),
+    WeightedChoice(const char *category, Random &random, Coverage &coverage)
+        : m_category(category),
           m_random(random),
           m_coverage(coverage)
     {
     }
 
-    void add(const char *name, int weight, Act act)
+    void add(const char *name, int weight, Action action)
     {
-        m_coverage.expect(labelOf(name));
-        m_chances.push_back({name, weight, std::move(act)});
-        m_weight += weight;
+        m_coverage.expect(coverageLabel(name));
+        m_choices.push_back({name, weight, std::move(action)});
+        m_totalWeight += weight;
     }
 
     /// Lets one of them happen and says which.
-    QString draw(Where... where)
+    QString runRandom(Where... arguments)
     {
-        int left = static_cast<int>(m_random.bits() % static_cast<quint64>(m_weight));
-        auto chance = m_chances.cbegin();
-        while ((left -= chance->weight) >= 0)
-            ++chance;
-        const QString name = QLatin1String(chance->name);
-        if (!chance->act(where...))
+        int remaining = static_cast<int>(m_random.next64() % static_cast<quint64>(m_totalWeight));
+        auto choice = m_choices.cbegin();
+        while ((remaining -= choice->weight) >= 0)
+            ++choice;
+        const QString name = QLatin1String(choice->name);
+        if (!choice->action(arguments...))
             return name + QStringLiteral(": nothing to do");
-        m_coverage.count(labelOf(chance->name));
+        m_coverage.count(coverageLabel(choice->name));
         return name;
     }
 
 private:
-    struct Chance
+    struct Choice
     {
         const char *name;
         int weight;
-        Act act;
+        Action action;
     };
 
-    QString labelOf(const char *name) const
+    QString coverageLabel(const char *name) const
     {
-        return QStringLiteral("%1: %2").arg(m_kind, QLatin1String(name));
+        return QStringLiteral("%1: %2").arg(m_category, QLatin1String(name));
     }
 
-    QLatin1String m_kind;
+    QLatin1String m_category;
     Random &m_random;
     Coverage &m_coverage;
-    std::vector<Chance> m_chances;
-    int m_weight = 0;
+    std::vector<Choice> m_choices;
+    int m_totalWeight = 0;
 };
 
 } // namespace daybook

@@ -14,7 +14,7 @@ inline bool isBatch(const TransportRequest &request)
 }
 
 /// The operations of a batch as the requests they would be alone.
-inline QList<TransportRequest> requestsIn(const TransportRequest &batch)
+inline QList<TransportRequest> unpackBatch(const TransportRequest &batch)
 {
     QList<TransportRequest> requests;
     const auto decoded = decodeBatch(batch.body);
@@ -33,16 +33,16 @@ inline QList<TransportRequest> requestsIn(const TransportRequest &batch)
 
 /// A server's reply to a batch, made of what it says to each operation alone; none where \p alone gives none.
 inline TransportReply batchReply(const TransportRequest &batch,
-                                 const std::function<TransportReply(const TransportRequest &)> &alone)
+                                 const std::function<TransportReply(const TransportRequest &)> &handler)
 {
     std::vector<BatchResult> results;
-    for (const TransportRequest &request : requestsIn(batch)) {
-        const TransportReply reply = alone(request);
-        if (reply.end == TransportReply::End::Complete)
-            results.push_back({QString::fromLatin1(headerOf(request, header::idempotencyKey)), reply.status,
-                               reply.headers, reply.body});
+    for (const TransportRequest &request : unpackBatch(batch)) {
+        const TransportReply reply = handler(request);
+        if (reply.completion == TransportReply::Completion::Complete)
+            results.push_back({QString::fromLatin1(headerValue(request, header::idempotencyKey)),
+                               reply.status, reply.headers, reply.body});
     }
-    return ownReply(200, encodeBatchResults(results));
+    return serverReply(200, encodeBatchResults(results));
 }
 
 } // namespace daybook

@@ -14,73 +14,74 @@ namespace gen = rc::gen;
 
 /// Any storable text: all of Unicode but U+0000, U+FFFE, U+FFFF and surrogates, ASCII most often, and now and
 /// then what might be taken for a byte order mark.
-inline rc::Gen<QString> texts(int maximumCodePoints)
+inline rc::Gen<QString> arbitraryText(int maxCodePoints)
 {
     const auto codePoint = gen::weightedOneOf<char32_t>({{4, gen::inRange<char32_t>(0x01, 0x80)},
                                                          {1, gen::inRange<char32_t>(0x80, 0xD800)},
                                                          {1, gen::inRange<char32_t>(0xE000, 0xFFFE)},
                                                          {1, gen::inRange<char32_t>(0x10000, 0x110000)},
                                                          {1, gen::just<char32_t>(0xFEFF)}});
-    return gen::map(
-        gen::container<std::u32string>(codePoint), [maximumCodePoints](const std::u32string &points) {
-            return QString::fromStdU32String(points.substr(0, static_cast<size_t>(maximumCodePoints)));
-        });
+    return gen::map(gen::container<std::u32string>(codePoint), [maxCodePoints](const std::u32string &points) {
+        return QString::fromStdU32String(points.substr(0, static_cast<size_t>(maxCodePoints)));
+    });
 }
 
-inline rc::Gen<DecimalValue> values()
+inline rc::Gen<Decimal> arbitraryValue()
 {
-    constexpr qint64 most = DecimalValue::maximumThousandths;
+    constexpr qint64 limit = Decimal::maximumThousandths;
     const auto thousandths =
-        gen::oneOf(gen::inRange<qint64>(-most, most + 1), gen::inRange<qint64>(-2000, 2000),
-                   gen::element<qint64>(-most, most, 0));
-    return gen::map(thousandths, [](qint64 value) { return *DecimalValue::fromThousandths(value); });
+        gen::oneOf(gen::inRange<qint64>(-limit, limit + 1), gen::inRange<qint64>(-2000, 2000),
+                   gen::element<qint64>(-limit, limit, 0));
+    return gen::map(thousandths, [](qint64 value) { return *Decimal::fromThousandths(value); });
 }
 
 /// Any time so far within the years 0001 to 9999 that it is in them at every offset.
-inline rc::Gen<RecordedAt> times()
+inline rc::Gen<OffsetDateTime> arbitraryTime()
 {
     constexpr qint64 first = -62'135'510'400; // 0001-01-02T00:00:00Z in seconds
     constexpr qint64 end = 253'402'214'400;   // 9999-12-31T00:00:00Z
-    const auto wholeSeconds = gen::map(gen::inRange<qint64>(first, end), [](qint64 at) { return at * 1000; });
+    const auto wholeSeconds =
+        gen::map(gen::inRange<qint64>(first, end), [](qint64 seconds) { return seconds * 1000; });
     return gen::apply(
-        [](qint64 at, int offset) {
-            return RecordedAt{fromEpochMilliseconds(at), std::chrono::minutes(offset)};
+        [](qint64 epochMs, int offset) {
+            return OffsetDateTime{fromEpochMilliseconds(epochMs), std::chrono::minutes(offset)};
         },
         gen::oneOf(wholeSeconds, gen::inRange<qint64>(first * 1000, end * 1000)), gen::inRange(-1439, 1440));
 }
 
-inline rc::Gen<ClientEntryId> ids()
+inline rc::Gen<ClientEntryId> arbitraryEntryId()
 {
     return gen::map(gen::arbitrary<quint32>(), [](quint32 bits) {
         return ClientEntryId(QUuid(bits, 0xFEDC, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 1));
     });
 }
 
-inline rc::Gen<EntryFields> anyFields()
+inline rc::Gen<EntryFields> arbitraryFields()
 {
     return gen::apply(
-        [](DecimalValue value, RecordedAt at, const QString &category, const QString &note) {
+        [](Decimal value, OffsetDateTime at, const QString &category, const QString &note) {
             return EntryFields{value, at, category, note};
         },
-        values(), times(), texts(maximumCategoryCodePoints), texts(maximumNoteCodePoints));
+        arbitraryValue(), arbitraryTime(), arbitraryText(maximumCategoryCodePoints),
+        arbitraryText(maximumNoteCodePoints));
 }
 
 /// Out of so few that two of them are often equal, or differ only in where one text ends and the next begins.
-inline rc::Gen<EntryFields> fewFields()
+inline rc::Gen<EntryFields> similarFields()
 {
     const auto text = gen::map(gen::element<std::string>("", "a", "b", "ab"),
                                [](const std::string &ascii) { return QString::fromStdString(ascii); });
     return gen::apply(
-        [](qint64 value, qint64 at, int offset, const QString &category, const QString &note) {
-            return EntryFields{*DecimalValue::fromThousandths(value),
-                               {fromEpochMilliseconds(at), std::chrono::minutes(offset)},
+        [](qint64 value, qint64 epochMs, int offset, const QString &category, const QString &note) {
+            return EntryFields{*Decimal::fromThousandths(value),
+                               {fromEpochMilliseconds(epochMs), std::chrono::minutes(offset)},
                                category,
                                note};
         },
         gen::inRange<qint64>(0, 2), gen::inRange<qint64>(0, 2), gen::inRange(-1, 2), text, text);
 }
 
-inline bool storedAlike(const EntryFields &a, const EntryFields &b)
+inline bool isSameContent(const EntryFields &a, const EntryFields &b)
 {
     return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant && a.category == b.category &&
            a.note == b.note;

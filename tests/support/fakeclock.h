@@ -16,10 +16,10 @@ public:
     /// Sets the date, forwards or back; steady time does not move.
     void setNow(Instant now) { m_now = toEpochMilliseconds(now); }
     /// Lets time pass on both clocks.
-    void advance(Milliseconds by)
+    void advance(Milliseconds duration)
     {
-        m_now += by.count();
-        m_steady += by.count();
+        m_now += duration.count();
+        m_steady += duration.count();
     }
 
 private:

@@ -16,16 +16,16 @@ class FakeServer
 {
 public:
     QString accessToken = QStringLiteral("token-1"); ///< the only one it accepts
-    bool refreshes = true;                           ///< else a refresh is refused
+    bool acceptsRefresh = true;                      ///< else a refresh is refused
 
-    TransportReply entries(const TransportRequest &request)
+    TransportReply handleCreate(const TransportRequest &request)
     {
-        if (headerOf(request, "Authorization") != "Bearer " + accessToken.toLatin1())
+        if (headerValue(request, "Authorization") != "Bearer " + accessToken.toLatin1())
             return problemReply(401, "TOKEN_EXPIRED");
-        const QByteArray key = headerOf(request, header::idempotencyKey);
+        const QByteArray key = headerValue(request, header::idempotencyKey);
         if (const auto stored = m_executed.find(key); stored != m_executed.end())
             return stored->first == request.body
-                       ? reply(stored->second, "true")
+                       ? createdReply(stored->second, "true")
                        : problemReply(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
         const auto decoded = decodeCreateEntry(request.body);
         const auto *create = std::get_if<EntryRequest>(&decoded);
@@ -38,13 +38,13 @@ public:
         entry.fields = create->fields;
         const QByteArray body = encodeEntry(entry);
         m_executed.insert(key, {request.body, body});
-        return reply(body, "false");
+        return createdReply(body, "false");
     }
 
-    TransportReply refresh(const TransportRequest &)
+    TransportReply handleRefresh(const TransportRequest &)
     {
         ++m_refreshCount;
-        if (!refreshes)
+        if (!acceptsRefresh)
             return problemReply(401, "UNAUTHENTICATED");
         accessToken = QStringLiteral("token-%1").arg(m_refreshCount + 1);
         SessionResource session;
@@ -52,34 +52,34 @@ public:
         session.expiresIn = std::chrono::seconds(3600);
         session.refreshToken = QStringLiteral("refresh-%1").arg(m_refreshCount + 1);
         session.account = {QStringLiteral("acc"), QStringLiteral("ann"), QStringLiteral("Ann")};
-        return ownReply(200, encodeSession(session));
+        return serverReply(200, encodeSession(session));
     }
 
     /// Nothing that others wrote.
-    TransportReply changes(const TransportRequest &request) const
+    TransportReply handleChanges(const TransportRequest &request) const
     {
-        if (headerOf(request, "Authorization") != "Bearer " + accessToken.toLatin1())
+        if (headerValue(request, "Authorization") != "Bearer " + accessToken.toLatin1())
             return problemReply(401, "TOKEN_EXPIRED");
-        return ownReply(200, encodeChangePage({{}, QStringLiteral("epoch.0"), false}));
+        return serverReply(200, encodeChangePage({{}, QStringLiteral("epoch.0"), false}));
     }
 
     qsizetype executedCount() const { return m_executed.size(); }
     int refreshCount() const { return m_refreshCount; }
 
 private:
-    static TransportReply reply(const QByteArray &body, const QByteArray &replayed)
+    static TransportReply createdReply(const QByteArray &body, const QByteArray &replayed)
     {
-        return ownReply(201, body, {{"ETag", "\"1\""}, {header::idempotentReplayed, replayed}});
+        return serverReply(201, body, {{"ETag", "\"1\""}, {header::idempotentReplayed, replayed}});
     }
 
     QHash<QByteArray, std::pair<QByteArray, QByteArray>> m_executed; ///< key -> request and response body
     int m_refreshCount = 0;
 };
 
-inline TransportReply replyEnding(TransportReply::End end)
+inline TransportReply failedReply(TransportReply::Completion end)
 {
     TransportReply reply;
-    reply.end = end;
+    reply.completion = end;
     return reply;
 }
 

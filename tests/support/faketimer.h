@@ -9,42 +9,42 @@
 namespace daybook {
 
 /// A wake-up that comes when the test says so.
-class FakeWakeup final : public Wakeup
+class FakeTimer final : public AbstractTimer
 {
 public:
-    void onWake(std::function<void()> handler) override { m_handler = std::move(handler); }
-    void schedule(Milliseconds delay) override
+    void setCallback(std::function<void()> handler) override { m_handler = std::move(handler); }
+    void start(Milliseconds delay) override
     {
-        m_pending = delay;
-        m_atOnce = delay > Milliseconds(0) ? 0 : m_atOnce + 1;
-        if (m_atOnce > mostAtOnce)
+        m_remainingTime = delay;
+        m_zeroDelayCount = delay > Milliseconds(0) ? 0 : m_zeroDelayCount + 1;
+        if (m_zeroDelayCount > maxZeroDelays)
             qFatal("a busy loop: woken again and again, and no time passes");
     }
-    void cancel() override { m_pending.reset(); }
+    void stop() override { m_remainingTime.reset(); }
 
     /// The delay asked for; empty when nothing is scheduled.
-    std::optional<Milliseconds> pending() const { return m_pending; }
-    int fired() const { return m_fired; }
+    std::optional<Milliseconds> remainingTime() const { return m_remainingTime; }
+    int timeoutCount() const { return m_timeoutCount; }
     /// Time passes before it is due.
-    void letPass(Milliseconds time)
+    void advance(Milliseconds duration)
     {
-        if (m_pending)
-            m_pending = std::max(*m_pending - time, Milliseconds(0));
+        if (m_remainingTime)
+            m_remainingTime = std::max(*m_remainingTime - duration, Milliseconds(0));
     }
     void fire()
     {
-        m_pending.reset();
-        ++m_fired;
+        m_remainingTime.reset();
+        ++m_timeoutCount;
         m_handler();
     }
 
 private:
-    static constexpr int mostAtOnce = 10'000;
+    static constexpr int maxZeroDelays = 10'000;
 
     std::function<void()> m_handler;
-    std::optional<Milliseconds> m_pending;
-    int m_fired = 0;
-    int m_atOnce = 0; ///< scheduled in a row without a delay
+    std::optional<Milliseconds> m_remainingTime;
+    int m_timeoutCount = 0;
+    int m_zeroDelayCount = 0; ///< scheduled in a row without a delay
 };
 
 } // namespace daybook

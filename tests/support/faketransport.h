@@ -22,28 +22,29 @@ public:
         return std::make_unique<Call>(m_exchanges, m_exchanges->size() - 1);
     }
 
-    bool takesBatches() const override { return batches; }
-    bool batches = false;
+    bool supportsBatches() const override { return isBatchingEnabled; }
+    bool isBatchingEnabled = false;
 
     /// All requests ever sent, in order.
-    size_t count() const { return m_exchanges->size(); }
+    size_t requestCount() const { return m_exchanges->size(); }
     const TransportRequest &request(size_t index) const { return m_exchanges->at(index).request; }
-    const TransportRequest &last() const { return m_exchanges->back().request; }
+    const TransportRequest &lastRequest() const { return m_exchanges->back().request; }
     /// Neither answered nor aborted yet.
-    bool isOpen(size_t index) const { return m_exchanges->at(index).handler != nullptr; }
-    size_t openCount() const
+    bool isInFlight(size_t index) const { return m_exchanges->at(index).handler != nullptr; }
+    size_t inFlightCount() const
     {
-        return static_cast<size_t>(std::count_if(m_exchanges->begin(), m_exchanges->end(),
-                                                 [](const auto &e) { return e.handler != nullptr; }));
+        return static_cast<size_t>(
+            std::count_if(m_exchanges->begin(), m_exchanges->end(),
+                          [](const auto &exchange) { return exchange.handler != nullptr; }));
     }
 
-    void answer(size_t index, const TransportReply &reply)
+    void respond(size_t index, const TransportReply &reply)
     {
-        QVERIFY2(isOpen(index), "answered or aborted before");
+        QVERIFY2(isInFlight(index), "answered or aborted before");
         const Handler handler = std::exchange(m_exchanges->at(index).handler, nullptr);
         handler(reply);
     }
-    void answerLast(const TransportReply &reply) { answer(count() - 1, reply); }
+    void respondToLast(const TransportReply &reply) { respond(requestCount() - 1, reply); }
 
 private:
     struct Exchange
@@ -71,14 +72,17 @@ private:
     std::shared_ptr<Exchanges> m_exchanges = std::make_shared<Exchanges>();
 };
 
-inline QByteArray headerOf(const TransportRequest &request, const char *name) { return request.header(name); }
+inline QByteArray headerValue(const TransportRequest &request, const char *name)
+{
+    return request.header(name);
+}
 
 /// A complete reply as a Daybook server gives it.
-inline TransportReply ownReply(int status, const QByteArray &body = {},
-                               QList<std::pair<QByteArray, QByteArray>> headers = {})
+inline TransportReply serverReply(int status, const QByteArray &body = {},
+                                  QList<std::pair<QByteArray, QByteArray>> headers = {})
 {
     TransportReply reply;
-    reply.end = TransportReply::End::Complete;
+    reply.completion = TransportReply::Completion::Complete;
     reply.status = status;
     reply.headers = std::move(headers);
     reply.headers.emplaceBack("Daybook-Protocol", "1");
@@ -92,13 +96,13 @@ inline TransportReply ownReply(int status, const QByteArray &body = {},
 /// A refusal as a Daybook server gives it.
 inline TransportReply problemReply(int status, const char *code,
                                    QList<std::pair<QByteArray, QByteArray>> headers = {},
-                                   const QByteArray &moreMembers = {})
+                                   const QByteArray &extraMembers = {})
 {
     const QByteArray body = QByteArrayLiteral("{\"type\":\"urn:daybook:problem:") + code +
                             "\",\"title\":\"t\",\"status\":" + QByteArray::number(status) +
-                            ",\"detail\":\"d\",\"code\":\"" + code + "\",\"retryable\":false" + moreMembers +
+                            ",\"detail\":\"d\",\"code\":\"" + code + "\",\"retryable\":false" + extraMembers +
                             "}";
-    return ownReply(status, body, std::move(headers));
+    return serverReply(status, body, std::move(headers));
 }
 
 /// A complete reply of anybody else.
@@ -106,7 +110,7 @@ inline TransportReply foreignReply(int status, const QByteArray &body,
                                    QList<std::pair<QByteArray, QByteArray>> headers = {})
 {
     TransportReply reply;
-    reply.end = TransportReply::End::Complete;
+    reply.completion = TransportReply::Completion::Complete;
     reply.status = status;
     reply.headers = std::move(headers);
     reply.body = body;

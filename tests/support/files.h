@@ -5,13 +5,13 @@
 namespace daybook {
 
 /// Empty where it cannot be read.
-inline QByteArray contents(const QString &path)
+inline QByteArray fileContents(const QString &path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-inline bool overwrite(const QString &path, const QByteArray &bytes)
+inline bool overwriteFile(const QString &path, const QByteArray &bytes)
 {
     QFile file(path);
     return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();

@@ -12,18 +12,18 @@ namespace daybook {
 class FullDisk
 {
 public:
-    explicit FullDisk(qint64 bytes = 0)
+    explicit FullDisk(qint64 maxFileSize = 0)
     {
         std::signal(SIGXFSZ, SIG_IGN);
-        getrlimit(RLIMIT_FSIZE, &m_before);
-        const rlimit most{static_cast<rlim_t>(bytes), m_before.rlim_max};
-        setrlimit(RLIMIT_FSIZE, &most);
+        getrlimit(RLIMIT_FSIZE, &m_previousLimit);
+        const rlimit limit{static_cast<rlim_t>(maxFileSize), m_previousLimit.rlim_max};
+        setrlimit(RLIMIT_FSIZE, &limit);
     }
-    ~FullDisk() { setrlimit(RLIMIT_FSIZE, &m_before); }
+    ~FullDisk() { setrlimit(RLIMIT_FSIZE, &m_previousLimit); }
     Q_DISABLE_COPY_MOVE(FullDisk)
 
 private:
-    rlimit m_before = {};
+    rlimit m_previousLimit = {};
 };
 
 } // namespace daybook

@@ -9,7 +9,7 @@ namespace daybook {
 
 namespace {
 
-constexpr int patienceMilliseconds = 60'000;
+constexpr int cliTimeoutMs = 60'000;
 
 /// A process that is killed leaves them in the system's memory for good.
 void removeFaketimeFiles(const QProcess &process)
@@ -38,7 +38,7 @@ void Installation::setClockOffset(std::chrono::seconds offset)
     m_environment.insert(QStringLiteral("FAKETIME_DONT_FAKE_MONOTONIC"), QStringLiteral("1"));
 }
 
-std::unique_ptr<QProcess> Installation::prepare() const
+std::unique_ptr<QProcess> Installation::createProcess() const
 {
     QDir().mkpath(m_folder + QStringLiteral("/home"));
     QProcessEnvironment environment = m_environment;
@@ -54,7 +54,7 @@ std::unique_ptr<QProcess> Installation::prepare() const
     return process;
 }
 
-QJsonObject Installation::keptSession() const
+QJsonObject Installation::storedSession() const
 {
     QDirIterator files(m_folder + QStringLiteral("/home/config/daybook/sessions"), {QStringLiteral("*.json")},
                        QDir::Files);
@@ -66,7 +66,7 @@ QJsonObject Installation::keptSession() const
 
 std::unique_ptr<QProcess> Installation::startCli(const QStringList &arguments) const
 {
-    auto process = prepare();
+    auto process = createProcess();
     process->start(programFolder() + QStringLiteral("/daybook-cli"),
                    QStringList(arguments) << QStringLiteral("--data") << dataFolder());
     return process;
@@ -74,25 +74,25 @@ std::unique_ptr<QProcess> Installation::startCli(const QStringList &arguments) c
 
 std::unique_ptr<QProcess> Installation::startApp(const QStringList &arguments) const
 {
-    auto process = prepare();
+    auto process = createProcess();
     process->start(programFolder() + QStringLiteral("/daybook"),
                    QStringList(arguments) << QStringLiteral("--data") << dataFolder());
     return process;
 }
 
-ProgramEnd Installation::cli(const QStringList &arguments, const QByteArray &input) const
+ProcessResult Installation::runCli(const QStringList &arguments, const QByteArray &input) const
 {
     const auto process = startCli(arguments);
     process->write(input);
     process->closeWriteChannel();
-    ProgramEnd end;
-    if (process->waitForFinished(patienceMilliseconds) && process->exitStatus() == QProcess::NormalExit)
-        end.exitCode = process->exitCode();
+    ProcessResult result;
+    if (process->waitForFinished(cliTimeoutMs) && process->exitStatus() == QProcess::NormalExit)
+        result.exitCode = process->exitCode();
     else
         process->kill();
-    end.output = process->readAllStandardOutput();
-    end.errors = process->readAllStandardError();
-    return end;
+    result.output = process->readAllStandardOutput();
+    result.errorOutput = process->readAllStandardError();
+    return result;
 }
 
 } // namespace daybook

@@ -12,17 +12,17 @@
 namespace daybook {
 
 /// How a program that was run to its end ended.
-struct ProgramEnd
+struct ProcessResult
 {
     int exitCode = -1; ///< -1 where it was ended by a signal or did not end in time
     QByteArray output;
-    QByteArray errors;
+    QByteArray errorOutput;
 
     QJsonObject json() const { return QJsonDocument::fromJson(output).object(); }
     /// For messages of failed comparisons.
     QByteArray description() const
     {
-        return "exit " + QByteArray::number(exitCode) + "\n" + output + "\n" + errors;
+        return "exit " + QByteArray::number(exitCode) + "\n" + output + "\n" + errorOutput;
     }
 };
 
@@ -41,16 +41,16 @@ public:
     /// Those that run follow if they were started after the first call.
     void setClockOffset(std::chrono::seconds offset);
 
-    ProgramEnd cli(const QStringList &arguments, const QByteArray &input = {}) const;
+    ProcessResult runCli(const QStringList &arguments, const QByteArray &input = {}) const;
     /// Started, not waited for: the caller owns and ends it.
     std::unique_ptr<QProcess> startCli(const QStringList &arguments) const;
     std::unique_ptr<QProcess> startApp(const QStringList &arguments = {}) const;
 
     /// The session as the file holds it that is used where there is no keychain; empty where there is none.
-    QJsonObject keptSession() const;
+    QJsonObject storedSession() const;
 
 private:
-    std::unique_ptr<QProcess> prepare() const;
+    std::unique_ptr<QProcess> createProcess() const;
 
     QString m_folder;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();

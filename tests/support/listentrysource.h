@@ -8,7 +8,7 @@ namespace daybook {
 
 /// A short list of entries that are looked through one by one: what a filter shows is told apart as the real
 /// list does.
-class ListedEntries final : public EntrySource
+class ListEntrySource final : public EntrySource
 {
 public:
     /// Replaces the one with its id.
@@ -16,10 +16,10 @@ public:
     {
         m_entries.removeIf([&entry](const Entry &other) { return other.id == entry.id; });
         entry.position = toEpochMilliseconds(entry.fields.recordedAt.instant) * 32768;
-        const auto at = std::find_if(m_entries.begin(), m_entries.end(), [&entry](const Entry &other) {
+        const auto position = std::find_if(m_entries.begin(), m_entries.end(), [&entry](const Entry &other) {
             return comesBefore(keyOf(entry), keyOf(other));
         });
-        m_entries.insert(at, entry);
+        m_entries.insert(position, entry);
     }
 
     void remove(const ClientEntryId &id)
@@ -30,50 +30,50 @@ public:
     Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                       int limit, qint64 skip = 0) const override
     {
-        QList<Entry> found;
+        QList<Entry> result;
         for (const Entry &entry : m_entries) {
-            if (!shows(filter, entry) || (after && !comesBefore(*after, keyOf(entry))) || skip-- > 0)
+            if (!matches(filter, entry) || (after && !comesBefore(*after, keyOf(entry))) || skip-- > 0)
                 continue;
-            if (found.size() < limit)
-                found.append(entry);
+            if (result.size() < limit)
+                result.append(entry);
         }
-        return found;
+        return result;
     }
 
-    Result<EntryStretch> measure(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                 qint64 limit, const std::optional<EntryKey> &until = {}) const override
+    Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
+                                  qint64 limit, const std::optional<EntryKey> &until = {}) const override
     {
-        EntryStretch stretch;
+        EntryRange range;
         const auto entries = entriesAfter(filter, after, static_cast<int>(limit));
         for (const Entry &entry : *entries) {
             if (until && comesBefore(*until, keyOf(entry)))
                 break;
-            ++stretch.count;
-            stretch.last = keyOf(entry);
+            ++range.count;
+            range.last = keyOf(entry);
         }
-        return stretch;
+        return range;
     }
 
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override
     {
-        QList<Entry> found;
-        std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(found),
-                     [&](const Entry &entry) { return ids.contains(entry.id) && shows(filter, entry); });
-        return found;
+        QList<Entry> result;
+        std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(result),
+                     [&](const Entry &entry) { return ids.contains(entry.id) && matches(filter, entry); });
+        return result;
     }
 
 private:
-    static bool shows(const EntryFilter &filter, const Entry &entry)
+    static bool matches(const EntryFilter &filter, const Entry &entry)
     {
         const SyncState state = entry.sync.state;
-        const bool hasState =
+        const bool matchesState =
             filter.sync == EntryFilter::Sync::All ||
             (filter.sync == EntryFilter::Sync::NotSynced && isUnsynced(state)) ||
             (filter.sync == EntryFilter::Sync::NeedsAttention && state == SyncState::NeedsAttention) ||
             (filter.sync == EntryFilter::Sync::Conflicts && state == SyncState::Conflict);
         const QString text = entry.fields.category + QLatin1Char(' ') + entry.fields.note;
-        return hasState && text.contains(filter.search, Qt::CaseInsensitive) &&
+        return matchesState && text.contains(filter.search, Qt::CaseInsensitive) &&
                (!filter.category || *filter.category == entry.fields.category) &&
                (!filter.errorCode || *filter.errorCode == entry.sync.errorCode);
     }

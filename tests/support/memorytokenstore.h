@@ -11,39 +11,39 @@ namespace daybook {
 class MemoryTokenStore final : public TokenStore
 {
 public:
-    struct Place
+    struct Storage
     {
         std::optional<TokenPair> tokens;
-        int stored = 0; ///< how often a pair was put there
+        int storeCount = 0; ///< how often a pair was put there
         QString lockPath;
         std::optional<Error> error; ///< what every call ends with
     };
 
-    explicit MemoryTokenStore(std::shared_ptr<Place> place) : m_place(std::move(place)) {}
+    explicit MemoryTokenStore(std::shared_ptr<Storage> storage) : m_storage(std::move(storage)) {}
 
-    void load(std::function<void(Result<std::optional<TokenPair>>)> done) override
+    void load(std::function<void(Result<std::optional<TokenPair>>)> callback) override
     {
-        if (m_place->error)
-            return done(*m_place->error);
-        done(m_place->tokens);
+        if (m_storage->error)
+            return callback(*m_storage->error);
+        callback(m_storage->tokens);
     }
-    void store(const TokenPair &tokens, std::function<void(Result<void>)> done) override
+    void store(const TokenPair &tokens, std::function<void(Result<void>)> callback) override
     {
-        if (m_place->error)
-            return done(*m_place->error);
-        m_place->tokens = tokens;
-        ++m_place->stored;
-        done({});
+        if (m_storage->error)
+            return callback(*m_storage->error);
+        m_storage->tokens = tokens;
+        ++m_storage->storeCount;
+        callback({});
     }
-    void clear(std::function<void(Result<void>)> done) override
+    void clear(std::function<void(Result<void>)> callback) override
     {
-        m_place->tokens.reset();
-        done({});
+        m_storage->tokens.reset();
+        callback({});
     }
-    QString refreshLockPath() const override { return m_place->lockPath; }
+    QString refreshLockPath() const override { return m_storage->lockPath; }
 
 private:
-    std::shared_ptr<Place> m_place;
+    std::shared_ptr<Storage> m_storage;
 };
 
 } // namespace daybook

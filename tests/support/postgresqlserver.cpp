@@ -12,8 +12,8 @@
 namespace daybook {
 namespace {
 
-constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
-const QString owner = QStringLiteral("daybook");
+constexpr int postgresqlTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
+const QString databaseOwner = QStringLiteral("daybook");
 
 /// PostgreSQL refuses to be run by root.
 const passwd *unprivilegedUser() { return geteuid() == 0 ? getpwnam("nobody") : nullptr; }
@@ -21,33 +21,35 @@ const passwd *unprivilegedUser() { return geteuid() == 0 ? getpwnam("nobody") : 
 } // namespace
 
 PostgresqlServer::PostgresqlServer(const QStringList &options)
-    : m_data(m_folder.filePath(QStringLiteral("data"))),
-      m_port(QString::number(ownPort())),
+    : m_dataPath(m_folder.filePath(QStringLiteral("data"))),
+      m_port(QString::number(reserveLoopbackPort())),
       m_options(options)
 {
     const passwd *user = unprivilegedUser();
     if (user != nullptr &&
         chown(QFile::encodeName(m_folder.path()).constData(), user->pw_uid, user->pw_gid) != 0)
         qFatal("PostgreSQL cannot be given a folder.");
-    run(QStringLiteral("initdb"), {QStringLiteral("--pgdata"), m_data, QStringLiteral("--username"), owner,
-                                   QStringLiteral("--auth=trust"), QStringLiteral("--encoding=UTF8"),
-                                   QStringLiteral("--locale=C"), QStringLiteral("--no-sync")});
+    run(QStringLiteral("initdb"),
+        {QStringLiteral("--pgdata"), m_dataPath, QStringLiteral("--username"), databaseOwner,
+         QStringLiteral("--auth=trust"), QStringLiteral("--encoding=UTF8"), QStringLiteral("--locale=C"),
+         QStringLiteral("--no-sync")});
     start();
 }
 
-QString PostgresqlServer::newDatabase(const QString &like)
+QString PostgresqlServer::createDatabase(const QString &templateUrl)
 {
-    const QString name = QStringLiteral("daybook%1").arg(++m_databases);
+    const QString name = QStringLiteral("daybook%1").arg(++m_databaseCount);
     run(QStringLiteral("createdb"),
         {QStringLiteral("--host=127.0.0.1"), QStringLiteral("--port"), m_port, QStringLiteral("--username"),
-         owner, QStringLiteral("--strategy=file_copy"), QStringLiteral("--template"),
-         like.isEmpty() ? QStringLiteral("template0") : like.section(QLatin1Char('/'), -1), name});
-    return QStringLiteral("postgresql://%1@127.0.0.1:%2/%3").arg(owner, m_port, name);
+         databaseOwner, QStringLiteral("--strategy=file_copy"), QStringLiteral("--template"),
+         templateUrl.isEmpty() ? QStringLiteral("template0") : templateUrl.section(QLatin1Char('/'), -1),
+         name});
+    return QStringLiteral("postgresql://%1@127.0.0.1:%2/%3").arg(databaseOwner, m_port, name);
 }
 
 void PostgresqlServer::start()
 {
-    QStringList arguments = {QStringLiteral("-D"), m_data, QStringLiteral("-p"), m_port};
+    QStringList arguments = {QStringLiteral("-D"), m_dataPath, QStringLiteral("-p"), m_port};
     const QStringList defaults = {QStringLiteral("listen_addresses=127.0.0.1"),
                                   QStringLiteral("unix_socket_directories="), QStringLiteral("fsync=off"),
                                   QStringLiteral("full_page_writes=off")};
@@ -59,9 +61,9 @@ void PostgresqlServer::start()
     m_process.start();
     while (!isReady()) {
         if (m_process.waitForFinished(10) || m_process.state() == QProcess::NotRunning) {
-            QFile said(log);
+            QFile logFile(log);
             qFatal("PostgreSQL does not start: %s",
-                   said.open(QIODevice::ReadOnly) ? said.readAll().constData() : "no log");
+                   logFile.open(QIODevice::ReadOnly) ? logFile.readAll().constData() : "no log");
         }
     }
 }
@@ -88,26 +90,26 @@ void PostgresqlServer::run(const QString &program, const QStringList &arguments)
     process.setProcessChannelMode(QProcess::MergedChannels);
     prepare(process, program, arguments);
     process.start();
-    if (!process.waitForFinished(patience) || process.exitCode() != 0)
+    if (!process.waitForFinished(postgresqlTimeoutMs) || process.exitCode() != 0)
         qFatal("%ls: %s", qUtf16Printable(program), process.readAll().constData());
 }
 
 /// As it says in its own lock file; one that a crash has left bears the id of another process.
 bool PostgresqlServer::isReady() const
 {
-    QFile file(m_data + QStringLiteral("/postmaster.pid"));
+    QFile file(m_dataPath + QStringLiteral("/postmaster.pid"));
     if (!file.open(QIODevice::ReadOnly))
         return false;
     const QByteArray lines = file.readAll();
     return lines.startsWith(QByteArray::number(m_process.processId()) + '\n') && lines.contains("\nready");
 }
 
-void PostgresqlServer::end(int signal)
+void PostgresqlServer::shutDown(int signal)
 {
     if (m_process.state() == QProcess::NotRunning)
         return;
     ::kill(static_cast<pid_t>(m_process.processId()), signal);
-    if (!m_process.waitForFinished(patience))
+    if (!m_process.waitForFinished(postgresqlTimeoutMs))
         qFatal("PostgreSQL does not end.");
 }
 

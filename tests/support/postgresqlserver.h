@@ -20,25 +20,25 @@ public:
 
     /// The URL of a new database: with nothing in it, or a copy of that at the URL \p like, which nobody
     /// uses. It stays right over restarts.
-    QString newDatabase(const QString &like = {});
+    QString createDatabase(const QString &templateUrl = {});
 
     void start();
     /// As its operator ends it: clients lose their connections, and nothing is left to repair.
-    void stop() { end(SIGINT); }
+    void stop() { shutDown(SIGINT); }
     /// The next start() repairs what it finds.
-    void crash() { end(SIGQUIT); }
+    void crash() { shutDown(SIGQUIT); }
 
 private:
     void prepare(QProcess &process, const QString &program, const QStringList &arguments) const;
     void run(const QString &program, const QStringList &arguments) const;
     bool isReady() const;
-    void end(int signal);
+    void shutDown(int signal);
 
     QTemporaryDir m_folder;
-    const QString m_data;
+    const QString m_dataPath;
     const QString m_port;
     const QStringList m_options;
-    int m_databases = 0;
+    int m_databaseCount = 0;
     QProcess m_process;
 };
 

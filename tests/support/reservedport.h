@@ -14,7 +14,7 @@ namespace daybook {
 ///
 /// The port is below the ephemeral range, so the system never assigns it. A UDP socket with the same port
 /// number serves as a lock between test processes and leaves the TCP port available.
-inline void listenOnOwnPort(QTcpServer &server)
+inline void listenOnReservedPort(QTcpServer &server)
 {
     constexpr int maxAttempts = 1000;
     for (int attempt = 0; attempt < maxAttempts; ++attempt) {
@@ -34,11 +34,11 @@ inline void listenOnOwnPort(QTcpServer &server)
     qFatal("Cannot reserve a loopback port.");
 }
 
-/// Reserves a port for a child process to listen on. See listenOnOwnPort().
-inline quint16 ownPort()
+/// Reserves a port for a child process to listen on. See listenOnReservedPort().
+inline quint16 reserveLoopbackPort()
 {
     QTcpServer probe;
-    listenOnOwnPort(probe);
+    listenOnReservedPort(probe);
     return probe.serverPort();
 }
 

@@ -18,10 +18,10 @@ class ServerProcess
 {
 public:
     /// \p database: the path of an SQLite file, or a URL.
-    explicit ServerProcess(const QString &database, const QStringList &moreOptions = {})
+    explicit ServerProcess(const QString &database, const QStringList &extraOptions = {})
         : m_database(database.startsWith(QLatin1Char('/')) ? QStringLiteral("sqlite://") + database
                                                            : database),
-          m_moreOptions(moreOptions)
+          m_extraOptions(extraOptions)
     {
         m_process.setProgram(QStringLiteral(DAYBOOK_SERVER_PROGRAM));
         m_process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
@@ -29,7 +29,7 @@ public:
     ~ServerProcess() { kill(); }
 
     /// For all that is started from now on, such as `DAYBOOK_CRASH_AT`; an empty value takes it away again.
-    void setVariable(const QString &name, const QString &value)
+    void setEnvironmentVariable(const QString &name, const QString &value)
     {
         if (value.isEmpty())
             m_environment.remove(name);
@@ -51,9 +51,9 @@ public:
         m_process.setArguments(QStringList{QStringLiteral("serve"), QStringLiteral("--database"), m_database,
                                            QStringLiteral("--listen"),
                                            QStringLiteral("127.0.0.1:%1").arg(m_port)} +
-                               m_moreOptions);
+                               m_extraOptions);
         m_process.start();
-        while (!m_process.canReadLine() && m_process.waitForReadyRead(patience)) {
+        while (!m_process.canReadLine() && m_process.waitForReadyRead(timeoutMs)) {
         }
         const QByteArray line = m_process.readLine().trimmed();
         const QByteArray readyLine = "listening on ";
@@ -71,7 +71,7 @@ public:
     void kill()
     {
         m_process.kill();
-        m_process.waitForFinished(patience);
+        m_process.waitForFinished(timeoutMs);
     }
 
     /// Keeps connections and answers nothing until resume(), as a server that hangs.
@@ -94,8 +94,9 @@ public:
     /// it or it does not end.
     int waitForExit()
     {
-        const bool ended = m_process.state() == QProcess::NotRunning || m_process.waitForFinished(patience);
-        return ended && m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
+        const bool hasFinished =
+            m_process.state() == QProcess::NotRunning || m_process.waitForFinished(timeoutMs);
+        return hasFinished && m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
     }
 
     /// The exit status of another command on the same database, such as `check`; -1 when a signal ended it.
@@ -109,8 +110,9 @@ public:
                       command + QStringList{QStringLiteral("--database"), m_database});
         process.write(input);
         process.closeWriteChannel();
-        const bool ended = process.waitForFinished(patience) && process.exitStatus() == QProcess::NormalExit;
-        return ended ? process.exitCode() : -1;
+        const bool hasFinished =
+            process.waitForFinished(timeoutMs) && process.exitStatus() == QProcess::NormalExit;
+        return hasFinished ? process.exitCode() : -1;
     }
 
     bool addAccount(const QString &username, const QString &password) const
@@ -120,13 +122,13 @@ public:
     }
 
 private:
-    static constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
+    static constexpr int timeoutMs = 30'000; // milliseconds; only a failing test waits so long
 
     ChildProcess m_process;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
     QString m_database;
-    QStringList m_moreOptions;
-    quint16 m_port = ownPort();
+    QStringList m_extraOptions;
+    quint16 m_port = reserveLoopbackPort();
     QUrl m_url;
 };
 

@@ -6,48 +6,48 @@
 namespace daybook {
 
 /// Plays what happens to one entry, a word a step, and looks after each whether all invariants hold.
-class Steps
+class StoreScenario
 {
 public:
-    Steps(StoreWorld &world, const ClientEntryId &id) : m_world(world), m_id(id) {}
+    StoreScenario(StoreFixture &fixture, const ClientEntryId &id) : m_fixture(fixture), m_id(id) {}
 
     void play(const QString &steps)
     {
         for (const QString &step : steps.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
-            if (!byPerson(step) && !bySender(step))
+            if (!playUserStep(step) && !playSyncStep(step))
                 qFatal("unknown step %ls", qUtf16Printable(step));
-            QCOMPARE(m_world.audited(), QString());
+            QCOMPARE(m_fixture.integrityViolations(), QString());
         }
     }
 
 private:
     /// edit, delete, undelete, undo, redo, retry, discard, resend; mine, theirs and both end a conflict;
     /// undo! and redo! where nothing may come of it.
-    bool byPerson(const QString &step)
+    bool playUserStep(const QString &step)
     {
-        AccountStore &store = *m_world.store;
+        EntryStore &store = *m_fixture.store;
         const auto isStale = [](const Result<void> &done) {
             return !done && done.error().kind == ErrorKind::Stale;
         };
         if (step == QLatin1String("edit"))
-            must(m_world.edit(m_id, fieldsWith(++m_value)));
+            unwrap(m_fixture.edit(m_id, fieldsWith(++m_value)));
         else if (step == QLatin1String("delete"))
-            must(store.deleteEntries({m_id}));
+            unwrap(store.deleteEntries({m_id}));
         else if (step == QLatin1String("undelete"))
-            must(store.undoDeletion(m_id));
+            unwrap(store.undoDeletion(m_id));
         else if (step == QLatin1String("undo"))
-            must(store.undo());
+            unwrap(store.undo());
         else if (step == QLatin1String("redo"))
-            must(store.redo());
+            unwrap(store.redo());
         else if (step == QLatin1String("retry"))
-            must(store.retryChange(m_id));
+            unwrap(store.retryChange(m_id));
         else if (step == QLatin1String("discard"))
-            must(store.discardChange(m_id));
+            unwrap(store.discardChange(m_id));
         else if (step == QLatin1String("resend"))
-            must(store.sendAsNew(m_id));
+            unwrap(store.sendAsNew(m_id));
         else if (step == QLatin1String("mine") || step == QLatin1String("theirs") ||
                  step == QLatin1String("both"))
-            decide(step);
+            resolveConflict(step);
         else if (step == QLatin1String("undo!"))
             return isStale(store.undo());
         else if (step == QLatin1String("redo!"))
@@ -57,126 +57,128 @@ private:
         return true;
     }
 
-    void decide(const QString &step)
+    void resolveConflict(const QString &step)
     {
-        const EntryConflict conflict = *conflictOf(must(m_world.store->details(m_id)));
+        const EntryConflict conflict = *findConflict(unwrap(m_fixture.store->details(m_id)));
         const bool isMine = step == QLatin1String("mine");
-        must(m_world.store->decideConflict({m_id, conflict.version, isMine ? conflict.mine : conflict.theirs,
-                                            step == QLatin1String("both") ? conflict.mine : std::nullopt}));
+        unwrap(m_fixture.store->resolveConflict(
+            {m_id, conflict.serverVersion, isMine ? conflict.local : conflict.remote,
+             step == QLatin1String("both") ? conflict.local : std::nullopt}));
     }
 
     /// lease (due: once the wait is over), and how the attempt ends: ok, no-answer, later, busy (not
     /// reachable), refuse, absent (what was given up), conflict, merge (the other side wrote another note),
     /// vanished (the other side deleted it); quit gives the lease back.
-    bool bySender(const QString &step)
+    bool playSyncStep(const QString &step)
     {
-        SyncJournal &journal = *m_world.journal;
+        SyncStore &syncStore = *m_fixture.syncStore;
         if (step == QLatin1String("due"))
-            m_world.clock.advance(wait);
+            m_fixture.clock.advance(retryDelay);
         if (step == QLatin1String("due") || step == QLatin1String("lease"))
-            m_lease = m_world.lease();
+            m_lease = m_fixture.lease();
         else if (step == QLatin1String("ok"))
-            m_world.confirm(m_lease, executed());
+            m_fixture.acknowledge(m_lease, executeOnServer());
         else if (step == QLatin1String("no-answer"))
-            must(journal.recordRetry(m_lease, attemptEnd(AttemptResult::Unknown, clientcode::noReply), wait));
+            unwrap(syncStore.recordRetry(m_lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
+                                         retryDelay));
         else if (step == QLatin1String("blocked")) // A proxy responds instead of the server.
-            must(journal.recordRetry(
-                m_lease, attemptEnd(AttemptResult::Unexpected, clientcode::unexpectedReply), wait));
+            unwrap(syncStore.recordRetry(
+                m_lease, attemptOutcome(AttemptResult::Unexpected, clientcode::unexpectedReply), retryDelay));
         else if (step == QLatin1String("later"))
-            must(journal.recordRetry(m_lease, attemptEnd(AttemptResult::NotNow), wait));
+            unwrap(syncStore.recordRetry(m_lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
         else if (step == QLatin1String("busy"))
-            must(journal.recordUncharged(m_lease, attemptEnd(AttemptResult::NotReachable)));
+            unwrap(syncStore.recordImmediateRetry(m_lease, attemptOutcome(AttemptResult::NotReachable)));
         else if (step == QLatin1String("refuse"))
-            must(journal.recordRefused(
-                m_lease, attemptEnd(AttemptResult::Refused, QStringLiteral("VALIDATION_FAILED"))));
+            unwrap(syncStore.recordRejected(
+                m_lease, attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"))));
         else if (step == QLatin1String("absent"))
-            must(journal.recordRefused(m_lease, attemptEnd(AttemptResult::Absent)));
+            unwrap(syncStore.recordRejected(m_lease, attemptOutcome(AttemptResult::NotExecuted)));
         else if (step == QLatin1String("conflict"))
-            must(journal.recordConflict(
-                m_lease, attemptEnd(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
-                serverHas(m_version += 5, fieldsWith(7))));
+            unwrap(syncStore.recordConflict(
+                m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
+                makeServerState(m_version += 5, fieldsWith(7))));
         else if (step == QLatin1String("vanished"))
-            must(journal.recordConflict(m_lease,
-                                        attemptEnd(AttemptResult::Conflict, QStringLiteral("ENTRY_DELETED")),
-                                        serverHas(m_version += 5, fieldsWith(0), true)));
+            unwrap(syncStore.recordConflict(
+                m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("ENTRY_DELETED")),
+                makeServerState(m_version += 5, fieldsWith(0), true)));
         else if (step == QLatin1String("merge"))
-            must(journal.recordConflict(
-                m_lease, attemptEnd(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
-                serverHas(m_version += 5, annotated(m_lease.operation.base.value()))));
+            unwrap(syncStore.recordConflict(
+                m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
+                makeServerState(m_version += 5, withRemoteNote(m_lease.operation.base.value()))));
         else if (step == QLatin1String("quit"))
-            must(journal.releaseLeases());
+            unwrap(syncStore.releaseLeases());
         else
             return false;
         return true;
     }
 
-    static EntryFields annotated(EntryFields fields)
+    static EntryFields withRemoteNote(EntryFields fields)
     {
         fields.note = QStringLiteral("from elsewhere");
         return fields;
     }
 
-    ServerState executed()
+    ServerState executeOnServer()
     {
-        const bool deletes = m_lease.operation.type == OperationType::DeleteEntry;
-        const EntryFields fields = deletes ? fieldsWith(0) : must(payloadFields(m_lease.operation));
-        return serverHas(++m_version, fields, deletes);
+        const bool isDeletion = m_lease.operation.type == OperationType::DeleteEntry;
+        const EntryFields fields = isDeletion ? fieldsWith(0) : unwrap(payloadFields(m_lease.operation));
+        return makeServerState(++m_version, fields, isDeletion);
     }
 
-    static constexpr std::chrono::seconds wait{10};
+    static constexpr std::chrono::seconds retryDelay{10};
 
-    StoreWorld &m_world;
+    StoreFixture &m_fixture;
     ClientEntryId m_id;
     Lease m_lease;
     qint64 m_version = 0;
     qint64 m_value = 100;
 };
 
-inline void play(StoreWorld &world, const ClientEntryId &id, const QString &steps)
+inline void play(StoreFixture &fixture, const ClientEntryId &id, const QString &steps)
 {
-    Steps(world, id).play(steps);
+    StoreScenario(fixture, id).play(steps);
 }
 
 /// Value and badge; "gone" where there is no such entry.
-inline QString shown(const StoreWorld &world, const ClientEntryId &id)
+inline QString describeEntry(const StoreFixture &fixture, const ClientEntryId &id)
 {
-    static const QHash<SyncState, QString> badges = {
+    static const QHash<SyncState, QString> stateNames = {
         {SyncState::Synced, QStringLiteral("synced")},
-        {SyncState::Waiting, QStringLiteral("waiting")},
+        {SyncState::Pending, QStringLiteral("waiting")},
         {SyncState::Sending, QStringLiteral("sending")},
         {SyncState::AwaitingReply, QStringLiteral("unanswered")},
         {SyncState::RetryWaiting, QStringLiteral("later")},
         {SyncState::NeedsAttention, QStringLiteral("attention")},
         {SyncState::Conflict, QStringLiteral("conflict")},
     };
-    const auto entry = world.store->entry(id);
+    const auto entry = fixture.store->entry(id);
     if (!entry)
         return QStringLiteral("gone");
     const QString value = entry->deleted ? QStringLiteral("deleted") : entry->fields.value.toString();
-    return value + QLatin1Char(' ') + badges.value(entry->sync.state);
+    return value + QLatin1Char(' ') + stateNames.value(entry->sync.state);
 }
 
 /// For rows that say what becomes of an entry of 100: its operations, and what is shown().
-inline void addStepColumns()
+inline void addScenarioColumns()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<QString>("shown");
 }
 
-inline void row(const char *steps, const char *operations, const char *shown)
+inline void addScenarioRow(const char *steps, const char *operations, const char *shown)
 {
     QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations)
                          << QString::fromLatin1(shown);
 }
 
-inline void playRow(StoreWorld &world)
+inline void playScenarioRow(StoreFixture &fixture)
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = world.add(100);
-    play(world, id, steps);
-    QTEST(world.operations(id), "operations");
-    QTEST(shown(world, id), "shown");
+    const ClientEntryId id = fixture.add(100);
+    play(fixture, id, steps);
+    QTEST(fixture.operations(id), "operations");
+    QTEST(describeEntry(fixture, id), "shown");
 }
 
 } // namespace daybook

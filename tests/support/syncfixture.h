@@ -21,44 +21,50 @@ namespace daybook {
 
 /// One account with a real store, a sync worker in the test's own thread, and time and network in the test's
 /// hands.
-class SyncWorld
+class SyncFixture
 {
 public:
-    using Reply = std::function<TransportReply(const TransportRequest &)>;
+    using RequestHandler = std::function<TransportReply(const TransportRequest &)>;
 
     FakeClock clock;
     SeededRandom random{7};
     FakeServer server;
-    std::shared_ptr<MemoryTokenStore::Place> tokens = std::make_shared<MemoryTokenStore::Place>();
+    std::shared_ptr<MemoryTokenStore::Storage> tokens = std::make_shared<MemoryTokenStore::Storage>();
     /// What answers requests on entries, on the session, and for changes.
-    Reply answerEntries = [this](const TransportRequest &request) { return server.entries(request); };
-    Reply answerSession = [this](const TransportRequest &request) { return server.refresh(request); };
-    Reply answerChanges = [this](const TransportRequest &request) { return server.changes(request); };
+    RequestHandler entryHandler = [this](const TransportRequest &request) {
+        return server.handleCreate(request);
+    };
+    RequestHandler sessionHandler = [this](const TransportRequest &request) {
+        return server.handleRefresh(request);
+    };
+    RequestHandler changesHandler = [this](const TransportRequest &request) {
+        return server.handleChanges(request);
+    };
 
-    explicit SyncWorld(const QString &serverOrigin = QStringLiteral("https://sync.example"))
+    explicit SyncFixture(const QString &serverOrigin = QStringLiteral("https://sync.example"))
     {
         tokens->tokens = {QStringLiteral("token-1"), QStringLiteral("refresh-1")};
         const auto connection = Connection::open(path()).value();
         auto transaction = Transaction::begin(*connection).value();
-        Account ann;
-        ann.serverOrigin = serverOrigin;
-        ann.serverAccountId = QStringLiteral("acc");
-        ann.username = QStringLiteral("ann");
-        ann.signedIn = true;
-        m_account = AccountRepository(*connection).signIn(transaction, ann).value().id;
+        Account account;
+        account.serverOrigin = serverOrigin;
+        account.serverAccountId = QStringLiteral("acc");
+        account.username = QStringLiteral("ann");
+        account.signedIn = true;
+        m_account = AccountRepository(*connection).signIn(transaction, account).value().id;
         if (!transaction.commit())
             qFatal("the account cannot be made");
-        store = AccountStore::open(path(), m_account, clock, random).value();
+        store = EntryStore::open(path(), m_account, clock, random).value();
     }
 
     QString path() const { return m_folder.filePath(QStringLiteral("daybook.sqlite")); }
 
-    QList<ClientEntryId> add(int count)
+    QList<ClientEntryId> addEntries(int count)
     {
         QList<ClientEntryId> ids;
         for (int i = 0; i < count; ++i) {
             EntryFields fields;
-            fields.value = DecimalValue::fromThousandths(1000 * (i + 1)).value();
+            fields.value = Decimal::fromThousandths(1000 * (i + 1)).value();
             fields.recordedAt.instant = clock.now();
             ids.append(store->addEntry(fields).value());
         }
@@ -79,141 +85,143 @@ public:
     void start(std::unique_ptr<Transport> network, std::unique_ptr<Transport> sessionNetwork)
     {
         worker.reset();
-        auto workerWakeup = std::make_unique<FakeWakeup>();
-        auto sessionWakeup = std::make_unique<FakeWakeup>();
-        wakeup = workerWakeup.get();
-        m_sessionWakeup = sessionWakeup.get();
+        auto workerTimer = std::make_unique<FakeTimer>();
+        auto sessionTimer = std::make_unique<FakeTimer>();
+        timer = workerTimer.get();
+        m_sessionTimer = sessionTimer.get();
         auto pullNetwork = std::make_unique<FakeTransport>();
         pullTransport = pullNetwork.get();
-        const QString owner = QStringLiteral("owner-%1").arg(++m_starts);
-        worker = std::make_unique<SyncWorker>(SyncWorker::Parts{
-            SyncJournal::open(path(), m_account, owner, clock, random).value(), std::move(network),
+        const QString owner = QStringLiteral("owner-%1").arg(++m_startCount);
+        worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
+            SyncStore::open(path(), m_account, owner, clock, random).value(), std::move(network),
             std::move(sessionNetwork), std::move(pullNetwork), std::make_unique<MemoryTokenStore>(tokens),
-            std::move(workerWakeup), std::move(sessionWakeup), clock, random, hold});
-        QObject::connect(worker.get(), &SyncWorker::factsChanged, worker.get(),
-                         [this](const SyncFacts &now) { facts = now; });
+            std::move(workerTimer), std::move(sessionTimer), clock, random, longPollTimeout});
+        QObject::connect(worker.get(), &SyncWorker::statusChanged, worker.get(),
+                         [this](const ServiceStatus &newStatus) { status = newStatus; });
         QObject::connect(worker.get(), &SyncWorker::idle, worker.get(), [this] { ++idleCount; });
         worker->start();
-        askSession();
+        processSessionTimer();
     }
 
     /// Lets the session do what it does without time passing.
-    void askSession()
+    void processSessionTimer()
     {
-        while (m_sessionWakeup->pending() == Milliseconds(0))
-            m_sessionWakeup->fire();
+        while (m_sessionTimer->remainingTime() == Milliseconds(0))
+            m_sessionTimer->fire();
     }
 
     /// Answers all requests until none is left but one that waits for changes; no time passes.
     void serve()
     {
         do {
-            askSession();
-            answerOpen(*transport, answerEntries);
-            answerOpen(*sessionTransport, answerSession);
-            answerReading();
-        } while (transport->openCount() + sessionTransport->openCount() > 0 || isReading() ||
-                 m_sessionWakeup->pending() == Milliseconds(0));
-        checkWakeup();
+            processSessionTimer();
+            respondToAll(*transport, entryHandler);
+            respondToAll(*sessionTransport, sessionHandler);
+            respondToPull();
+        } while (transport->inFlightCount() + sessionTransport->inFlightCount() > 0 || hasImmediatePull() ||
+                 m_sessionTimer->remainingTime() == Milliseconds(0));
+        verifyTimerIsScheduled();
     }
 
     /// Answers a question for changes, unless the answer is held back.
-    bool answerReading()
+    bool respondToPull()
     {
-        const bool isToAnswer = isReading();
-        if (isToAnswer)
-            pullTransport->answerLast(answerChanges(pullTransport->last()));
-        return isToAnswer;
+        const bool shouldRespond = hasImmediatePull();
+        if (shouldRespond)
+            pullTransport->respondToLast(changesHandler(pullTransport->lastRequest()));
+        return shouldRespond;
     }
     /// A question for changes is under way that the server is to answer at once.
-    bool isReading() const { return pullTransport->openCount() > 0 && !isHeld(pullTransport->last()); }
-    static bool isHeld(const TransportRequest &request)
+    bool hasImmediatePull() const
+    {
+        return pullTransport->inFlightCount() > 0 && !isLongPoll(pullTransport->lastRequest());
+    }
+    static bool isLongPoll(const TransportRequest &request)
     {
         return !QUrlQuery(request.url).queryItemValue(QStringLiteral("wait")).startsWith(QLatin1Char('0'));
     }
 
     /// Lets time pass, served and woken as scheduled.
-    void run(Milliseconds length)
+    void runFor(Milliseconds duration)
     {
-        const Instant end = clock.now() + length;
-        for (serve(); wakeup->pending() && clock.now() + *wakeup->pending() <= end; serve()) {
-            clock.advance(*wakeup->pending());
-            wakeup->fire();
+        const Instant end = clock.now() + duration;
+        for (serve(); timer->remainingTime() && clock.now() + *timer->remainingTime() <= end; serve()) {
+            clock.advance(*timer->remainingTime());
+            timer->fire();
         }
-        const Milliseconds rest = std::max(end - clock.now(), Milliseconds(0));
-        clock.advance(rest);
-        wakeup->letPass(rest);
+        const Milliseconds remaining = std::max(end - clock.now(), Milliseconds(0));
+        clock.advance(remaining);
+        timer->advance(remaining);
     }
 
     /// A queue that could be sent owns a wake-up, a minute away at most.
-    void checkWakeup() const
+    void verifyTimerIsScheduled() const
     {
-        const auto pending = wakeup->pending();
-        if (pending && *pending <= std::chrono::minutes(1))
+        const auto remaining = timer->remainingTime();
+        if (remaining && *remaining <= std::chrono::minutes(1))
             return;
-        const bool waitsForPerson = facts.connection == SyncFacts::Connection::SignInNeeded ||
-                                    facts.connection == SyncFacts::Connection::Paused ||
-                                    facts.connection == SyncFacts::Connection::WorkingOffline;
-        const QString sendable =
-            QStringLiteral("SELECT count(*) FROM offline_operations WHERE account_id = ? "
-                           "AND state <= 2 AND is_head = 1");
-        const auto waiting = selectFirst(*Connection::open(path()).value(), sendable, readNumber, m_account);
-        QVERIFY2(waitsForPerson || waiting.value() == 0, "nothing wakes a queue that is not empty");
+        const bool needsUserAction = status.connection == ServiceStatus::Connection::SignInNeeded ||
+                                     status.connection == ServiceStatus::Connection::Paused ||
+                                     status.connection == ServiceStatus::Connection::WorkingOffline;
+        const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations WHERE account_id = ? "
+                                           "AND state <= 2 AND is_head = 1");
+        const auto readyCount = selectFirst(*Connection::open(path()).value(), sql, readNumber, m_account);
+        QVERIFY2(needsUserAction || readyCount.value() == 0, "nothing wakes a queue that is not empty");
     }
 
-    SyncState badge(const ClientEntryId &id) const { return store->entry(id).value().sync.state; }
+    SyncState syncState(const ClientEntryId &id) const { return store->entry(id).value().sync.state; }
     QueueSummary summary() const { return store->queueSummary().value(); }
     Operation operation(const ClientEntryId &id) const { return store->operations(id).value().last(); }
     QList<Attempt> attempts(const ClientEntryId &id) const
     {
         return store->attempts(operation(id).id).value();
     }
-    int highestOpenCount() const { return m_highestOpenCount; }
-    QByteArray key(size_t request) const
+    int maxInFlightCount() const { return m_maxInFlightCount; }
+    QByteArray idempotencyKey(size_t index) const
     {
-        return headerOf(transport->request(request), header::idempotencyKey);
+        return headerValue(transport->request(index), header::idempotencyKey);
     }
     /// How many requests bore the operation id of this entry's operation.
     int sentCount(const ClientEntryId &id) const
     {
-        int sent = 0;
-        for (size_t i = 0; i < transport->count(); ++i)
-            sent += key(i) == operation(id).id.toString().toLatin1() ? 1 : 0;
-        return sent;
+        int total = 0;
+        for (size_t i = 0; i < transport->requestCount(); ++i)
+            total += idempotencyKey(i) == operation(id).id.toString().toLatin1() ? 1 : 0;
+        return total;
     }
-    bool isSound() const
+    bool passesIntegrityCheck() const
     {
-        const AuditReport report = audit(*Connection::open(path()).value()).value();
-        for (const Finding &finding : report.findings)
-            qWarning() << finding.invariant << finding.detail;
-        return report.clean();
+        const IntegrityReport report = checkIntegrity(*Connection::open(path()).value()).value();
+        for (const Violation &violation : report.violations)
+            qWarning() << violation.invariant << violation.detail;
+        return report.isClean();
     }
 
-    std::unique_ptr<AccountStore> store;
+    std::unique_ptr<EntryStore> store;
     std::unique_ptr<SyncWorker> worker;
     FakeTransport *transport = nullptr;
     FakeTransport *sessionTransport = nullptr;
     FakeTransport *pullTransport = nullptr;
-    std::chrono::seconds hold{30}; ///< of the next start()
-    FakeWakeup *wakeup = nullptr;
-    SyncFacts facts;
+    std::chrono::seconds longPollTimeout{30}; ///< of the next start()
+    FakeTimer *timer = nullptr;
+    ServiceStatus status;
     int idleCount = 0;
 
 private:
-    void answerOpen(FakeTransport &network, const Reply &reply)
+    void respondToAll(FakeTransport &network, const RequestHandler &handler)
     {
-        m_highestOpenCount = std::max(m_highestOpenCount, static_cast<int>(transport->openCount()));
-        for (size_t i = 0; i < network.count(); ++i) {
-            if (network.isOpen(i))
-                network.answer(i, reply(network.request(i)));
+        m_maxInFlightCount = std::max(m_maxInFlightCount, static_cast<int>(transport->inFlightCount()));
+        for (size_t i = 0; i < network.requestCount(); ++i) {
+            if (network.isInFlight(i))
+                network.respond(i, handler(network.request(i)));
         }
     }
 
     QTemporaryDir m_folder;
     AccountId m_account;
-    FakeWakeup *m_sessionWakeup = nullptr;
-    int m_starts = 0;
-    int m_highestOpenCount = 0;
+    FakeTimer *m_sessionTimer = nullptr;
+    int m_startCount = 0;
+    int m_maxInFlightCount = 0;
 };
 
 } // namespace daybook

@@ -10,50 +10,50 @@
 namespace daybook {
 
 /// In an order of their own, since an entry may come back under another id.
-using Values = std::vector<qint64>;
+using SortedValues = std::vector<qint64>;
 
 /// A server that executes each operation once, and says so again when asked again.
-class PlainServer
+class InMemoryServer
 {
 public:
-    struct Reply
+    struct Response
     {
         bool accepted = false; ///< else it did not fit what is there
         ServerState entry;     ///< what is there now; in version 0 where it was never heard of
     };
 
-    Reply execute(const Operation &operation)
+    Response execute(const Operation &operation)
     {
-        const auto told = m_replies.find(operation.id);
-        if (told != m_replies.end())
-            return told->second;
+        const auto cached = m_responses.find(operation.id);
+        if (cached != m_responses.end())
+            return cached->second;
         ServerState &entry = m_entries[operation.entryId];
-        if (!fits(operation, entry))
-            return m_replies[operation.id] = {false, entry};
-        const bool deletes = operation.type == OperationType::DeleteEntry;
-        if (deletes && entry.version == 0)
-            entry = serverHas(0, fieldsWith(0), true);
+        if (!meetsPrecondition(operation, entry))
+            return m_responses[operation.id] = {false, entry};
+        const bool isDeletion = operation.type == OperationType::DeleteEntry;
+        if (isDeletion && entry.version == 0)
+            entry = makeServerState(0, fieldsWith(0), true);
         else
-            entry = serverHas(entry.version + 1, deletes ? entry.fields : must(payloadFields(operation)),
-                              deletes);
-        return m_replies[operation.id] = {true, entry};
+            entry = makeServerState(entry.version + 1,
+                                    isDeletion ? entry.fields : unwrap(payloadFields(operation)), isDeletion);
+        return m_responses[operation.id] = {true, entry};
     }
 
-    bool executed(const Operation &operation) const
+    bool hasExecuted(const Operation &operation) const
     {
-        const auto told = m_replies.find(operation.id);
-        return told != m_replies.end() && told->second.accepted;
+        const auto cached = m_responses.find(operation.id);
+        return cached != m_responses.end() && cached->second.accepted;
     }
 
     /// What an attempt does there, whoever hears of it: of what was given up only the receipt is asked for.
     void receive(const Operation &operation)
     {
-        if (!operation.discardWanted)
+        if (!operation.cancelRequested)
             execute(operation);
     }
 
     /// Another device writes a note, where the entry is there.
-    void annotate(const ClientEntryId &id)
+    void editRemotely(const ClientEntryId &id)
     {
         ServerState &entry = m_entries[id];
         if (entry.version == 0 || entry.deleted)
@@ -62,9 +62,9 @@ public:
         ++entry.version;
     }
 
-    Values live() const
+    SortedValues liveValues() const
     {
-        Values values;
+        SortedValues values;
         for (const auto &[id, entry] : m_entries)
             if (entry.version > 0 && !entry.deleted)
                 values.push_back(entry.fields.value.thousandths());
@@ -74,7 +74,7 @@ public:
 
 private:
     /// An edit that knows the tombstone brings the entry back.
-    static bool fits(const Operation &operation, const ServerState &entry)
+    static bool meetsPrecondition(const Operation &operation, const ServerState &entry)
     {
         const bool isCurrent = entry.version > 0 && entry.version == operation.baseVersion;
         switch (operation.type) {
@@ -86,22 +86,22 @@ private:
     }
 
     std::map<ClientEntryId, ServerState> m_entries;
-    std::map<OperationId, Reply> m_replies;
+    std::map<OperationId, Response> m_responses;
 };
 
 /// An attempt whose answer comes and is written down.
-inline void answer(PlainServer &server, SyncJournal &journal, const Lease &lease)
+inline void completeAttempt(InMemoryServer &server, SyncStore &syncStore, const Lease &lease)
 {
     server.receive(lease.operation);
-    if (server.executed(lease.operation))
-        must(journal.recordConfirmed(
-            {{lease, attemptEnd(AttemptResult::Confirmed), server.execute(lease.operation).entry}}));
-    else if (lease.operation.discardWanted)
-        must(journal.recordRefused(lease, attemptEnd(AttemptResult::Absent)));
+    if (server.hasExecuted(lease.operation))
+        unwrap(syncStore.recordAcknowledged(
+            {{lease, attemptOutcome(AttemptResult::Acknowledged), server.execute(lease.operation).entry}}));
+    else if (lease.operation.cancelRequested)
+        unwrap(syncStore.recordRejected(lease, attemptOutcome(AttemptResult::NotExecuted)));
     else if (const ServerState entry = server.execute(lease.operation).entry; entry.version > 0)
-        must(journal.recordConflict(lease, attemptEnd(AttemptResult::Conflict), entry));
+        unwrap(syncStore.recordConflict(lease, attemptOutcome(AttemptResult::Conflict), entry));
     else
-        must(journal.recordConflict(lease, attemptEnd(AttemptResult::Conflict), std::nullopt));
+        unwrap(syncStore.recordConflict(lease, attemptOutcome(AttemptResult::Conflict), std::nullopt));
 }
 
 } // namespace daybook

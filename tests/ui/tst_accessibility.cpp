@@ -22,11 +22,11 @@
 
 namespace daybook::tst_accessibility {
 
-using Open = std::function<void(WindowFixture &)>;
+using OpenWindow = std::function<void(WindowFixture &)>;
 
 namespace {
 
-QString nameOf(const QObject *object)
+QString describeObject(const QObject *object)
 {
     return QString::fromLatin1(object->metaObject()->className()) + QLatin1Char(' ') + object->objectName();
 }
@@ -34,45 +34,46 @@ QString nameOf(const QObject *object)
 template<typename Widget>
 QList<Widget *> visibleIn(const QWidget &window)
 {
-    QList<Widget *> found;
-    for (Widget *each : window.findChildren<Widget *>()) {
-        if (each->isVisible() && each->window() == &window)
-            found << each;
+    QList<Widget *> widgets;
+    for (Widget *widget : window.findChildren<Widget *>()) {
+        if (widget->isVisible() && widget->window() == &window)
+            widgets << widget;
     }
-    return found;
+    return widgets;
 }
 
 /// What a screen reader could not tell anything about, all the way down but for the cells of lists.
-void findNameless(QAccessibleInterface *face, QStringList &found)
+void checkAccessibleNames(QAccessibleInterface *accessible, QStringList &problems)
 {
-    const QAccessible::State state = face->state();
+    const QAccessible::State state = accessible->state();
     if (state.invisible)
         return;
-    const bool isClear = !face->text(QAccessible::Name).isEmpty() && face->role() != QAccessible::NoRole &&
-                         face->role() != QAccessible::Client;
-    const QObject *object = face->object();
+    const bool isDescribed = !accessible->text(QAccessible::Name).isEmpty() &&
+                             accessible->role() != QAccessible::NoRole &&
+                             accessible->role() != QAccessible::Client;
+    const QObject *object = accessible->object();
     const auto *widget = qobject_cast<const QWidget *>(object);
-    if (state.focusable && !isClear && widget && !widget->focusProxy() &&
+    if (state.focusable && !isDescribed && widget && !widget->focusProxy() &&
         !object->objectName().startsWith(QLatin1StringView("qt_")))
-        found << QStringLiteral("has no name: ") + nameOf(object);
-    if (!face->tableInterface())
-        for (int i = 0; i < face->childCount(); ++i)
-            findNameless(face->child(i), found);
+        problems << QStringLiteral("has no name: ") + describeObject(object);
+    if (!accessible->tableInterface())
+        for (int i = 0; i < accessible->childCount(); ++i)
+            checkAccessibleNames(accessible->child(i), problems);
 }
 
 /// Of buttons of which one is chosen, Tab leads to one and the arrows to the others.
-bool isReachedWith(const QWidget *widget, const QWidget *reached)
+bool isInSameTabStop(const QWidget *widget, const QWidget *reached)
 {
-    const auto *one = qobject_cast<const QAbstractButton *>(widget);
-    const auto *other = qobject_cast<const QAbstractButton *>(reached);
+    const auto *first = qobject_cast<const QAbstractButton *>(widget);
+    const auto *second = qobject_cast<const QAbstractButton *>(reached);
     const auto isExclusive = [](const QAbstractButton *button) {
         return button->autoExclusive() || (button->group() && button->group()->exclusive());
     };
-    return widget == reached || (one && other && isExclusive(one) && isExclusive(other) &&
-                                 one->group() == other->group() && one->parent() == other->parent());
+    return widget == reached || (first && second && isExclusive(first) && isExclusive(second) &&
+                                 first->group() == second->group() && first->parent() == second->parent());
 }
 
-void findUnreachable(const QWidget &window, QStringList &found)
+void checkTabOrder(const QWidget &window, QStringList &problems)
 {
     const QList<QWidget *> widgets = visibleIn<QWidget>(window);
     QSet<const QWidget *> reached;
@@ -84,28 +85,29 @@ void findUnreachable(const QWidget &window, QStringList &found)
         const bool isControl = widget->focusPolicy() & Qt::TabFocus && widget->isEnabled() &&
                                !widget->focusProxy() &&
                                !widget->objectName().startsWith(QLatin1StringView("qt_"));
-        if (isControl && std::none_of(reached.begin(), reached.end(),
-                                      [widget](const QWidget *each) { return isReachedWith(widget, each); }))
-            found << QStringLiteral("Tab misses ") + nameOf(widget) +
-                         QAccessible::queryAccessibleInterface(const_cast<QWidget *>(widget))
-                             ->text(QAccessible::Name);
+        if (isControl && std::none_of(reached.begin(), reached.end(), [widget](const QWidget *other) {
+                return isInSameTabStop(widget, other);
+            }))
+            problems << QStringLiteral("Tab misses ") + describeObject(widget) +
+                            QAccessible::queryAccessibleInterface(const_cast<QWidget *>(widget))
+                                ->text(QAccessible::Name);
     }
 }
 
-void findAmbiguous(const QStringList &texts, QStringList &found)
+void checkUniqueMnemonics(const QStringList &texts, QStringList &problems)
 {
-    QHash<QString, QString> users;
+    QHash<QString, QString> textByKey;
     for (const QString &text : texts) {
         const QString key = QKeySequence::mnemonic(text).toString();
         if (key.isEmpty())
             continue;
-        if (users.contains(key))
-            found << QStringLiteral("%1 is for both %2 and %3").arg(key, users.value(key), text);
-        users.insert(key, text);
+        if (textByKey.contains(key))
+            problems << QStringLiteral("%1 is for both %2 and %3").arg(key, textByKey.value(key), text);
+        textByKey.insert(key, text);
     }
 }
 
-void findAmbiguousKeys(const QWidget &window, QStringList &found)
+void checkMnemonics(const QWidget &window, QStringList &problems)
 {
     QStringList texts;
     for (const QAbstractButton *button : visibleIn<QAbstractButton>(window))
@@ -115,7 +117,7 @@ void findAmbiguousKeys(const QWidget &window, QStringList &found)
             continue;
         texts << label->text();
         if (label->buddy()->focusPolicy() != Qt::NoFocus && QKeySequence::mnemonic(label->text()).isEmpty())
-            found << QStringLiteral("no key leads to %1").arg(label->text());
+            problems << QStringLiteral("no key leads to %1").arg(label->text());
     }
     for (const QMenuBar *bar : visibleIn<QMenuBar>(window)) {
         for (const QAction *menu : bar->actions())
@@ -124,18 +126,18 @@ void findAmbiguousKeys(const QWidget &window, QStringList &found)
             QStringList inMenu;
             for (const QAction *action : menu->actions())
                 inMenu << (action->isVisible() ? action->text() : QString());
-            findAmbiguous(inMenu, found);
+            checkUniqueMnemonics(inMenu, problems);
         }
     }
-    findAmbiguous(texts, found);
+    checkUniqueMnemonics(texts, problems);
 }
 
 /// On the smallest screen; an ElidedLabel says by itself that there is more.
-void findCutOff(QWidget &window, QStringList &found)
+void checkSmallScreen(QWidget &window, QStringList &problems)
 {
-    const QSize least = window.minimumSizeHint();
-    if (least.width() > 640 || least.height() > 480)
-        found << QStringLiteral("needs %1x%2").arg(least.width()).arg(least.height());
+    const QSize minimum = window.minimumSizeHint();
+    if (minimum.width() > 640 || minimum.height() > 480)
+        problems << QStringLiteral("needs %1x%2").arg(minimum.width()).arg(minimum.height());
     window.resize(window.size().boundedTo({640, 480}));
     QCoreApplication::processEvents();
     for (const QLabel *label : visibleIn<QLabel>(window)) {
@@ -143,27 +145,27 @@ void findCutOff(QWidget &window, QStringList &found)
                                             : label->sizeHint().width() <= label->width();
         const bool isScrolledAway = !label->size().isEmpty() && label->visibleRegion().isEmpty();
         if (!fits && !isScrolledAway && !qobject_cast<const ElidedLabel *>(label))
-            found << QStringLiteral("cut off: ") + label->text();
+            problems << QStringLiteral("cut off: ") + label->text();
     }
 }
 
 } // namespace
 
 /// Every window in every language, as it is to those who hear it, who use no mouse, or whose screen is small.
-class TestEveryWindow : public QObject
+class TestAccessibility : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
     void cleanup() { applyLanguage(Language::English); }
 
-    void isForEverybody_data()
+    void meetsAccessibilityRules_data()
     {
-        QTest::addColumn<Open>("open");
+        QTest::addColumn<OpenWindow>("open");
         QTest::addColumn<Language>("language");
         QTest::addColumn<QByteArray>("className");
-        const auto add = [](const char *name, const QMetaObject &type, const Open &open) {
+        const auto add = [](const char *name, const QMetaObject &type, const OpenWindow &open) {
             const QByteArray className = type.className();
             QTest::addRow("%s", name) << open << Language::English << className;
             QTest::addRow("%s in Korean", name) << open << Language::Korean << className;
@@ -174,61 +176,66 @@ private Q_SLOTS:
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
             report.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
-            report.doubtfulNumber = QStringLiteral("1.234");
-            report.badRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
-            f.window.files().importFrom(QStringLiteral("bank.csv"));
-            f.window.files().setImportReport(report);
+            report.ambiguousNumber = QStringLiteral("1.234");
+            report.invalidRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
+            f.window.importExport().importFile(QStringLiteral("bank.csv"));
+            f.window.importExport().setImportReport(report);
         });
-        add("editor", EntryEditor::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntries::entry(1), {}, f.clock); });
+        add("editor", EntryEditDialog::staticMetaObject,
+            [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntrySource::entry(1), {}, f.clock); });
         add("conflict", ConflictDialog::staticMetaObject, [](WindowFixture &f) {
-            EntryFields mine = SyntheticEntries::entry(1).fields;
-            mine.note = QStringLiteral("mine");
-            dialogs(f).openConflict({SyntheticEntries::idOf(1), SyntheticEntries::entry(2).fields, mine,
-                                     SyntheticEntries::entry(1).fields, 4});
+            EntryFields local = SyntheticEntrySource::entry(1).fields;
+            local.note = QStringLiteral("mine");
+            dialogs(f).openConflict({SyntheticEntrySource::idAt(1), SyntheticEntrySource::entry(2).fields,
+                                     local, SyntheticEntrySource::entry(1).fields, 4});
         });
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
         add("sign in to an account that is no more", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
-            dialogs(f).signIn()->setKeptWork({{WindowFixture::signedIn().account, 3, true,
-                                               QStringLiteral("daybook-cli export entries.csv --account-id "
-                                                              "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
-            childNamed<QPushButton>(*dialogs(f).signIn(), "keptWorkButton")->click();
+            dialogs(f).signInDialog()->setUnsyncedAccounts(
+                {{WindowFixture::signedInState().account, 3, true,
+                  QStringLiteral("daybook-cli export entries.csv --account-id "
+                                 "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
+            childNamed<QPushButton>(*dialogs(f).signInDialog(), "keptWorkButton")->click();
         });
         add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
-            childNamed<QCheckBox>(*dialogs(f).signIn(), "signUpCheckBox")->setChecked(true);
+            childNamed<QCheckBox>(*dialogs(f).signInDialog(), "signUpCheckBox")->setChecked(true);
         });
         add("sign out", SignOutDialog::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).openSignOut(f.everythingAtOnce()); });
+            [](WindowFixture &f) { dialogs(f).openSignOut(f.crowdedState()); });
         add("entries without an account", QMessageBox::staticMetaObject, [](WindowFixture &f) {
-            dialogs(f).askAboutLocalEntries(WindowFixture::signedIn().account, 3, false);
+            dialogs(f).askAboutLocalEntries(WindowFixture::signedInState().account, 3, false);
         });
-        add("about", QMessageBox::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).tell(QStringLiteral("Daybook"), QStringLiteral("Text")); });
+        add("about", QMessageBox::staticMetaObject, [](WindowFixture &f) {
+            dialogs(f).showInformation(QStringLiteral("Daybook"), QStringLiteral("Text"));
+        });
         add("certificate", QMessageBox::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
-        add("damaged data file", StoreProblem::staticMetaObject, [](WindowFixture &f) {
-            (new StoreProblem({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))->open();
+        add("damaged data file", DatabaseErrorDialog::staticMetaObject, [](WindowFixture &f) {
+            (new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))
+                ->open();
         });
-        add("network lab", NetworkLab::staticMetaObject, [](WindowFixture &f) {
-            f.window.networkLab().addHit(f.clock.now(), QStringLiteral("POST"), {}, QStringLiteral("html"));
+        add("network lab", NetworkLabDialog::staticMetaObject, [](WindowFixture &f) {
+            f.window.networkLab().addLogEntry(f.clock.now(), QStringLiteral("POST"), {},
+                                              QStringLiteral("html"));
             f.window.networkLab().show();
         });
         add("diagnostics", DiagnosticsDialog::staticMetaObject, [](WindowFixture &f) {
             f.window.diagnostics().show();
-            f.window.diagnostics().setFigures({{QStringLiteral("Group"), QStringLiteral("Words"), {}, {}}});
-            f.window.diagnostics().setVerified({false, QStringLiteral("Found"), {QStringLiteral("Rule 1")}});
+            f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Words"), {}, {}}});
+            f.window.diagnostics().setVerificationResult(
+                {false, QStringLiteral("Found"), {QStringLiteral("Rule 1")}});
         });
     }
 
-    void isForEverybody()
+    void meetsAccessibilityRules()
     {
-        QFETCH(Open, open);
+        QFETCH(OpenWindow, open);
         QFETCH(Language, language);
         applyLanguage(language);
-        WindowFixture fixture(std::make_unique<SyntheticEntries>(30));
-        fixture.window.setFacts(fixture.everythingAtOnce());
+        WindowFixture fixture(std::make_unique<SyntheticEntrySource>(30));
+        fixture.window.setViewState(fixture.crowdedState());
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
         fixture.select(0);
         fixture.window.requestFailed({ErrorKind::StoreBusy, {}});
@@ -239,38 +246,38 @@ private Q_SLOTS:
         window.activateWindow();
         WAIT_COMPARE(QApplication::activeWindow(), &window);
 
-        QStringList found;
-        findNameless(QAccessible::queryAccessibleInterface(&window), found);
-        findUnreachable(window, found);
-        findAmbiguousKeys(window, found);
-        findCutOff(window, found);
-        QVERIFY2(found.isEmpty(), qPrintable(found.join(QLatin1Char('\n'))));
+        QStringList problems;
+        checkAccessibleNames(QAccessible::queryAccessibleInterface(&window), problems);
+        checkTabOrder(window, problems);
+        checkMnemonics(window, problems);
+        checkSmallScreen(window, problems);
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(QLatin1Char('\n'))));
     }
 
 private:
-    static WindowDialogs &dialogs(const WindowFixture &fixture)
+    static DialogController &dialogs(const WindowFixture &fixture)
     {
-        return *fixture.window.findChild<WindowDialogs *>();
+        return *fixture.window.findChild<DialogController *>();
     }
 
     static void openSignIn(const WindowFixture &fixture)
     {
-        Account account = WindowFixture::signedIn().account;
+        Account account = WindowFixture::signedInState().account;
         account.serverOrigin = QStringLiteral("http://sync.example"); // which is warned of
         dialogs(fixture).openSignIn(account, true);
-        dialogs(fixture).signIn()->setKeptWork({{account, 3}});
-        dialogs(fixture).signIn()->showError(QStringLiteral("Wrong"));
+        dialogs(fixture).signInDialog()->setUnsyncedAccounts({{account, 3}});
+        dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));
     }
 
     static QList<QDialog *> visibleDialogs(const QWidget &window)
     {
-        QList<QDialog *> found = window.findChildren<QDialog *>();
-        found.removeIf([](const QDialog *dialog) { return !dialog->isVisible(); });
-        return found;
+        QList<QDialog *> visible = window.findChildren<QDialog *>();
+        visible.removeIf([](const QDialog *dialog) { return !dialog->isVisible(); });
+        return visible;
     }
 };
 
-DAYBOOK_TEST(TestEveryWindow)
+DAYBOOK_TEST(TestAccessibility)
 
 } // namespace daybook::tst_accessibility
 

@@ -24,37 +24,37 @@ class TestMarkupEscaping : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_facts.account.serverOrigin = u"https://example.org"_s;
-        m_facts.account.signedIn = true;
-        m_facts.account.username = m_facts.account.displayName = m_facts.problem = m_markup;
-        m_facts.connection = WindowFacts::Connection::ServerNotResponding;
-        m_facts.queue.pending = 1;
+        m_state.account.serverOrigin = u"https://example.org"_s;
+        m_state.account.signedIn = true;
+        m_state.account.username = m_state.account.displayName = m_state.lastErrorCode = m_markup;
+        m_state.connection = ViewState::Connection::ServerNotResponding;
+        m_state.queue.pending = 1;
     }
 
     void statusBarShowsServerTextLiterally()
     {
-        FactsBar bar(m_clock);
-        bar.setFacts(m_facts);
+        SyncStatusBar bar(m_clock);
+        bar.setViewState(m_state);
         verifyLiteral(bar);
     }
 
-    void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_facts)); }
+    void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_state)); }
 
     void signInDialogShowsUsernameLiterally()
     {
         SignInDialog dialog(Account(), false);
-        KeptWork work;
-        work.account = m_facts.account;
-        work.entries = 1;
-        dialog.setKeptWork({work});
+        UnsyncedAccountSummary work;
+        work.account = m_state.account;
+        work.unsyncedCount = 1;
+        dialog.setUnsyncedAccounts({work});
         verifyLiteral(dialog);
     }
 
     void messageBoxShowsUsernameLiterally()
     {
         QWidget window;
-        auto *dialogs = new WindowDialogs(&window);
-        dialogs->askAboutLocalEntries(m_facts.account, 1, true);
+        auto *dialogs = new DialogController(&window);
+        dialogs->askAboutLocalEntries(m_state.account, 1, true);
         verifyLiteral(window);
     }
 
@@ -62,9 +62,9 @@ private Q_SLOTS:
     {
         ImportDialog dialog(u"entries.json"_s, {});
         ImportReport report;
-        report.isTable = false;
+        report.isCsv = false;
         report.added = 1;
-        report.first.emplaceBack().note = m_markup;
+        report.preview.emplaceBack().note = m_markup;
         dialog.setReport(report);
         verifyLiteral(dialog);
     }
@@ -75,9 +75,9 @@ private Q_SLOTS:
         details.operation.lastErrorDetail = m_markup;
         AttemptModel attempts;
         attempts.setOperations({details});
-        AttemptWords words(m_clock, nullptr);
-        words.setSourceModel(&attempts);
-        QVERIFY(renderedToolTip(words.index(0, 0)).contains(m_markup));
+        AttemptProxyModel proxy(m_clock, nullptr);
+        proxy.setSourceModel(&attempts);
+        QVERIFY(renderedToolTip(proxy.index(0, 0)).contains(m_markup));
     }
 
 private:
@@ -114,7 +114,7 @@ private:
 
     const QString m_markup = u"<b>MARKER</b>"_s;
     FakeClock m_clock;
-    WindowFacts m_facts;
+    ViewState m_state;
 };
 
 DAYBOOK_TEST(TestMarkupEscaping)

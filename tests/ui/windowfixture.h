@@ -22,7 +22,7 @@ class WindowFixture
 {
 public:
     /// To be called before any test: times and numbers look the same everywhere.
-    static void prepare()
+    static void initEnvironment()
     {
         qputenv("TZ", "UTC");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
@@ -38,11 +38,11 @@ public:
     {
         QObject::connect(&window, &MainWindow::detailsRequested, &window,
                          [this](const std::optional<ClientEntryId> &id) {
-                             explained = id;
-                             explain();
+                             detailsEntryId = id;
+                             sendDetails();
                          });
         window.setEntryModel(&model);
-        window.setFacts(signedIn());
+        window.setViewState(signedInState());
         window.resize(size);
         window.show();
         activate();
@@ -57,31 +57,31 @@ public:
         QVERIFY(QTest::qWaitForWindowActive(&window));
     }
 
-    static WindowFacts signedIn()
+    static ViewState signedInState()
     {
-        WindowFacts facts;
-        facts.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
-        facts.account.username = QStringLiteral("demo");
-        facts.account.signedIn = true;
-        facts.connection = WindowFacts::Connection::Online;
-        return facts;
+        ViewState viewState;
+        viewState.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
+        viewState.account.username = QStringLiteral("demo");
+        viewState.account.signedIn = true;
+        viewState.connection = ViewState::Connection::Online;
+        return viewState;
     }
 
     /// All the window has to find room for.
-    WindowFacts everythingAtOnce() const
+    ViewState crowdedState() const
     {
         using namespace std::chrono_literals;
-        WindowFacts facts = signedIn();
-        facts.busy = true;
-        facts.faults = {QStringLiteral("lose-reply"), QStringLiteral("latency=1000")};
-        facts.queue.pending = facts.queue.conflict = 99;
-        facts.queue.oldestWaitingAt = clock.now() - 5min;
-        facts.entries = {9999, 999, 99};
-        facts.causes = {{QStringLiteral("VALIDATION_FAILED"), 99}, {QStringLiteral("FORBIDDEN"), 900}};
-        facts.nextAttemptAt = clock.now() + 30s;
-        facts.lastSyncedAt = clock.now();
-        facts.undo = {IntentKind::Delete, IntentKind::Delete};
-        return facts;
+        ViewState viewState = signedInState();
+        viewState.isBusy = true;
+        viewState.faults = {QStringLiteral("lose-reply"), QStringLiteral("latency=1000")};
+        viewState.queue.pending = viewState.queue.conflict = 99;
+        viewState.queue.oldestQueuedAt = clock.now() - 5min;
+        viewState.entryCounts = {9999, 999, 99};
+        viewState.causes = {{QStringLiteral("VALIDATION_FAILED"), 99}, {QStringLiteral("FORBIDDEN"), 900}};
+        viewState.nextAttemptAt = clock.now() + 30s;
+        viewState.lastSyncedAt = clock.now();
+        viewState.undo = {MutationKind::Delete, MutationKind::Delete};
+        return viewState;
     }
 
     /// The operation that makes an entry's badge what it is.
@@ -110,21 +110,21 @@ public:
         return details;
     }
 
-    void explain()
+    void sendDetails()
     {
-        const auto entries =
-            explained ? source->entriesById({}, {*explained}) : Result<QList<Entry>>(QList<Entry>());
+        const auto entries = detailsEntryId ? source->entriesById({}, {*detailsEntryId})
+                                            : Result<QList<Entry>>(QList<Entry>());
         window.setDetails(entries->isEmpty() ? std::nullopt : std::optional(detailsOf(entries->first())));
     }
 
     /// As the store and the session would tell.
     template<typename Source>
-    void change(Source &list, const Entry &entry)
+    void putEntry(Source &list, const Entry &entry)
     {
         list.put(entry);
         model.entriesChanged({entry.id});
-        if (explained == entry.id)
-            explain();
+        if (detailsEntryId == entry.id)
+            sendDetails();
     }
 
     /// Whatever keys were pressed last.
@@ -136,30 +136,30 @@ public:
                                                       QItemSelectionModel::Rows);
     }
 
-    void answer(int role)
+    void clickMessageBoxButton(int role)
     {
-        QVERIFY(question());
-        auto *box = question()->findChild<QDialogButtonBox *>();
+        QVERIFY(messageBox());
+        auto *box = messageBox()->findChild<QDialogButtonBox *>();
         for (QAbstractButton *button : box->buttons()) {
             if (box->buttonRole(button) == role) {
                 button->click();
                 break;
             }
         }
-        WAIT_VERIFY(!question());
+        WAIT_VERIFY(!messageBox());
         activate();
     }
 
-    EntryTable &table() const { return *window.findChild<EntryTable *>(); }
-    QLineEdit &value() const { return *window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue")); }
-    QMessageBox *question() const { return window.findChild<QMessageBox *>(); }
+    EntryTableView &table() const { return *window.findChild<EntryTableView *>(); }
+    QLineEdit &valueEdit() const { return *window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue")); }
+    QMessageBox *messageBox() const { return window.findChild<QMessageBox *>(); }
     /// Returns the action with this object name, for example "signOutAction".
     QAction &action(const char *name) const { return *childNamed<QAction>(window, name); }
 
     FakeClock clock;
     std::unique_ptr<EntrySource> source;
     EntryTableModel model;
-    std::optional<ClientEntryId> explained;
+    std::optional<ClientEntryId> detailsEntryId;
     MainWindow window;
 };
 

@@ -21,31 +21,32 @@ namespace daybook {
 
 QString serverOriginFromText(const QString &text)
 {
-    QString typed = text.trimmed();
-    if (!typed.contains(QLatin1String("://")))
-        typed.prepend(hasLoopbackHost(QUrl(QLatin1String("http://") + typed)) ? QLatin1String("http://")
-                                                                              : QLatin1String("https://"));
-    const QUrl url(typed, QUrl::StrictMode);
-    const bool isWeb = url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https");
+    QString address = text.trimmed();
+    if (!address.contains(QLatin1String("://")))
+        address.prepend(hasLoopbackHost(QUrl(QLatin1String("http://") + address))
+                            ? QLatin1String("http://")
+                            : QLatin1String("https://"));
+    const QUrl url(address, QUrl::StrictMode);
+    const bool isHttp = url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https");
     const bool isOrigin = url.path().isEmpty() || url.path() == QLatin1String("/");
-    if (!url.isValid() || !isWeb || !isOrigin || url.host().isEmpty() || !url.userInfo().isEmpty() ||
+    if (!url.isValid() || !isHttp || !isOrigin || url.host().isEmpty() || !url.userInfo().isEmpty() ||
         url.hasQuery() || url.hasFragment())
         return {};
     return url.adjusted(QUrl::RemovePath).toString(QUrl::FullyEncoded);
 }
 
-SignInDialog::SignInDialog(const Account &known, bool leavesEntries, QWidget *parent)
+SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget *parent)
     : QDialog(parent),
       m_kept(new QWidget),
-      m_export(wrappingLabel()),
-      m_server(new QLineEdit(known.serverOrigin)),
+      m_export(createWrappingLabel()),
+      m_server(new QLineEdit(account.serverOrigin)),
       m_serverWarning(new QLabel),
       m_signUp(new QCheckBox(tr("&Create a new account on this server"))),
-      m_username(new QLineEdit(known.username)),
+      m_username(new QLineEdit(account.username)),
       m_displayName(new QLineEdit),
       m_password(new QLineEdit),
       m_keepInFile(new QCheckBox(tr("&Keep me signed in where this system has no keychain"))),
-      m_error(new MessageLine)
+      m_error(new InlineMessage)
 {
     setWindowTitle(tr("Sign in"));
     m_export->setObjectName(QStringLiteral("exportHintLabel"));
@@ -61,15 +62,15 @@ SignInDialog::SignInDialog(const Account &known, bool leavesEntries, QWidget *pa
         tr("Without https:// everybody on the way to the server can read the password and the entries."));
     m_password->setEchoMode(QLineEdit::Password);
     m_export->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    layOut(leavesEntries);
-    connect(m_signUp, &QCheckBox::toggled, this, &SignInDialog::adaptToMode);
-    connect(m_server, &QLineEdit::textChanged, this, &SignInDialog::warnOfPlainHttp);
-    adaptToMode();
-    warnOfPlainHttp();
-    (known.isLocalOnly() ? m_server : m_password)->setFocus();
+    setupUi(hasLocalEntries);
+    connect(m_signUp, &QCheckBox::toggled, this, &SignInDialog::updateMode);
+    connect(m_server, &QLineEdit::textChanged, this, &SignInDialog::updatePlainHttpWarning);
+    updateMode();
+    updatePlainHttpWarning();
+    (account.isLocalOnly() ? m_server : m_password)->setFocus();
 }
 
-void SignInDialog::layOut(bool leavesEntries)
+void SignInDialog::setupUi(bool hasLocalEntries)
 {
     const auto hint = [](const QString &text) {
         auto *label = new QLabel(text);
@@ -88,7 +89,7 @@ void SignInDialog::layOut(bool leavesEntries)
     };
     const auto addField = [this, addRow](const QString &label, QLineEdit *field, const QString &name) {
         field->setAccessibleName(name);
-        connect(field, &QLineEdit::textEdited, m_error, &MessageLine::clear);
+        connect(field, &QLineEdit::textEdited, m_error, &InlineMessage::clear);
         return addRow(field, label);
     };
     const auto addAlone = [grid](QWidget *widget) { grid->addWidget(widget, grid->rowCount(), 1); };
@@ -108,7 +109,7 @@ void SignInDialog::layOut(bool leavesEntries)
     addAlone(m_keepInFile);
     addAlone(hint(tr("The session is then kept in a file only you can read. Otherwise you sign in again at "
                      "the next start.")));
-    if (leavesEntries) {
+    if (hasLocalEntries) {
         QLabel *label = hint(tr("What you recorded without an account is not lost: it can move into this one "
                                 "afterwards."));
         label->setObjectName(QStringLiteral("localEntriesHintLabel"));
@@ -125,21 +126,21 @@ void SignInDialog::layOut(bool leavesEntries)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
-void SignInDialog::adaptToMode()
+void SignInDialog::updateMode()
 {
     const bool signUp = m_signUp->isChecked();
     m_submit->setText(signUp ? tr("Create account") : tr("Sign in"));
     m_displayName->setVisible(signUp);
     m_displayNameCaption->setVisible(signUp);
     m_error->clear();
-    makeRoom(*this);
+    growToFit(*this);
 }
 
-void SignInDialog::warnOfPlainHttp()
+void SignInDialog::updatePlainHttpWarning()
 {
     const QUrl url(serverOriginFromText(m_server->text()));
     m_serverWarning->setVisible(requiresPlainHttpConsent(url));
-    makeRoom(*this);
+    growToFit(*this);
 }
 
 /// Asks for consent to use \p origin without encryption, and submits the form if the user agrees.
@@ -163,12 +164,12 @@ void SignInDialog::confirmPlainHttp(const QString &origin)
 
 void SignInDialog::showError(const QString &text)
 {
-    setWaiting(false);
-    m_error->show(text);
-    makeRoom(*this);
+    setBusy(false);
+    m_error->showError(text);
+    growToFit(*this);
 }
 
-void SignInDialog::setKeptWork(const QList<KeptWork> &kept)
+void SignInDialog::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summaries)
 {
     delete m_kept->layout();
     qDeleteAll(m_kept->findChildren<QWidget *>());
@@ -178,69 +179,72 @@ void SignInDialog::setKeptWork(const QList<KeptWork> &kept)
         auto *button = new QPushButton(text);
         button->setAutoDefault(false);
         column->addWidget(button);
-        button->show(); // now: makeRoom() counts only what is shown
+        button->show(); // now: growToFit() counts only what is shown
         return button;
     };
     QStringList commands;
-    for (const KeptWork &work : kept) {
-        const Account &account = work.account;
-        const QString owner = ownerOf(work, kept);
+    for (const UnsyncedAccountSummary &summary : summaries) {
+        const Account &account = summary.account;
+        const QString owner = accountName(summary, summaries);
         auto *button =
-            addButton(work.entries == 1 ? tr("1 entry of %1").arg(owner)
-                                        : tr("%1 entries of %2").arg(locale().toString(work.entries), owner));
+            addButton(summary.unsyncedCount == 1
+                          ? tr("1 entry of %1").arg(owner)
+                          : tr("%1 entries of %2").arg(locale().toString(summary.unsyncedCount), owner));
         button->setObjectName(QStringLiteral("keptWorkButton"));
-        if (work.isReplaced) {
-            connect(button, &QPushButton::clicked, this, &SignInDialog::explainExport);
+        if (summary.isReplaced) {
+            connect(button, &QPushButton::clicked, this, &SignInDialog::showExportHint);
         } else {
             button->setToolTip(plainToolTip(
                 tr("Sign in as %1 at %2 to sync them").arg(account.username, account.serverOrigin)));
-            connect(button, &QPushButton::clicked, this, [this, account] { choose(account); });
+            connect(button, &QPushButton::clicked, this, [this, account] { selectAccount(account); });
         }
-        commands += work.exportCommand;
+        commands += summary.exportCommand;
     }
     m_cannotSignIn = addButton(tr("Cannot sign in any more?"));
     m_cannotSignIn->setObjectName(QStringLiteral("cannotSignInButton"));
     m_cannotSignIn->setFlat(true);
-    connect(m_cannotSignIn, &QPushButton::clicked, this, &SignInDialog::explainExport);
+    connect(m_cannotSignIn, &QPushButton::clicked, this, &SignInDialog::showExportHint);
     m_export->setText(
         tr("If an account or its server is no more, a terminal can still write its entries to a "
            "file, which you can import into another account:") +
         QLatin1Char('\n') + commands.join(QLatin1Char('\n')));
     m_export->hide();
-    m_keptCaption->setVisible(!kept.isEmpty());
-    m_kept->setVisible(!kept.isEmpty());
-    makeRoom(*this);
+    m_keptCaption->setVisible(!summaries.isEmpty());
+    m_kept->setVisible(!summaries.isEmpty());
+    growToFit(*this);
 }
 
-QString SignInDialog::ownerOf(const KeptWork &work, const QList<KeptWork> &kept) const
+QString SignInDialog::accountName(const UnsyncedAccountSummary &summary,
+                                  const QList<UnsyncedAccountSummary> &summaries) const
 {
-    const Account &account = work.account;
-    if (work.isReplaced)
+    const Account &account = summary.account;
+    if (summary.isReplaced)
         return tr("%1, an account that is no more").arg(account.username);
-    const auto namesakes = std::count_if(kept.begin(), kept.end(), [&account](const KeptWork &other) {
-        return other.account.username == account.username;
-    });
-    return namesakes > 1 ? tr("%1 at %2").arg(account.username, account.serverOrigin) : account.username;
+    const auto sameNameCount =
+        std::count_if(summaries.begin(), summaries.end(), [&account](const UnsyncedAccountSummary &other) {
+            return other.account.username == account.username;
+        });
+    return sameNameCount > 1 ? tr("%1 at %2").arg(account.username, account.serverOrigin) : account.username;
 }
 
-void SignInDialog::explainExport()
+void SignInDialog::showExportHint()
 {
     m_export->show();
     m_export->setFocus();
     m_cannotSignIn->hide();
-    makeRoom(*this);
+    growToFit(*this);
 }
 
-void SignInDialog::setLatestAccount(const Account &latest)
+void SignInDialog::setLastAccount(const Account &account)
 {
-    if (latest.isLocalOnly() || !m_server->text().isEmpty())
+    if (account.isLocalOnly() || !m_server->text().isEmpty())
         return;
-    m_server->setText(latest.serverOrigin);
-    m_username->setText(latest.signedIn ? QString() : latest.username);
-    (latest.signedIn ? m_username : m_password)->setFocus();
+    m_server->setText(account.serverOrigin);
+    m_username->setText(account.signedIn ? QString() : account.username);
+    (account.signedIn ? m_username : m_password)->setFocus();
 }
 
-void SignInDialog::choose(const Account &account)
+void SignInDialog::selectAccount(const Account &account)
 {
     m_signUp->setChecked(false);
     m_server->setText(account.serverOrigin);
@@ -248,38 +252,39 @@ void SignInDialog::choose(const Account &account)
     m_password->setFocus();
 }
 
-void SignInDialog::setWaiting(bool waiting)
+void SignInDialog::setBusy(bool busy)
 {
-    m_submit->setEnabled(!waiting);
-    if (waiting)
+    m_submit->setEnabled(!busy);
+    if (busy)
         m_submit->setText(m_signUp->isChecked() ? tr("Creating account…") : tr("Signing in…"));
     else
-        adaptToMode();
+        updateMode();
 }
 
 void SignInDialog::submit()
 {
-    const auto refuse = [this](QLineEdit *field, const QString &text) {
+    const auto showFieldError = [this](QLineEdit *field, const QString &text) {
         showError(text);
         field->setFocus();
     };
     const QString origin = serverOriginFromText(m_server->text());
     if (origin.isEmpty())
-        return refuse(m_server, tr("Type the address of a server, such as https://daybook.example.org."));
+        return showFieldError(m_server,
+                              tr("Type the address of a server, such as https://daybook.example.org."));
     const QString username = m_username->text().trimmed();
     if (username.isEmpty())
-        return refuse(m_username, tr("Type your user name."));
+        return showFieldError(m_username, tr("Type your user name."));
     if (m_password->text().isEmpty())
-        return refuse(m_password, tr("Type your password."));
+        return showFieldError(m_password, tr("Type your password."));
     const qsizetype length = m_password->text().toUcs4().size();
     if (length > maximumPasswordCodePoints || (m_signUp->isChecked() && length < minimumPasswordCodePoints))
-        return refuse(m_password, tr("A password has %1 to %2 characters.")
-                                      .arg(locale().toString(minimumPasswordCodePoints),
-                                           locale().toString(maximumPasswordCodePoints)));
+        return showFieldError(m_password, tr("A password has %1 to %2 characters.")
+                                              .arg(locale().toString(minimumPasswordCodePoints),
+                                                   locale().toString(maximumPasswordCodePoints)));
     m_error->clear();
     if (requiresPlainHttpConsent(QUrl(origin)) && origin != m_allowedPlainHttpOrigin)
         return confirmPlainHttp(origin);
-    setWaiting(true);
+    setBusy(true);
     if (m_signUp->isChecked()) {
         const QString displayName = m_displayName->text().trimmed();
         Q_EMIT signUpRequested(origin, username, m_password->text(),

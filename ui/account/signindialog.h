@@ -11,7 +11,7 @@ class QPushButton;
 
 namespace daybook {
 
-class MessageLine;
+class InlineMessage;
 
 /// Asks for a server, a name and a password, to sign in or to sign up. It stays open, with all that was
 /// typed, until it is told that it worked.
@@ -20,15 +20,15 @@ class SignInDialog final : public QDialog
     Q_OBJECT
 
 public:
-    /// Filled in from \p known where that has a server. \p leavesEntries: some were recorded without an
+    /// Filled in from \p known where that has a server. \p hasLocalEntries: some were recorded without an
     /// account.
-    explicit SignInDialog(const Account &known, bool leavesEntries = false, QWidget *parent = nullptr);
+    explicit SignInDialog(const Account &account, bool hasLocalEntries = false, QWidget *parent = nullptr);
     void showError(const QString &text);
     /// Lists what waits here for its account; choosing one fills in whose it is. Where nobody can sign in to
     /// that any more, it tells what to do instead.
-    void setKeptWork(const QList<KeptWork> &kept);
+    void setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summaries);
     /// Fills in the server that was used last, and whose account it was unless that is still signed in.
-    void setLatestAccount(const Account &latest);
+    void setLastAccount(const Account &account);
     /// Asks for what was typed, as its button does.
     void submit();
 
@@ -39,14 +39,15 @@ Q_SIGNALS:
                          const QString &displayName, bool keepSessionInFile);
 
 private:
-    void layOut(bool leavesEntries);
-    void adaptToMode();
-    void warnOfPlainHttp();
+    void setupUi(bool hasLocalEntries);
+    void updateMode();
+    void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);
-    QString ownerOf(const KeptWork &work, const QList<KeptWork> &kept) const;
-    void choose(const Account &account);
-    void explainExport();
-    void setWaiting(bool waiting);
+    QString accountName(const UnsyncedAccountSummary &summary,
+                        const QList<UnsyncedAccountSummary> &summaries) const;
+    void selectAccount(const Account &account);
+    void showExportHint();
+    void setBusy(bool busy);
 
     QLabel *m_keptCaption = nullptr;
     QWidget *m_kept;
@@ -60,7 +61,7 @@ private:
     QLineEdit *m_displayName;
     QLineEdit *m_password;
     QCheckBox *m_keepInFile;
-    MessageLine *m_error;
+    InlineMessage *m_error;
     QPushButton *m_submit;
     QString m_allowedPlainHttpOrigin;
 };

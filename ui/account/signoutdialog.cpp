@@ -23,41 +23,42 @@ using namespace std::chrono_literals;
 namespace {
 
 /// So long what waits is tried before somebody has to decide about it.
-constexpr auto lastTryLength = 2s;
+constexpr auto initialSyncDuration = 2s;
 
 /// For a text in which & marks a letter for the keyboard.
-QString asLabel(QString name) { return name.replace(QLatin1Char('&'), QLatin1String("&&")); }
+QString escapeMnemonics(QString name) { return name.replace(QLatin1Char('&'), QLatin1String("&&")); }
 
 } // namespace
 
-SignOutDialog::SignOutDialog(const WindowFacts &facts, QWidget *parent)
+SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
     : QDialog(parent),
-      m_facts(facts),
+      m_viewState(state),
       m_counts(new QLabel),
       m_activity(new QLabel),
       m_progress(new QProgressBar),
-      m_confirmationLabel(new QLabel(tr("&Type %1 to confirm:").arg(asLabel(facts.account.username)))),
+      m_confirmationLabel(
+          new QLabel(tr("&Type %1 to confirm:").arg(escapeMnemonics(state.account.username)))),
       m_confirmation(new QLineEdit),
-      m_error(new MessageLine)
+      m_error(new InlineMessage)
 {
     setWindowTitle(tr("Sign out"));
     m_counts->setObjectName(QStringLiteral("countsLabel"));
     m_activity->setObjectName(QStringLiteral("syncStatusLabel"));
     m_confirmation->setObjectName(QStringLiteral("confirmationEdit"));
     setMinimumWidth(fontMetrics().averageCharWidth() * 72);
-    layOut();
+    setupUi();
     m_keep->setChecked(true);
     m_keep->setFocus();
-    m_lastTry.setSingleShot(true);
-    connect(&m_lastTry, &QTimer::timeout, this, [this] {
-        if (m_phase == Phase::LastTry)
-            enter(Phase::Choosing);
+    m_initialSyncTimer.setSingleShot(true);
+    connect(&m_initialSyncTimer, &QTimer::timeout, this, [this] {
+        if (m_phase == Phase::InitialSync)
+            setPhase(Phase::Choosing);
     });
-    m_lastTry.start(lastTryLength);
-    adapt();
+    m_initialSyncTimer.start(initialSyncDuration);
+    updateControls();
 }
 
-void SignOutDialog::layOut()
+void SignOutDialog::setupUi()
 {
     auto *column = new QVBoxLayout(this);
     m_counts->setWordWrap(true);
@@ -72,7 +73,7 @@ void SignOutDialog::layOut()
     column->addLayout(activity);
     column->addSpacing(fontMetrics().height() / 2);
 
-    m_keep = addChoice(column, tr("&Keep here for %1").arg(asLabel(m_facts.account.username)));
+    m_keep = addChoice(column, tr("&Keep here for %1").arg(escapeMnemonics(m_viewState.account.username)));
     m_sync = addChoice(column, tr("&Sync first"));
     m_export = addChoice(column, tr("&Export, then remove"));
     m_discard = addChoice(column, tr("&Discard"));
@@ -85,11 +86,11 @@ void SignOutDialog::layOut()
     m_confirmationLabel->setTextFormat(Qt::PlainText);
     m_confirmationLabel->setBuddy(m_confirmation);
     m_confirmation->setAccessibleName(
-        tr("&Type %1 to confirm:").remove(QLatin1Char('&')).arg(m_facts.account.username));
+        tr("&Type %1 to confirm:").remove(QLatin1Char('&')).arg(m_viewState.account.username));
     confirmation->addWidget(m_confirmationLabel);
     confirmation->addWidget(m_confirmation, 1);
     column->addLayout(confirmation);
-    connect(m_confirmation, &QLineEdit::textChanged, this, &SignOutDialog::adapt);
+    connect(m_confirmation, &QLineEdit::textChanged, this, &SignOutDialog::updateControls);
     connect(m_discard, &QRadioButton::clicked, m_confirmation, qOverload<>(&QWidget::setFocus));
 
     column->addSpacing(fontMetrics().height() / 2);
@@ -111,7 +112,7 @@ void SignOutDialog::layOut()
 QRadioButton *SignOutDialog::addChoice(QVBoxLayout *column, const QString &text)
 {
     auto *choice = new QRadioButton(text);
-    auto *words = wrappingLabel();
+    auto *words = createWrappingLabel();
     m_hints.insert(choice, words);
     words->setForegroundRole(QPalette::PlaceholderText);
     words->setContentsMargins(fontMetrics().height() * 3 / 2, 0, 0, 0);
@@ -120,38 +121,38 @@ QRadioButton *SignOutDialog::addChoice(QVBoxLayout *column, const QString &text)
     both->addWidget(choice);
     both->addWidget(words);
     column->addLayout(both);
-    connect(choice, &QRadioButton::toggled, this, &SignOutDialog::adapt);
+    connect(choice, &QRadioButton::toggled, this, &SignOutDialog::updateControls);
     return choice;
 }
 
-void SignOutDialog::explain(QRadioButton *choice, const QString &hint)
+void SignOutDialog::setHint(QRadioButton *choice, const QString &hint)
 {
     choice->setAccessibleDescription(hint);
     m_hints.value(choice)->setText(hint);
 }
 
 /// What is refused or in conflict is not sent by itself, and what got no answer may have arrived.
-void SignOutDialog::explainChoices()
+void SignOutDialog::updateHints()
 {
-    const QString &name = m_facts.account.username;
-    const bool hasWaiting = m_facts.queue.waiting() > 0;
-    const bool isHeld = m_facts.queue.waiting() < m_facts.queue.unfinished();
-    explain(m_keep, !isHeld ? tr("Sent after %1 has signed in here again.").arg(name)
-                    : hasWaiting
+    const QString &name = m_viewState.account.username;
+    const bool hasPending = m_viewState.queue.queued() > 0;
+    const bool hasFailed = m_viewState.queue.queued() < m_viewState.queue.unfinished();
+    setHint(m_keep, !hasFailed ? tr("Sent after %1 has signed in here again.").arg(name)
+                    : hasPending
                         ? tr("After %1 has signed in here again, what waits is sent; the rest needs "
                              "a decision first.")
                               .arg(name)
                         : tr("Not sent before %1 has signed in here again and decided about it.").arg(name));
-    explain(m_sync, isHeld ? tr("What waits is sent. Then you choose what becomes of the rest.")
-                           : tr("You are signed out as soon as the server has everything."));
-    explain(m_export,
-            m_facts.unanswered == 0
+    setHint(m_sync, hasFailed ? tr("What waits is sent. Then you choose what becomes of the rest.")
+                              : tr("You are signed out as soon as the server has everything."));
+    setHint(m_export,
+            m_viewState.unacknowledgedCount == 0
                 ? tr("Written to a file that you choose, then given up here.")
                 : tr("Written to a file that you choose, then given up here. What got no answer may have "
                      "reached the server, and waits here until %1 signs in again.")
                       .arg(name));
-    explain(m_discard,
-            m_facts.unanswered == 0
+    setHint(m_discard,
+            m_viewState.unacknowledgedCount == 0
                 ? tr("Given up for good; what the server has stays.")
                 : tr("Given up for good. What got no answer may have reached the server, and stays "
                      "there until %1 signs in here again.")
@@ -160,91 +161,92 @@ void SignOutDialog::explainChoices()
 
 QString SignOutDialog::countsText() const
 {
-    const QueueSummary &queue = m_facts.queue;
-    const qint64 all = queue.unfinished();
-    QString text = all == 1 ? tr("1 change is not confirmed by the server:")
-                            : tr("%1 changes are not confirmed by the server:").arg(locale().toString(all));
-    const auto line = [&text, this](const QString &words, qint64 count) {
+    const QueueSummary &queue = m_viewState.queue;
+    const qint64 total = queue.unfinished();
+    QString text = total == 1
+                       ? tr("1 change is not confirmed by the server:")
+                       : tr("%1 changes are not confirmed by the server:").arg(locale().toString(total));
+    const auto addLine = [&text, this](const QString &pattern, qint64 count) {
         if (count > 0)
-            text += QStringLiteral("\n• ") + words.arg(locale().toString(count));
+            text += QStringLiteral("\n• ") + pattern.arg(locale().toString(count));
     };
-    const qint64 unanswered = std::min(m_facts.unanswered, queue.waiting());
-    line(tr("waiting to be sent: %1"), queue.waiting() - unanswered);
-    line(tr("sent, without an answer so far: %1"), unanswered);
-    line(tr("refused, or in need of your attention: %1"), queue.needAttention());
-    line(tr("in conflict with a change from elsewhere: %1"), queue.conflict);
+    const qint64 unanswered = std::min(m_viewState.unacknowledgedCount, queue.queued());
+    addLine(tr("waiting to be sent: %1"), queue.queued() - unanswered);
+    addLine(tr("sent, without an answer so far: %1"), unanswered);
+    addLine(tr("refused, or in need of your attention: %1"), queue.needAttention());
+    addLine(tr("in conflict with a change from elsewhere: %1"), queue.conflict);
     return text;
 }
 
-void SignOutDialog::setFacts(const WindowFacts &facts)
+void SignOutDialog::setViewState(const ViewState &state)
 {
-    if (m_phase == Phase::Removing || m_phase == Phase::Left)
+    if (m_phase == Phase::Discarding || m_phase == Phase::SignedOut)
         return;
-    if (!facts.isQueueKnown)
+    if (!state.isQueueKnown)
         return;
-    m_facts = facts;
-    if (facts.queue.unfinished() == 0) {
-        enter(Phase::Left);
-        Q_EMIT keepRequested();
-        return;
-    }
-    if (facts.queue.waiting() == 0 && m_phase == Phase::Syncing) {
-        enter(Phase::Choosing);
-        m_error->show(tr("The rest cannot be synced before you decide about it."));
-        makeRoom(*this);
+    m_viewState = state;
+    if (state.queue.unfinished() == 0) {
+        setPhase(Phase::SignedOut);
+        Q_EMIT signOutRequested();
         return;
     }
-    if (facts.queue.waiting() == 0 && m_phase == Phase::LastTry)
+    if (state.queue.queued() == 0 && m_phase == Phase::Syncing) {
+        setPhase(Phase::Choosing);
+        m_error->showError(tr("The rest cannot be synced before you decide about it."));
+        growToFit(*this);
+        return;
+    }
+    if (state.queue.queued() == 0 && m_phase == Phase::InitialSync)
         m_phase = Phase::Choosing;
-    adapt();
+    updateControls();
 }
 
 void SignOutDialog::showError(const QString &text)
 {
-    enter(Phase::Choosing);
-    m_error->show(text);
-    makeRoom(*this);
+    setPhase(Phase::Choosing);
+    m_error->showError(text);
+    growToFit(*this);
 }
 
-void SignOutDialog::enter(Phase phase)
+void SignOutDialog::setPhase(Phase phase)
 {
     m_phase = phase;
     m_error->clear();
-    adapt();
+    updateControls();
 }
 
-void SignOutDialog::adapt()
+void SignOutDialog::updateControls()
 {
-    const bool isChoosing = m_phase == Phase::LastTry || m_phase == Phase::Choosing;
-    const bool hasWaiting = m_facts.queue.waiting() > 0;
-    const SendingHold hold = holdOf(m_facts);
+    const bool isChoosing = m_phase == Phase::InitialSync || m_phase == Phase::Choosing;
+    const bool hasPending = m_viewState.queue.queued() > 0;
+    const SyncBlocker blocker = syncBlockerFor(m_viewState);
     m_counts->setText(countsText());
-    explainChoices();
+    updateHints();
     for (QRadioButton *choice : {m_keep, m_export, m_discard})
         choice->setEnabled(isChoosing);
-    m_sync->setEnabled(isChoosing && !hold.lasts && hasWaiting);
+    m_sync->setEnabled(isChoosing && !blocker.needsUserAction && hasPending);
     if (isChoosing && m_sync->isChecked() && !m_sync->isEnabled())
         m_keep->setChecked(true);
 
-    const bool isTrying = hold.reason.isEmpty() && m_phase != Phase::Choosing && hasWaiting;
-    m_activity->setVisible(hasWaiting);
-    m_activity->setText(!hold.reason.isEmpty() ? tr("Not syncing: %1.").arg(hold.reason)
-                        : !isTrying            ? tr("The server has not taken everything yet.")
-                        : m_facts.busy || m_facts.problem.isEmpty()
+    const bool isSyncing = blocker.reason.isEmpty() && m_phase != Phase::Choosing && hasPending;
+    m_activity->setVisible(hasPending);
+    m_activity->setText(!blocker.reason.isEmpty() ? tr("Not syncing: %1.").arg(blocker.reason)
+                        : !isSyncing              ? tr("The server has not taken everything yet.")
+                        : m_viewState.isBusy || m_viewState.lastErrorCode.isEmpty()
                             ? tr("Syncing…")
-                            : tr("Not syncing: %1.").arg(problemText(m_facts.problem).what));
-    m_progress->setVisible(isTrying);
-    m_toSync = std::max(m_toSync, m_facts.queue.waiting());
-    m_progress->setMaximum(static_cast<int>(m_toSync));
-    m_progress->setValue(static_cast<int>(m_toSync - m_facts.queue.waiting()));
+                            : tr("Not syncing: %1.").arg(problemText(m_viewState.lastErrorCode).reason));
+    m_progress->setVisible(isSyncing);
+    m_syncTotal = std::max(m_syncTotal, m_viewState.queue.queued());
+    m_progress->setMaximum(static_cast<int>(m_syncTotal));
+    m_progress->setValue(static_cast<int>(m_syncTotal - m_viewState.queue.queued()));
 
-    const bool needsWord = m_discard->isChecked();
-    m_confirmationLabel->setVisible(needsWord);
-    m_confirmation->setVisible(needsWord);
+    const bool needsConfirmation = m_discard->isChecked();
+    m_confirmationLabel->setVisible(needsConfirmation);
+    m_confirmation->setVisible(needsConfirmation);
     m_confirmation->setEnabled(isChoosing);
-    const bool isConfirmed = m_confirmation->text().trimmed() == m_facts.account.username;
-    m_submit->setEnabled(isChoosing && (!needsWord || isConfirmed));
-    makeRoom(*this);
+    const bool isConfirmed = m_confirmation->text().trimmed() == m_viewState.account.username;
+    m_submit->setEnabled(isChoosing && (!needsConfirmation || isConfirmed));
+    growToFit(*this);
 }
 
 void SignOutDialog::showEvent(QShowEvent *event)
@@ -256,36 +258,36 @@ void SignOutDialog::showEvent(QShowEvent *event)
 void SignOutDialog::submit()
 {
     if (m_keep->isChecked()) {
-        enter(Phase::Left);
-        Q_EMIT keepRequested();
+        setPhase(Phase::SignedOut);
+        Q_EMIT signOutRequested();
     } else if (m_sync->isChecked()) {
-        m_toSync = 0;
-        enter(Phase::Syncing);
+        m_syncTotal = 0;
+        setPhase(Phase::Syncing);
         Q_EMIT syncRequested();
     } else if (m_export->isChecked()) {
-        askForPath();
+        chooseExportFile();
     } else {
-        enter(Phase::Removing);
-        Q_EMIT removeRequested({});
+        setPhase(Phase::Discarding);
+        Q_EMIT discardRequested({});
     }
 }
 
-void SignOutDialog::askForPath()
+void SignOutDialog::chooseExportFile()
 {
-    askForNewFile(this, tr("Export unsynced entries"), {tr("Table (*.csv)"), tr("JSON (*.json)")},
-                  QStringLiteral("daybook-%1-unsynced").arg(m_facts.account.username),
-                  [this](const QString &path) {
-                      enter(Phase::Removing);
-                      Q_EMIT removeRequested(path);
-                  });
+    openSaveFileDialog(this, tr("Export unsynced entries"), {tr("Table (*.csv)"), tr("JSON (*.json)")},
+                       QStringLiteral("daybook-%1-unsynced").arg(m_viewState.account.username),
+                       [this](const QString &path) {
+                           setPhase(Phase::Discarding);
+                           Q_EMIT discardRequested(path);
+                       });
 }
 
 /// While it syncs, giving up leads back to the choices.
 void SignOutDialog::reject()
 {
     if (m_phase == Phase::Syncing)
-        enter(Phase::Choosing);
-    else if (m_phase != Phase::Removing)
+        setPhase(Phase::Choosing);
+    else if (m_phase != Phase::Discarding)
         QDialog::reject();
 }
 

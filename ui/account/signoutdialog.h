@@ -15,7 +15,7 @@ class QVBoxLayout;
 
 namespace daybook {
 
-class MessageLine;
+class InlineMessage;
 
 /// Asks what becomes of unsynced work when somebody signs out, with exact numbers. It never waits for the
 /// network: meanwhile every choice can be made. Where all gets synced while it is open, there is nothing left
@@ -25,9 +25,9 @@ class SignOutDialog final : public QDialog
     Q_OBJECT
 
 public:
-    explicit SignOutDialog(const WindowFacts &facts, QWidget *parent = nullptr);
+    explicit SignOutDialog(const ViewState &state, QWidget *parent = nullptr);
 
-    void setFacts(const WindowFacts &facts);
+    void setViewState(const ViewState &state);
     void showError(const QString &text);
 
 public Q_SLOTS:
@@ -35,30 +35,30 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void syncRequested();
-    void keepRequested(); ///< sign out, and leave here what is unsynced
+    void signOutRequested(); ///< sign out, and leave here what is unsynced
     /// Give up what is unsynced, once it is written to this file (nowhere where that is empty), and sign out.
-    void removeRequested(const QString &exportPath);
+    void discardRequested(const QString &exportPath);
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    enum class Phase { LastTry, Choosing, Syncing, Removing, Left };
+    enum class Phase { InitialSync, Choosing, Syncing, Discarding, SignedOut };
 
-    void layOut();
+    void setupUi();
     QRadioButton *addChoice(QVBoxLayout *column, const QString &text);
-    void enter(Phase phase);
-    void adapt();
-    void explain(QRadioButton *choice, const QString &hint);
-    void explainChoices();
+    void setPhase(Phase phase);
+    void updateControls();
+    void setHint(QRadioButton *choice, const QString &hint);
+    void updateHints();
     void submit();
-    void askForPath();
+    void chooseExportFile();
     QString countsText() const;
 
-    WindowFacts m_facts;
-    Phase m_phase = Phase::LastTry;
-    qint64 m_toSync = 0; ///< how much waited when syncing began
-    QTimer m_lastTry;
+    ViewState m_viewState;
+    Phase m_phase = Phase::InitialSync;
+    qint64 m_syncTotal = 0; ///< how much waited when syncing began
+    QTimer m_initialSyncTimer;
 
     QLabel *m_counts;
     QLabel *m_activity;
@@ -70,7 +70,7 @@ private:
     QLabel *m_confirmationLabel;
     QHash<QRadioButton *, QLabel *> m_hints; ///< what each choice means for what is unsynced by now
     QLineEdit *m_confirmation;
-    MessageLine *m_error;
+    InlineMessage *m_error;
     QPushButton *m_submit;
 };
 

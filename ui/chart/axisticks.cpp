@@ -27,10 +27,10 @@ constexpr std::array calendarSteps = {
     CalendarStep{.months = 60},   CalendarStep{.months = 120},   CalendarStep{.months = 600},
     CalendarStep{.months = 1200}, CalendarStep{.months = 12'000}};
 
-QDateTime localTime(Instant at) { return toUtcDateTime(at).toLocalTime(); }
+QDateTime toLocalDateTime(Instant at) { return toUtcDateTime(at).toLocalTime(); }
 
 /// The last round time that is not after \p time.
-QDateTime roundedDown(const QDateTime &time, const CalendarStep &step)
+QDateTime floorToStep(const QDateTime &time, const CalendarStep &step)
 {
     const QDate date = time.date();
     if (step.hours > 0)
@@ -41,7 +41,7 @@ QDateTime roundedDown(const QDateTime &time, const CalendarStep &step)
     return QDate(std::max(month / 12, 1), month % 12 + 1, 1).startOfDay();
 }
 
-QDateTime next(const QDateTime &time, const CalendarStep &step)
+QDateTime nextStep(const QDateTime &time, const CalendarStep &step)
 {
     if (step.hours > 0 && time.time().hour() + step.hours < 24)
         return {time.date(), QTime(time.time().hour() + step.hours, 0)};
@@ -52,7 +52,7 @@ QDateTime next(const QDateTime &time, const CalendarStep &step)
 }
 
 /// The locale's short date without its year.
-QString dayAndMonth(const QLocale &locale)
+QString dayMonthFormat(const QLocale &locale)
 {
     static const QRegularExpression year(QStringLiteral(R"(^y+\W*|[^\w.]*y+.*$)"));
     return locale.dateFormat(QLocale::ShortFormat).remove(year);
@@ -63,18 +63,18 @@ QString tickText(const QDateTime &time, const CalendarStep &step, const QLocale 
     if (step.hours > 0 && time.time().hour() > 0)
         return locale.toString(time.time(), timeFormat(locale));
     if (step.months == 0)
-        return locale.toString(time.date(), dayAndMonth(locale));
+        return locale.toString(time.date(), dayMonthFormat(locale));
     return time.date().month() == 1 ? QString::number(time.date().year())
                                     : locale.standaloneMonthName(time.date().month(), QLocale::ShortFormat);
 }
 
-qint64 floorDivided(qint64 value, qint64 by) { return value / by - (value % by < 0 ? 1 : 0); }
+qint64 floorDivide(qint64 value, qint64 divisor) { return value / divisor - (value % divisor < 0 ? 1 : 0); }
 
 } // namespace
 
 TrendRange trendRange(const QString &category, TrendSpan span, QDate today)
 {
-    const auto since = [&]() -> QDate {
+    const auto firstDay = [&]() -> QDate {
         switch (span) {
         case TrendSpan::Week: return today.addDays(-6);
         case TrendSpan::Month: return today.addMonths(-1).addDays(1);
@@ -85,39 +85,41 @@ TrendRange trendRange(const QString &category, TrendSpan span, QDate today)
     };
     if (span == TrendSpan::All)
         return {category};
-    const auto begin = [](QDate day) { return fromEpochMilliseconds(day.startOfDay().toMSecsSinceEpoch()); };
-    return {category, begin(since()), begin(today.addDays(1))};
+    const auto startOfDay = [](QDate day) {
+        return fromEpochMilliseconds(day.startOfDay().toMSecsSinceEpoch());
+    };
+    return {category, startOfDay(firstDay()), startOfDay(today.addDays(1))};
 }
 
-ValueRange valueRange(DecimalValue lowest, DecimalValue highest)
+ValueRange valueRange(Decimal lowest, Decimal highest)
 {
     const qint64 from = lowest.thousandths();
     const qint64 until = highest.thousandths();
-    const qint64 room = from == until ? std::max<qint64>(std::abs(from) / 20, 1) : (until - from) / 20;
-    return {from - room, until + room};
+    const qint64 margin = from == until ? std::max<qint64>(std::abs(from) / 20, 1) : (until - from) / 20;
+    return {from - margin, until + margin};
 }
 
-QList<DecimalValue> valueTicks(const ValueRange &range, int most)
+QList<Decimal> valueTicks(const ValueRange &range, int maxTicks)
 {
     qint64 step = 1;
-    const auto first = [&] { return -floorDivided(-range.from, step); };
-    const auto last = [&] { return floorDivided(range.until, step); };
-    for (int i = 0; last() - first() >= most; ++i)
+    const auto first = [&] { return -floorDivide(-range.from, step); };
+    const auto last = [&] { return floorDivide(range.until, step); };
+    for (int i = 0; last() - first() >= maxTicks; ++i)
         step = i % 3 == 1 ? step / 2 * 5 : step * 2; // 1, 2, 5, 10
-    QList<DecimalValue> ticks;
+    QList<Decimal> ticks;
     for (qint64 tick = first(); tick <= last(); ++tick) {
-        if (const auto value = DecimalValue::fromThousandths(tick * step))
+        if (const auto value = Decimal::fromThousandths(tick * step))
             ticks.append(*value);
     }
     return ticks;
 }
 
-QList<TimeTick> timeTicks(Instant from, Instant until, int most, const QLocale &locale)
+QList<TimeTick> timeTicks(Instant from, Instant until, int maxTicks, const QLocale &locale)
 {
     for (const CalendarStep &step : calendarSteps) {
         QList<TimeTick> ticks;
-        for (QDateTime time = roundedDown(localTime(from), step); ticks.size() <= most;
-             time = next(time, step)) {
+        for (QDateTime time = floorToStep(toLocalDateTime(from), step); ticks.size() <= maxTicks;
+             time = nextStep(time, step)) {
             const Instant at = fromEpochMilliseconds(time.toMSecsSinceEpoch());
             if (at >= until)
                 return ticks;
@@ -128,18 +130,18 @@ QList<TimeTick> timeTicks(Instant from, Instant until, int most, const QLocale &
     return {};
 }
 
-Milliseconds longestLine(const QList<TrendPoint> &points)
+Milliseconds maxConnectedGap(const QList<TrendPoint> &points)
 {
-    QList<Milliseconds> pauses;
+    QList<Milliseconds> gaps;
     for (qsizetype i = 1; i < points.size(); ++i)
-        if (const Milliseconds pause = points[i].recordedAt.instant - points[i - 1].recordedAt.instant;
-            pause > Milliseconds(0)) // without times of day many stand at midnight
-            pauses.append(pause);
-    if (pauses.isEmpty())
+        if (const Milliseconds gap = points[i].recordedAt.instant - points[i - 1].recordedAt.instant;
+            gap > Milliseconds(0)) // without times of day many stand at midnight
+            gaps.append(gap);
+    if (gaps.isEmpty())
         return {};
-    const auto usual = pauses.begin() + (pauses.size() - 1) * 3 / 4;
-    std::nth_element(pauses.begin(), usual, pauses.end());
-    return *usual * 3;
+    const auto upperQuartile = gaps.begin() + (gaps.size() - 1) * 3 / 4;
+    std::nth_element(gaps.begin(), upperQuartile, gaps.end());
+    return *upperQuartile * 3;
 }
 
 } // namespace daybook

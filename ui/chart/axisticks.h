@@ -19,14 +19,14 @@ struct ValueRange
 };
 
 /// From the lowest to the highest value, with some room.
-ValueRange valueRange(DecimalValue lowest, DecimalValue highest);
+ValueRange valueRange(Decimal lowest, Decimal highest);
 /// The round values in it at equal steps, \p most of them (at least 3) or fewer.
-QList<DecimalValue> valueTicks(const ValueRange &range, int most);
+QList<Decimal> valueTicks(const ValueRange &range, int maxTicks);
 
 /// Where on the axis of time a day, a month or a year begins, or an hour of a single day.
 struct TimeTick
 {
-    Instant at;
+    Instant time;
     QString text;
 
     bool operator==(const TimeTick &) const = default;
@@ -34,10 +34,10 @@ struct TimeTick
 
 /// At equal steps of the calendar here, \p most of them or fewer. A tick that begins a longer unit names
 /// that: midnight its date, January its year.
-QList<TimeTick> timeTicks(Instant from, Instant until, int most, const QLocale &locale);
+QList<TimeTick> timeTicks(Instant from, Instant until, int maxTicks, const QLocale &locale);
 
 /// Between two values farther apart no line is drawn: three times as long as three in four of the pauses
 /// between \p points.
-Milliseconds longestLine(const QList<TrendPoint> &points);
+Milliseconds maxConnectedGap(const QList<TrendPoint> &points);
 
 } // namespace daybook

@@ -16,20 +16,23 @@ namespace daybook {
 namespace {
 
 /// From how far away a click means a point.
-constexpr qreal reach = 16;
+constexpr qreal hitRadius = 16;
 constexpr qreal pointRadius = 3;
 
-QAccessibleInterface *accessibleChart(const QString &, QObject *object)
+QAccessibleInterface *createChartInterface(const QString &, QObject *object)
 {
     auto *chart = qobject_cast<TrendChart *>(object);
     return chart ? new QAccessibleWidget(chart, QAccessible::Chart) : nullptr;
 }
 
-Instant startOf(QDate day) { return fromEpochMilliseconds(day.startOfDay().toMSecsSinceEpoch()); }
-QDate dayOf(const TrendPoint &point) { return toUtcDateTime(point.recordedAt.instant).toLocalTime().date(); }
+Instant startOfLocalDay(QDate day) { return fromEpochMilliseconds(day.startOfDay().toMSecsSinceEpoch()); }
+QDate localDateOf(const TrendPoint &point)
+{
+    return toUtcDateTime(point.recordedAt.instant).toLocalTime().date();
+}
 
 /// The lowest and the highest; there must be one.
-std::pair<DecimalValue, DecimalValue> extremes(const QList<TrendPoint> &points)
+std::pair<Decimal, Decimal> valueBounds(const QList<TrendPoint> &points)
 {
     const auto [lowest, highest] =
         std::minmax_element(points.begin(), points.end(), [](const TrendPoint &a, const TrendPoint &b) {
@@ -45,26 +48,26 @@ struct TrendChart::Scale
 {
     QRectF plot;
     ValueRange values;
-    QList<DecimalValue> ticks; ///< of the axis of values
+    QList<Decimal> ticks; ///< of the axis of values
     Instant from;
     Instant until;
 
-    qreal x(Instant at) const
+    qreal x(Instant time) const
     {
-        return plot.left() + plot.width() * static_cast<qreal>((at - from).count()) /
+        return plot.left() + plot.width() * static_cast<qreal>((time - from).count()) /
                                  static_cast<qreal>((until - from).count());
     }
-    qreal y(DecimalValue value) const
+    qreal y(Decimal value) const
     {
         return plot.top() + plot.height() * static_cast<qreal>(values.until - value.thousandths()) /
                                 static_cast<qreal>(values.until - values.from);
     }
-    QPointF of(const TrendPoint &point) const { return {x(point.recordedAt.instant), y(point.value)}; }
+    QPointF map(const TrendPoint &point) const { return {x(point.recordedAt.instant), y(point.value)}; }
 };
 
 TrendChart::TrendChart(QWidget *parent) : QWidget(parent)
 {
-    QAccessible::installFactory(accessibleChart); // a second time does nothing
+    QAccessible::installFactory(createChartInterface); // a second time does nothing
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
@@ -78,54 +81,55 @@ QSize TrendChart::minimumSizeHint() const
 
 void TrendChart::setTrend(const TrendRange &range, const Trend &trend)
 {
-    const auto marked = m_marked < 0 ? std::nullopt : std::optional(m_trend.points[m_marked].key);
+    const auto currentKey =
+        m_currentIndex < 0 ? std::nullopt : std::optional(m_trend.points[m_currentIndex].key);
     m_trend = trend;
-    m_longestLine = longestLine(trend.points);
+    m_maxConnectedGap = maxConnectedGap(trend.points);
     if (!trend.points.isEmpty()) {
-        m_from = range.from.value_or(startOf(dayOf(trend.points.first())));
-        m_until = range.until.value_or(startOf(dayOf(trend.points.last()).addDays(1)));
+        m_from = range.from.value_or(startOfLocalDay(localDateOf(trend.points.first())));
+        m_until = range.until.value_or(startOfLocalDay(localDateOf(trend.points.last()).addDays(1)));
     }
-    m_marked = -1;
-    mark(marked);
-    tellSummary();
+    m_currentIndex = -1;
+    setCurrentEntry(currentKey);
+    updateSummary();
     update();
 }
 
-void TrendChart::mark(const std::optional<EntryKey> &key)
+void TrendChart::setCurrentEntry(const std::optional<EntryKey> &key)
 {
-    const auto found = std::find_if(m_trend.points.begin(), m_trend.points.end(),
-                                    [&key](const TrendPoint &point) { return point.key == key; });
-    markPoint(found == m_trend.points.end() ? -1 : found - m_trend.points.begin());
+    const auto it = std::find_if(m_trend.points.begin(), m_trend.points.end(),
+                                 [&key](const TrendPoint &point) { return point.key == key; });
+    setCurrentIndex(it == m_trend.points.end() ? -1 : it - m_trend.points.begin());
 }
 
-void TrendChart::markPoint(qsizetype index)
+void TrendChart::setCurrentIndex(qsizetype index)
 {
-    if (std::exchange(m_marked, index) == index)
+    if (std::exchange(m_currentIndex, index) == index)
         return;
-    tellSummary();
+    updateSummary();
     update();
 }
 
-void TrendChart::tellSummary()
+void TrendChart::updateSummary()
 {
     setAccessibleDescription(summary());
     Q_EMIT summaryChanged();
 }
 
-QString TrendChart::textOf(const TrendPoint &point) const
+QString TrendChart::pointText(const TrendPoint &point) const
 {
-    return tr("%1 on %2").arg(point.value.toUserText(locale()), recordedText(point.recordedAt, locale()));
+    return tr("%1 on %2").arg(point.value.toUserText(locale()), dateTimeText(point.recordedAt, locale()));
 }
 
 QString TrendChart::summary() const
 {
-    if (m_marked >= 0)
-        return textOf(m_trend.points[m_marked]);
+    if (m_currentIndex >= 0)
+        return pointText(m_trend.points[m_currentIndex]);
     if (m_trend.points.isEmpty())
         return tr("No values");
     if (m_trend.count == 1)
-        return tr("1 value: %1").arg(textOf(m_trend.points.first()));
-    const auto [lowest, highest] = extremes(m_trend.points);
+        return tr("1 value: %1").arg(pointText(m_trend.points.first()));
+    const auto [lowest, highest] = valueBounds(m_trend.points);
     return tr("%1 values, from %2 to %3")
         .arg(locale().toString(m_trend.count), lowest.toUserText(locale()), highest.toUserText(locale()));
 }
@@ -133,16 +137,16 @@ QString TrendChart::summary() const
 TrendChart::Scale TrendChart::scale() const
 {
     const QFontMetrics metrics = fontMetrics();
-    const int line = metrics.height();
-    const auto [lowest, highest] = extremes(m_trend.points);
+    const int lineHeight = metrics.height();
+    const auto [lowest, highest] = valueBounds(m_trend.points);
     const ValueRange values = valueRange(lowest, highest);
-    Scale made{QRectF(rect()).adjusted(line / 2.0, line * 0.75, -line, -line * 1.5), values,
-               valueTicks(values, std::max(3, height() / (line * 2))), m_from, m_until};
-    int widest = 0;
-    for (const DecimalValue tick : made.ticks)
-        widest = std::max(widest, metrics.horizontalAdvance(tick.toUserText(locale())));
-    made.plot.setLeft(made.plot.left() + widest + line / 2.0);
-    return made;
+    Scale result{QRectF(rect()).adjusted(lineHeight / 2.0, lineHeight * 0.75, -lineHeight, -lineHeight * 1.5),
+                 values, valueTicks(values, std::max(3, height() / (lineHeight * 2))), m_from, m_until};
+    int maxLabelWidth = 0;
+    for (const Decimal tick : result.ticks)
+        maxLabelWidth = std::max(maxLabelWidth, metrics.horizontalAdvance(tick.toUserText(locale())));
+    result.plot.setLeft(result.plot.left() + maxLabelWidth + lineHeight / 2.0);
+    return result;
 }
 
 void TrendChart::paintEvent(QPaintEvent *)
@@ -155,9 +159,9 @@ void TrendChart::paintEvent(QPaintEvent *)
         painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
                          tr("No values here.\nChoose a longer time or another category."));
     } else {
-        const Scale shown = scale();
-        paintAxes(painter, shown);
-        paintValues(painter, shown);
+        const Scale currentScale = scale();
+        paintAxes(painter, currentScale);
+        paintValues(painter, currentScale);
     }
     painter.setPen(
         QPen(palette().color(hasFocus() ? QPalette::Highlight : QPalette::Mid), hasFocus() ? 2 : 1));
@@ -167,25 +171,25 @@ void TrendChart::paintEvent(QPaintEvent *)
 
 void TrendChart::paintAxes(QPainter &painter, const Scale &scale) const
 {
-    const QColor line = palette().color(QPalette::Midlight);
-    const QColor words = palette().color(QPalette::PlaceholderText);
+    const QColor gridColor = palette().color(QPalette::Midlight);
+    const QColor textColor = palette().color(QPalette::PlaceholderText);
     const QFontMetrics metrics = fontMetrics();
     const qreal height = metrics.height();
-    for (const DecimalValue tick : scale.ticks) {
+    for (const Decimal tick : scale.ticks) {
         const qreal y = scale.y(tick);
-        painter.setPen(line);
+        painter.setPen(gridColor);
         painter.drawLine(QPointF(scale.plot.left(), y), QPointF(scale.plot.right(), y));
-        painter.setPen(words);
+        painter.setPen(textColor);
         painter.drawText(QRectF(0, y - height / 2, scale.plot.left() - height / 2, height),
                          Qt::AlignRight | Qt::AlignVCenter, tick.toUserText(locale()));
     }
-    const int most =
+    const int maxTicks =
         static_cast<int>(scale.plot.width()) / metrics.horizontalAdvance(QStringLiteral("00.00.00"));
-    for (const TimeTick &tick : timeTicks(m_from, m_until, std::max(most, 2), locale())) {
-        const qreal x = scale.x(tick.at);
-        painter.setPen(line);
+    for (const TimeTick &tick : timeTicks(m_from, m_until, std::max(maxTicks, 2), locale())) {
+        const qreal x = scale.x(tick.time);
+        painter.setPen(gridColor);
         painter.drawLine(QPointF(x, scale.plot.top()), QPointF(x, scale.plot.bottom()));
-        painter.setPen(words);
+        painter.setPen(textColor);
         painter.drawText(
             QRectF(x - scale.plot.width(), scale.plot.bottom() + height / 4, scale.plot.width() * 2, height),
             Qt::AlignHCenter | Qt::AlignTop, tick.text);
@@ -196,18 +200,18 @@ void TrendChart::paintAxes(QPainter &painter, const Scale &scale) const
 void TrendChart::paintValues(QPainter &painter, const Scale &scale) const
 {
     const QList<TrendPoint> &points = m_trend.points;
-    const auto isJoined = [&](qsizetype i) { // with the one before
+    const auto isConnected = [&](qsizetype i) { // with the one before
         return i > 0 && i < points.size() &&
-               points[i].recordedAt.instant - points[i - 1].recordedAt.instant <= m_longestLine;
+               points[i].recordedAt.instant - points[i - 1].recordedAt.instant <= m_maxConnectedGap;
     };
-    const bool hasRoom = static_cast<qreal>(points.size()) * pointRadius * 3 < scale.plot.width();
+    const bool showAllDots = static_cast<qreal>(points.size()) * pointRadius * 3 < scale.plot.width();
     QList<QLineF> lines;
     QList<QPointF> dots;
     for (qsizetype i = 0; i < points.size(); ++i) {
-        if (isJoined(i))
-            lines.append({scale.of(points[i - 1]), scale.of(points[i])});
-        if (hasRoom || (!isJoined(i) && !isJoined(i + 1)))
-            dots.append(scale.of(points[i]));
+        if (isConnected(i))
+            lines.append({scale.map(points[i - 1]), scale.map(points[i])});
+        if (showAllDots || (!isConnected(i) && !isConnected(i + 1)))
+            dots.append(scale.map(points[i]));
     }
     const QColor color = palette().color(QPalette::Link);
     painter.setPen(QPen(color, 1.5));
@@ -216,43 +220,45 @@ void TrendChart::paintValues(QPainter &painter, const Scale &scale) const
     painter.setBrush(color);
     for (const QPointF &dot : dots)
         painter.drawEllipse(dot, pointRadius, pointRadius);
-    if (m_marked < 0)
+    if (m_currentIndex < 0)
         return;
     painter.setPen(QPen(palette().color(QPalette::Text), 2));
     painter.setBrush(palette().color(QPalette::Base));
-    painter.drawEllipse(scale.of(points[m_marked]), pointRadius * 1.7, pointRadius * 1.7);
+    painter.drawEllipse(scale.map(points[m_currentIndex]), pointRadius * 1.7, pointRadius * 1.7);
 }
 
 void TrendChart::keyPressEvent(QKeyEvent *event)
 {
     const qsizetype last = m_trend.points.size() - 1;
     switch (event->key()) {
-    case Qt::Key_Left: markPoint(m_marked < 0 ? last : std::max<qsizetype>(m_marked - 1, 0)); return;
-    case Qt::Key_Right: markPoint(std::min(m_marked + 1, last)); return;
-    case Qt::Key_Home: markPoint(std::min<qsizetype>(0, last)); return;
-    case Qt::Key_End: markPoint(last); return;
+    case Qt::Key_Left:
+        setCurrentIndex(m_currentIndex < 0 ? last : std::max<qsizetype>(m_currentIndex - 1, 0));
+        return;
+    case Qt::Key_Right: setCurrentIndex(std::min(m_currentIndex + 1, last)); return;
+    case Qt::Key_Home: setCurrentIndex(std::min<qsizetype>(0, last)); return;
+    case Qt::Key_End: setCurrentIndex(last); return;
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        if (m_marked >= 0)
-            Q_EMIT chosen(m_trend.points[m_marked].key);
+        if (m_currentIndex >= 0)
+            Q_EMIT entryActivated(m_trend.points[m_currentIndex].key);
         return;
     default: QWidget::keyPressEvent(event);
     }
 }
 
 /// The nearest one within reach; -1 for none.
-qsizetype TrendChart::pointAt(const QPointF &place) const
+qsizetype TrendChart::pointAt(const QPointF &position) const
 {
     if (m_trend.points.isEmpty())
         return -1;
-    const Scale shown = scale();
+    const Scale currentScale = scale();
     qsizetype nearest = -1;
-    qreal least = reach * reach;
+    qreal minDistance = hitRadius * hitRadius;
     for (qsizetype i = 0; i < m_trend.points.size(); ++i) {
-        const QPointF way = shown.of(m_trend.points[i]) - place;
-        if (const qreal distance = QPointF::dotProduct(way, way); distance < least) {
+        const QPointF delta = currentScale.map(m_trend.points[i]) - position;
+        if (const qreal distance = QPointF::dotProduct(delta, delta); distance < minDistance) {
             nearest = i;
-            least = distance;
+            minDistance = distance;
         }
     }
     return nearest;
@@ -268,8 +274,8 @@ void TrendChart::mousePressEvent(QMouseEvent *event)
     const qsizetype point = event->button() == Qt::LeftButton ? pointAt(event->position()) : -1;
     if (point < 0)
         return;
-    markPoint(point);
-    Q_EMIT chosen(m_trend.points[point].key);
+    setCurrentIndex(point);
+    Q_EMIT entryActivated(m_trend.points[point].key);
 }
 
 bool TrendChart::event(QEvent *event)
@@ -278,7 +284,7 @@ bool TrendChart::event(QEvent *event)
         return QWidget::event(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     const qsizetype point = pointAt(help->pos());
-    QToolTip::showText(help->globalPos(), point < 0 ? QString() : textOf(m_trend.points[point]), this);
+    QToolTip::showText(help->globalPos(), point < 0 ? QString() : pointText(m_trend.points[point]), this);
     return true;
 }
 

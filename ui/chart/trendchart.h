@@ -17,14 +17,14 @@ public:
 
     /// Whatever is marked stays so, where it still is.
     void setTrend(const TrendRange &range, const Trend &trend);
-    void mark(const std::optional<EntryKey> &key);
+    void setCurrentEntry(const std::optional<EntryKey> &key);
     /// What is seen, in words: the marked value, or how many there are between which two.
     QString summary() const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void chosen(const daybook::EntryKey &key);
+    void entryActivated(const daybook::EntryKey &key);
     void summaryChanged();
 
 protected:
@@ -39,16 +39,16 @@ private:
     Scale scale() const;
     void paintAxes(QPainter &painter, const Scale &scale) const;
     void paintValues(QPainter &painter, const Scale &scale) const;
-    qsizetype pointAt(const QPointF &place) const;
-    void markPoint(qsizetype index);
-    QString textOf(const TrendPoint &point) const;
-    void tellSummary();
+    qsizetype pointAt(const QPointF &position) const;
+    void setCurrentIndex(qsizetype index);
+    QString pointText(const TrendPoint &point) const;
+    void updateSummary();
 
     Trend m_trend;
     Instant m_from; ///< the ends of the axis
     Instant m_until;
-    Milliseconds m_longestLine{};
-    qsizetype m_marked = -1; ///< index of a point; -1 for none
+    Milliseconds m_maxConnectedGap{};
+    qsizetype m_currentIndex = -1; ///< index of a point; -1 for none
 };
 
 } // namespace daybook

@@ -12,7 +12,7 @@ namespace daybook {
 
 TrendPanel::TrendPanel(const Clock &clock, QWidget *parent)
     : QWidget(parent),
-      m_date(new DateWatch(clock, this)),
+      m_dateWatcher(new DateWatcher(clock, this)),
       m_title(new ElidedLabel),
       m_summary(new ElidedLabel),
       m_chart(new TrendChart)
@@ -25,12 +25,12 @@ TrendPanel::TrendPanel(const Clock &clock, QWidget *parent)
     auto *header = new QHBoxLayout;
     header->addWidget(m_title);
     header->addWidget(m_summary, 1);
-    const std::array words{tr("Week"), tr("Month"), tr("Year"), tr("All time")};
-    for (size_t i = 0; i < words.size(); ++i) {
-        m_spans[i] = new Chip(words[i]);
-        m_spans[i]->setToolTip(tr("How far back the chart goes (+ and − in the chart)"));
-        header->addWidget(m_spans[i]);
-        connect(m_spans[i], &Chip::toggled, this, [this, i](bool on) {
+    const std::array labels{tr("Week"), tr("Month"), tr("Year"), tr("All time")};
+    for (size_t i = 0; i < labels.size(); ++i) {
+        m_spanChips[i] = new Chip(labels[i]);
+        m_spanChips[i]->setToolTip(tr("How far back the chart goes (+ and − in the chart)"));
+        header->addWidget(m_spanChips[i]);
+        connect(m_spanChips[i], &Chip::toggled, this, [this, i](bool on) {
             if (on)
                 setSpan(static_cast<TrendSpan>(i));
         });
@@ -39,10 +39,10 @@ TrendPanel::TrendPanel(const Clock &clock, QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(header);
     column->addWidget(m_chart, 1);
-    m_spans[static_cast<size_t>(m_span)]->setChecked(true);
+    m_spanChips[static_cast<size_t>(m_span)]->setChecked(true);
 
-    connect(m_date, &DateWatch::dateChanged, this, &TrendPanel::ask);
-    connect(m_chart, &TrendChart::chosen, this, &TrendPanel::entryChosen);
+    connect(m_dateWatcher, &DateWatcher::dateChanged, this, &TrendPanel::updateRequest);
+    connect(m_chart, &TrendChart::entryActivated, this, &TrendPanel::entryActivated);
     connect(m_chart, &TrendChart::summaryChanged, this, [this] { m_summary->setText(m_chart->summary()); });
     m_summary->setText(m_chart->summary());
     m_chart->setAccessibleName(tr("Chart"));
@@ -57,59 +57,59 @@ void TrendPanel::setCategory(const std::optional<QString> &category)
         m_chart->setAccessibleName(tr("Chart"));
         m_chart->setTrend({}, {});
     }
-    ask();
+    updateRequest();
 }
 
 void TrendPanel::setSpan(TrendSpan span)
 {
     if (std::exchange(m_span, span) == span)
         return;
-    m_spans[static_cast<size_t>(span)]->setChecked(true);
-    ask();
+    m_spanChips[static_cast<size_t>(span)]->setChecked(true);
+    updateRequest();
     Q_EMIT spanChanged(span);
 }
 
-void TrendPanel::ask()
+void TrendPanel::updateRequest()
 {
-    const auto wanted = isVisible() && m_category
-                            ? std::optional(trendRange(*m_category, m_span, m_date->today()))
-                            : std::nullopt;
-    if (std::exchange(m_asked, wanted) != wanted)
-        Q_EMIT trendRequested(wanted);
+    const auto range = isVisible() && m_category
+                           ? std::optional(trendRange(*m_category, m_span, m_dateWatcher->today()))
+                           : std::nullopt;
+    if (std::exchange(m_requestedRange, range) != range)
+        Q_EMIT trendRequested(range);
 }
 
 void TrendPanel::setTrend(const TrendRange &range, const Trend &trend)
 {
-    if (range != m_asked)
+    if (range != m_requestedRange)
         return;
     m_title->setText(range.category.isEmpty() ? tr("Without category") : range.category);
     m_chart->setAccessibleName(tr("Chart of %1").arg(m_title->text()));
     m_chart->setTrend(range, trend);
 }
 
-void TrendPanel::mark(const std::optional<EntryKey> &key) { m_chart->mark(key); }
+void TrendPanel::setCurrentEntry(const std::optional<EntryKey> &key) { m_chart->setCurrentEntry(key); }
 
 void TrendPanel::keyPressEvent(QKeyEvent *event)
 {
-    const bool isCloser = event->key() == Qt::Key_Plus || event->key() == Qt::Key_Equal;
-    if (!isCloser && event->key() != Qt::Key_Minus) {
+    const bool isZoomIn = event->key() == Qt::Key_Plus || event->key() == Qt::Key_Equal;
+    if (!isZoomIn && event->key() != Qt::Key_Minus) {
         QWidget::keyPressEvent(event);
         return;
     }
-    const int span = static_cast<int>(m_span) + (isCloser ? -1 : 1);
-    setSpan(static_cast<TrendSpan>(std::clamp(span, 0, static_cast<int>(m_spans.size()) - 1)));
+    const int span = static_cast<int>(m_span) + (isZoomIn ? -1 : 1);
+    setSpan(static_cast<TrendSpan>(std::clamp(span, 0, static_cast<int>(m_spanChips.size()) - 1)));
 }
 
 void TrendPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    ask();
+    updateRequest();
 }
 
 void TrendPanel::hideEvent(QHideEvent *event)
 {
     QWidget::hideEvent(event);
-    ask();
+    updateRequest();
 }
 
 } // namespace daybook

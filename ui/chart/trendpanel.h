@@ -11,7 +11,7 @@ class QLabel;
 namespace daybook {
 
 class Chip;
-class DateWatch;
+class DateWatcher;
 class TrendChart;
 
 /// The values of one category as a picture, over a time to choose. While it is seen it asks for them.
@@ -29,12 +29,12 @@ public:
     TrendSpan span() const { return m_span; }
     /// The answer to trendRequested(), and again whenever it changed.
     void setTrend(const TrendRange &range, const Trend &trend);
-    void mark(const std::optional<EntryKey> &key);
+    void setCurrentEntry(const std::optional<EntryKey> &key);
 
 Q_SIGNALS:
     void trendRequested(const std::optional<daybook::TrendRange> &range); ///< empty: nobody looks any more
     void spanChanged(daybook::TrendSpan span);
-    void entryChosen(const daybook::EntryKey &key);
+    void entryActivated(const daybook::EntryKey &key);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -42,16 +42,16 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    void ask();
+    void updateRequest();
 
-    DateWatch *m_date;
+    DateWatcher *m_dateWatcher;
     QLabel *m_title;
     QLabel *m_summary;
     TrendChart *m_chart;
-    std::array<Chip *, 4> m_spans{};
+    std::array<Chip *, 4> m_spanChips{};
     std::optional<QString> m_category;
     TrendSpan m_span = TrendSpan::Month;
-    std::optional<TrendRange> m_asked;
+    std::optional<TrendRange> m_requestedRange;
 };
 
 } // namespace daybook

@@ -24,21 +24,21 @@ using Side = ConflictGrid::Side;
 namespace {
 
 /// More than that is reached by scrolling, so that the dialog fits a small screen.
-constexpr int mostLinesInSight = 11;
+constexpr int maxVisibleGridLines = 11;
 
 /// No higher than it has to be, as long as nobody makes the dialog larger.
-class GridArea final : public QScrollArea
+class CompactScrollArea final : public QScrollArea
 {
 public:
     QSize sizeHint() const override { return minimumSize(); }
 };
 
-QPushButton *choice()
+QPushButton *createKeepButton()
 {
-    auto *made = new QPushButton;
-    made->setCheckable(true);
-    made->setAutoDefault(false);
-    return made;
+    auto *button = new QPushButton;
+    button->setCheckable(true);
+    button->setAutoDefault(false);
+    return button;
 }
 
 } // namespace
@@ -46,188 +46,194 @@ QPushButton *choice()
 ConflictDialog::ConflictDialog(const EntryConflict &conflict, QWidget *parent)
     : QDialog(parent),
       m_conflict(conflict),
-      m_headline(wrappingLabel()),
-      m_question(wrappingLabel()),
+      m_headline(createWrappingLabel()),
+      m_description(createWrappingLabel()),
       m_grid(new ConflictGrid),
-      m_area(new GridArea),
-      m_keepMine(choice()),
-      m_keepTheirs(choice()),
-      m_keepBoth(choice()),
-      m_outcome(wrappingLabel()),
-      m_message(new MessageLine)
+      m_scrollArea(new CompactScrollArea),
+      m_keepLocalButton(createKeepButton()),
+      m_keepServerButton(createKeepButton()),
+      m_keepBothButton(createKeepButton()),
+      m_outcome(createWrappingLabel()),
+      m_message(new InlineMessage)
 {
     setWindowTitle(tr("Conflict"));
-    m_keepMine->setObjectName(QStringLiteral("keepMineButton"));
-    m_keepTheirs->setObjectName(QStringLiteral("keepTheirsButton"));
-    m_keepBoth->setObjectName(QStringLiteral("keepBothButton"));
+    m_keepLocalButton->setObjectName(QStringLiteral("keepMineButton"));
+    m_keepServerButton->setObjectName(QStringLiteral("keepTheirsButton"));
+    m_keepBothButton->setObjectName(QStringLiteral("keepBothButton"));
     setMinimumWidth(fontMetrics().averageCharWidth() * 76);
     resize(fontMetrics().averageCharWidth() * 92, 0);
-    layOut();
-    showConflict();
-    connect(m_grid, &ConflictGrid::choiceChanged, this, [this] {
-        m_keepBoth->setChecked(false);
-        adapt();
+    setupUi();
+    updateConflict();
+    connect(m_grid, &ConflictGrid::selectionChanged, this, [this] {
+        m_keepBothButton->setChecked(false);
+        updateControls();
     });
 }
 
-void ConflictDialog::layOut()
+void ConflictDialog::setupUi()
 {
     QFont bold = m_headline->font();
     bold.setBold(true);
     m_headline->setFont(bold);
-    auto *head = new QGridLayout;
-    head->setColumnStretch(1, 1);
-    head->addWidget(new IconLabel(glyph(QLatin1StringView("conflict"), Tone::Decision)), 0, 0, Qt::AlignTop);
-    head->addWidget(m_headline, 0, 1);
-    head->addWidget(m_question, 1, 1);
+    auto *header = new QGridLayout;
+    header->setColumnStretch(1, 1);
+    header->addWidget(new IconLabel(themedIcon(QLatin1StringView("conflict"), Severity::Conflict)), 0, 0,
+                      Qt::AlignTop);
+    header->addWidget(m_headline, 0, 1);
+    header->addWidget(m_description, 1, 1);
 
-    m_area->setWidget(m_grid);
-    m_area->setWidgetResizable(true);
-    m_area->setFrameShape(QFrame::NoFrame);
-    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_area->setFocusPolicy(Qt::NoFocus); // its choices come into view as they are reached
+    m_scrollArea->setWidget(m_grid);
+    m_scrollArea->setWidgetResizable(true);
+    m_scrollArea->setFrameShape(QFrame::NoFrame);
+    m_scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_scrollArea->setFocusPolicy(Qt::NoFocus); // its choices come into view as they are reached
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
-    m_save = buttons->button(QDialogButtonBox::Save);
-    m_save->setObjectName(QStringLiteral("saveButton"));
-    m_save->setDefault(true);
+    m_saveButton = buttons->button(QDialogButtonBox::Save);
+    m_saveButton->setObjectName(QStringLiteral("saveButton"));
+    m_saveButton->setDefault(true);
     connect(buttons, &QDialogButtonBox::accepted, this, &ConflictDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
     auto *column = new QVBoxLayout(this);
     column->setSpacing(fontMetrics().height() * 2 / 3);
-    column->addLayout(head);
-    column->addWidget(m_area, 1);
-    column->addLayout(wholeChoices());
+    column->addLayout(header);
+    column->addWidget(m_scrollArea, 1);
+    column->addLayout(createKeepButtons());
     column->addWidget(m_outcome);
     column->addWidget(m_message);
     column->addWidget(buttons);
 }
 
-QLayout *ConflictDialog::wholeChoices()
+QLayout *ConflictDialog::createKeepButtons()
 {
     auto *row = new FlowLayout;
-    for (QPushButton *each : {m_keepMine, m_keepTheirs, m_keepBoth})
-        row->addWidget(each);
-    connect(m_keepMine, &QPushButton::clicked, m_grid, [this] { m_grid->chooseAll(Side::Mine); });
-    connect(m_keepTheirs, &QPushButton::clicked, m_grid, [this] { m_grid->chooseAll(Side::Theirs); });
-    connect(m_keepBoth, &QPushButton::clicked, this, &ConflictDialog::keepBoth);
+    for (QPushButton *button : {m_keepLocalButton, m_keepServerButton, m_keepBothButton})
+        row->addWidget(button);
+    connect(m_keepLocalButton, &QPushButton::clicked, m_grid, [this] { m_grid->selectAll(Side::Local); });
+    connect(m_keepServerButton, &QPushButton::clicked, m_grid, [this] { m_grid->selectAll(Side::Server); });
+    connect(m_keepBothButton, &QPushButton::clicked, this, &ConflictDialog::setKeepBoth);
     return row;
 }
 
-void ConflictDialog::showConflict()
+void ConflictDialog::updateConflict()
 {
-    const bool isGoneHere = !m_conflict.mine;
-    const bool isGoneThere = !m_conflict.theirs;
-    for (const auto &side : {m_conflict.mine, m_conflict.theirs, m_conflict.base})
+    const bool isDeletedLocally = !m_conflict.local;
+    const bool isDeletedOnServer = !m_conflict.remote;
+    for (const auto &side : {m_conflict.local, m_conflict.remote, m_conflict.base})
         if (side) {
             m_headline->setText(headlineText(*side, locale()));
             break;
         }
-    m_question->setText(
-        isGoneHere    ? tr("You deleted this entry here, and it was changed elsewhere meanwhile.")
-        : isGoneThere ? tr("You changed this entry here, and it was deleted elsewhere meanwhile.")
-                      : tr("This entry was changed here and elsewhere. Choose what it shall be."));
-    m_keepMine->setText(isGoneHere    ? tr("&Delete it")
-                        : isGoneThere ? tr("&Bring it back")
-                                      : tr("Keep &mine"));
-    m_keepTheirs->setText(isGoneHere ? tr("&Keep it") : isGoneThere ? tr("&Let it go") : tr("Keep &theirs"));
-    m_keepBoth->setText(tr("Keep &both as two entries"));
-    m_keepBoth->setHidden(isGoneHere || isGoneThere);
+    m_description->setText(
+        isDeletedLocally    ? tr("You deleted this entry here, and it was changed elsewhere meanwhile.")
+        : isDeletedOnServer ? tr("You changed this entry here, and it was deleted elsewhere meanwhile.")
+                            : tr("This entry was changed here and elsewhere. Choose what it shall be."));
+    m_keepLocalButton->setText(isDeletedLocally    ? tr("&Delete it")
+                               : isDeletedOnServer ? tr("&Bring it back")
+                                                   : tr("Keep &mine"));
+    m_keepServerButton->setText(isDeletedLocally    ? tr("&Keep it")
+                                : isDeletedOnServer ? tr("&Let it go")
+                                                    : tr("Keep &theirs"));
+    m_keepBothButton->setText(tr("Keep &both as two entries"));
+    m_keepBothButton->setHidden(isDeletedLocally || isDeletedOnServer);
     m_grid->setConflict(m_conflict);
-    adapt();
+    updateControls();
 }
 
 void ConflictDialog::setConflict(const std::optional<EntryConflict> &conflict)
 {
-    const bool isOver = !conflict || conflict->id != m_conflict.id;
-    const bool wasOver = std::exchange(m_isOver, isOver);
-    if (isOver != wasOver) { // also back: the list loses sight of an entry while much is imported
+    const bool isResolved = !conflict || conflict->id != m_conflict.id;
+    const bool wasResolved = std::exchange(m_isResolved, isResolved);
+    if (isResolved != wasResolved) { // also back: the list loses sight of an entry while much is imported
         m_message->clear();
-        adapt();
+        updateControls();
     }
-    if (isOver && !wasOver)
+    if (isResolved && !wasResolved)
         showError(tr("There is nothing to decide any more: the conflict ended meanwhile."));
-    if (isOver || *conflict == m_conflict)
+    if (isResolved || *conflict == m_conflict)
         return;
-    const bool keepsBoth = m_keepBoth->isChecked() && conflict->mine && conflict->theirs;
+    const bool keepsBoth = m_keepBothButton->isChecked() && conflict->local && conflict->remote;
     m_conflict = *conflict;
-    showConflict();
+    updateConflict();
     if (keepsBoth)
-        keepBoth(true);
+        setKeepBoth(true);
     showError(
         tr("The entry has changed again meanwhile. What you chose is still chosen; please look again."));
 }
 
 /// Which side each line takes says nothing then.
-void ConflictDialog::keepBoth(bool keeps)
+void ConflictDialog::setKeepBoth(bool enabled)
 {
-    if (keeps)
-        m_grid->chooseNone();
-    m_keepBoth->setChecked(keeps);
-    adapt();
+    if (enabled)
+        m_grid->clearSelection();
+    m_keepBothButton->setChecked(enabled);
+    updateControls();
 }
 
 void ConflictDialog::showError(const QString &text)
 {
-    m_message->show(text);
-    makeRoom(*this);
+    m_message->showError(text);
+    growToFit(*this);
 }
 
-void ConflictDialog::adapt()
+void ConflictDialog::updateControls()
 {
-    const bool keepsBoth = m_keepBoth->isChecked();
-    m_keepMine->setChecked(!keepsBoth && m_grid->isAll(Side::Mine));
-    m_keepTheirs->setChecked(!keepsBoth && m_grid->isAll(Side::Theirs));
-    for (QWidget *part : std::initializer_list<QWidget *>{m_grid, m_keepMine, m_keepTheirs, m_keepBoth})
-        part->setDisabled(m_isOver);
-    m_save->setEnabled(!m_isOver && (keepsBoth || m_grid->isComplete()));
+    const bool keepsBoth = m_keepBothButton->isChecked();
+    m_keepLocalButton->setChecked(!keepsBoth && m_grid->isAllSelected(Side::Local));
+    m_keepServerButton->setChecked(!keepsBoth && m_grid->isAllSelected(Side::Server));
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{m_grid, m_keepLocalButton, m_keepServerButton, m_keepBothButton})
+        widget->setDisabled(m_isResolved);
+    m_saveButton->setEnabled(!m_isResolved && (keepsBoth || m_grid->isComplete()));
     m_outcome->setText(outcomeText());
-    adaptHeight();
+    updateGridHeight();
 }
 
 /// What saving would do, before it is done.
 QString ConflictDialog::outcomeText() const
 {
-    if (m_isOver)
+    if (m_isResolved)
         return {};
-    if (m_keepBoth->isChecked())
+    if (m_keepBothButton->isChecked())
         return tr("The entry becomes what the server has. Yours becomes an entry of its own.");
     if (!m_grid->isComplete())
         return tr("Choose above what stays.");
-    const std::optional<EntryFields> chosen = m_grid->chosen();
-    if (!chosen)
+    const std::optional<EntryFields> fields = m_grid->selectedFields();
+    if (!fields)
         return tr("The entry is deleted everywhere.");
     return tr("The entry becomes %1. The rest stays among its earlier values.")
-        .arg(headlineText(*chosen, locale()));
+        .arg(headlineText(*fields, locale()));
 }
 
 void ConflictDialog::submit()
 {
     m_message->clear();
-    if (m_keepBoth->isChecked())
-        Q_EMIT decisionRequested({m_conflict.id, m_conflict.version, m_conflict.theirs, m_conflict.mine});
+    if (m_keepBothButton->isChecked())
+        Q_EMIT resolveRequested(
+            {m_conflict.id, m_conflict.serverVersion, m_conflict.remote, m_conflict.local});
     else
-        Q_EMIT decisionRequested({m_conflict.id, m_conflict.version, m_grid->chosen(), {}});
+        Q_EMIT resolveRequested({m_conflict.id, m_conflict.serverVersion, m_grid->selectedFields(), {}});
 }
 
-void ConflictDialog::adaptHeight()
+void ConflictDialog::updateGridHeight()
 {
-    const int needed = m_grid->layout()->totalHeightForWidth(m_area->viewport()->width());
-    m_area->setMinimumHeight(std::clamp(needed, 0, fontMetrics().height() * mostLinesInSight));
-    makeRoom(*this);
+    const int requiredHeight = m_grid->layout()->totalHeightForWidth(m_scrollArea->viewport()->width());
+    m_scrollArea->setMinimumHeight(
+        std::clamp(requiredHeight, 0, fontMetrics().height() * maxVisibleGridLines));
+    growToFit(*this);
 }
 
 void ConflictDialog::showEvent(QShowEvent *event)
 {
     QDialog::showEvent(event);
-    adaptHeight();
+    updateGridHeight();
 }
 
 void ConflictDialog::resizeEvent(QResizeEvent *event)
 {
     QDialog::resizeEvent(event);
-    adaptHeight();
+    updateGridHeight();
 }
 
 } // namespace daybook

@@ -12,7 +12,7 @@ class QVBoxLayout;
 namespace daybook {
 
 class ConflictGrid;
-class MessageLine;
+class InlineMessage;
 
 /// Lets a person decide a conflict: that goes in, a decision comes out. It stays open, with all that was
 /// chosen, until it is told that the decision was saved.
@@ -29,34 +29,34 @@ public:
     void showError(const QString &text);
 
 Q_SIGNALS:
-    void decisionRequested(const daybook::ConflictDecision &decision);
+    void resolveRequested(const daybook::ConflictResolution &resolution);
 
 protected:
     void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void layOut();
-    QLayout *wholeChoices();
-    void showConflict();
-    void keepBoth(bool keeps);
-    void adapt();
-    void adaptHeight();
+    void setupUi();
+    QLayout *createKeepButtons();
+    void updateConflict();
+    void setKeepBoth(bool enabled);
+    void updateControls();
+    void updateGridHeight();
     QString outcomeText() const;
     void submit();
 
     EntryConflict m_conflict;
-    bool m_isOver = false; ///< somebody else decided it
+    bool m_isResolved = false; ///< somebody else decided it
     QLabel *m_headline;
-    QLabel *m_question;
+    QLabel *m_description;
     ConflictGrid *m_grid;
-    QScrollArea *m_area;
-    QPushButton *m_keepMine;
-    QPushButton *m_keepTheirs;
-    QPushButton *m_keepBoth;
+    QScrollArea *m_scrollArea;
+    QPushButton *m_keepLocalButton;
+    QPushButton *m_keepServerButton;
+    QPushButton *m_keepBothButton;
     QLabel *m_outcome;
-    MessageLine *m_message;
-    QPushButton *m_save;
+    InlineMessage *m_message;
+    QPushButton *m_saveButton;
 };
 
 } // namespace daybook

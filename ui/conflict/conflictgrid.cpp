@@ -14,10 +14,10 @@ namespace daybook {
 
 namespace {
 
-constexpr std::array allFields = {EntryField::Value, EntryField::RecordedAt, EntryField::Category,
-                                  EntryField::Note};
+constexpr std::array conflictFields = {EntryField::Value, EntryField::RecordedAt, EntryField::Category,
+                                       EntryField::Note};
 
-QLabel *title(const QString &text)
+QLabel *createColumnHeader(const QString &text)
 {
     auto *label = new QLabel(text);
     QFont font = label->font();
@@ -28,144 +28,145 @@ QLabel *title(const QString &text)
 
 } // namespace
 
-ConflictGrid::ConflictGrid(QWidget *parent) : QWidget(parent), m_beforeTitle(title(tr("Before")))
+ConflictGrid::ConflictGrid(QWidget *parent) : QWidget(parent), m_baseHeader(createColumnHeader(tr("Before")))
 {
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(fontMetrics().averageCharWidth() * 2);
-    grid->addWidget(m_beforeTitle, 0, 1);
-    grid->addWidget(title(tr("Here")), 0, 2);
-    grid->addWidget(title(tr("On the server")), 0, 3);
-    for (Line &line : m_fields)
-        addLine(grid, line);
-    addLine(grid, m_whole);
-    for (const int side : {1, 2, 3})
-        grid->setColumnStretch(side, 1);
+    grid->addWidget(m_baseHeader, 0, 1);
+    grid->addWidget(createColumnHeader(tr("Here")), 0, 2);
+    grid->addWidget(createColumnHeader(tr("On the server")), 0, 3);
+    for (Row &row : m_fieldRows)
+        addRow(grid, row);
+    addRow(grid, m_deletionRow);
+    for (const int column : {1, 2, 3})
+        grid->setColumnStretch(column, 1);
     grid->setRowStretch(grid->rowCount(), 1);
 }
 
-void ConflictGrid::addLine(QGridLayout *grid, Line &line)
+void ConflictGrid::addRow(QGridLayout *grid, Row &row)
 {
-    const int row = grid->rowCount();
-    line = {new QLabel, new QLabel, new TextChoice, new TextChoice, new QButtonGroup(this)};
-    line.name->setForegroundRole(QPalette::PlaceholderText);
-    line.before->setTextFormat(Qt::PlainText);
-    line.before->setWordWrap(true);
-    line.before->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    const int gridRow = grid->rowCount();
+    row = {new QLabel, new QLabel, new WrappingRadioButton, new WrappingRadioButton, new QButtonGroup(this)};
+    row.name->setForegroundRole(QPalette::PlaceholderText);
+    row.base->setTextFormat(Qt::PlainText);
+    row.base->setWordWrap(true);
+    row.base->setTextInteractionFlags(Qt::TextSelectableByMouse);
     // In one line with the texts of the choices, which have room around them.
-    const int room = fontMetrics().height() / 3;
-    for (QLabel *label : {line.name, line.before})
-        label->setContentsMargins(0, room, 0, room);
-    grid->addWidget(line.name, row, 0, Qt::AlignTop);
-    grid->addWidget(line.before, row, 1, Qt::AlignTop);
-    grid->addWidget(line.mine, row, 2);
-    grid->addWidget(line.theirs, row, 3);
-    line.sides->addButton(line.mine);
-    line.sides->addButton(line.theirs);
-    connect(line.sides, &QButtonGroup::buttonToggled, this, &ConflictGrid::choiceChanged);
+    const int margin = fontMetrics().height() / 3;
+    for (QLabel *label : {row.name, row.base})
+        label->setContentsMargins(0, margin, 0, margin);
+    grid->addWidget(row.name, gridRow, 0, Qt::AlignTop);
+    grid->addWidget(row.base, gridRow, 1, Qt::AlignTop);
+    grid->addWidget(row.local, gridRow, 2);
+    grid->addWidget(row.server, gridRow, 3);
+    row.group->addButton(row.local);
+    row.group->addButton(row.server);
+    connect(row.group, &QButtonGroup::buttonToggled, this, &ConflictGrid::selectionChanged);
 }
 
 void ConflictGrid::setConflict(const EntryConflict &conflict)
 {
     m_conflict = conflict;
-    m_beforeTitle->setVisible(conflict.base.has_value());
-    if (isWhole())
-        showWhole();
+    m_baseHeader->setVisible(conflict.base.has_value());
+    if (isDeleteConflict())
+        showDeletionRow();
     else
-        showFields();
-    Q_EMIT choiceChanged();
+        showFieldRows();
+    Q_EMIT selectionChanged();
 }
 
-void ConflictGrid::showFields()
+void ConflictGrid::showFieldRows()
 {
-    setUsed(m_whole, false);
-    const EntryFields &mine = *m_conflict.mine;
-    const EntryFields &theirs = *m_conflict.theirs;
-    const QList<EntryField> differing = differences(mine, theirs);
-    for (const EntryField field : allFields) {
-        Line &line = m_fields[static_cast<size_t>(field)];
+    setRowActive(m_deletionRow, false);
+    const EntryFields &local = *m_conflict.local;
+    const EntryFields &server = *m_conflict.remote;
+    const QList<EntryField> changedFields = differingFields(local, server);
+    for (const EntryField field : conflictFields) {
+        Row &row = m_fieldRows[static_cast<size_t>(field)];
         const QString name = fieldName(field);
-        const QString here = fieldText(mine, field, locale());
-        const QString there = fieldText(theirs, field, locale());
-        line.name->setText(name);
-        line.before->setText(m_conflict.base ? fieldText(*m_conflict.base, field, locale()) : QString());
-        line.mine->setWords(here, tr("%1 as it is here: %2").arg(name, here));
-        line.theirs->setWords(there, tr("%1 as it is on the server: %2").arg(name, there));
-        std::optional<Side> only;
-        if (m_conflict.base && !differences(*m_conflict.base, theirs).contains(field))
-            only = Side::Mine;
-        else if (m_conflict.base && !differences(*m_conflict.base, mine).contains(field))
-            only = Side::Theirs;
-        setUsed(line, differing.contains(field), only);
+        const QString localText = fieldText(local, field, locale());
+        const QString serverText = fieldText(server, field, locale());
+        row.name->setText(name);
+        row.base->setText(m_conflict.base ? fieldText(*m_conflict.base, field, locale()) : QString());
+        row.local->setPlainText(localText, tr("%1 as it is here: %2").arg(name, localText));
+        row.server->setPlainText(serverText, tr("%1 as it is on the server: %2").arg(name, serverText));
+        std::optional<Side> changedSide;
+        if (m_conflict.base && !differingFields(*m_conflict.base, server).contains(field))
+            changedSide = Side::Local;
+        else if (m_conflict.base && !differingFields(*m_conflict.base, local).contains(field))
+            changedSide = Side::Server;
+        setRowActive(row, changedFields.contains(field), changedSide);
     }
 }
 
-void ConflictGrid::showWhole()
+void ConflictGrid::showDeletionRow()
 {
-    for (Line &line : m_fields)
-        setUsed(line, false);
-    const auto words = [this](const std::optional<EntryFields> &side) {
+    for (Row &row : m_fieldRows)
+        setRowActive(row, false);
+    const auto describe = [this](const std::optional<EntryFields> &side) {
         return side ? entryText(*side, locale()) : tr("Deleted");
     };
-    const QString here = words(m_conflict.mine);
-    const QString there = words(m_conflict.theirs);
-    m_whole.before->setText(m_conflict.base ? words(m_conflict.base) : QString());
-    m_whole.mine->setWords(here, tr("The entry as it is here: %1").arg(here));
-    m_whole.theirs->setWords(there, tr("The entry as it is on the server: %1").arg(there));
-    setUsed(m_whole, true);
+    const QString localText = describe(m_conflict.local);
+    const QString serverText = describe(m_conflict.remote);
+    m_deletionRow.base->setText(m_conflict.base ? describe(m_conflict.base) : QString());
+    m_deletionRow.local->setPlainText(localText, tr("The entry as it is here: %1").arg(localText));
+    m_deletionRow.server->setPlainText(serverText,
+                                       tr("The entry as it is on the server: %1").arg(serverText));
+    setRowActive(m_deletionRow, true);
 }
 
-void ConflictGrid::setUsed(Line &line, bool isUsed, std::optional<Side> first)
+void ConflictGrid::setRowActive(Row &row, bool isActive, std::optional<Side> initialSide)
 {
-    for (QWidget *part : std::initializer_list<QWidget *>{line.name, line.before, line.mine, line.theirs})
-        part->setVisible(isUsed);
-    if (std::exchange(line.isUsed, isUsed) != isUsed)
-        begin(line, first);
+    for (QWidget *widget : std::initializer_list<QWidget *>{row.name, row.base, row.local, row.server})
+        widget->setVisible(isActive);
+    if (std::exchange(row.isActive, isActive) != isActive)
+        setRowSelection(row, initialSide);
 }
 
-void ConflictGrid::begin(const Line &line, std::optional<Side> side)
+void ConflictGrid::setRowSelection(const Row &row, std::optional<Side> side)
 {
-    line.sides->setExclusive(false); // else one of them stays chosen
-    line.mine->setChecked(side == Side::Mine);
-    line.theirs->setChecked(side == Side::Theirs);
-    line.sides->setExclusive(true);
+    row.group->setExclusive(false); // else one of them stays chosen
+    row.local->setChecked(side == Side::Local);
+    row.server->setChecked(side == Side::Server);
+    row.group->setExclusive(true);
 }
 
-void ConflictGrid::chooseAll(Side side)
+void ConflictGrid::selectAll(Side side)
 {
-    for (const Line &line : m_fields)
-        line.of(side)->setChecked(true);
-    m_whole.of(side)->setChecked(true);
+    for (const Row &row : m_fieldRows)
+        row.button(side)->setChecked(true);
+    m_deletionRow.button(side)->setChecked(true);
 }
 
-void ConflictGrid::chooseNone()
+void ConflictGrid::clearSelection()
 {
-    for (const Line &line : m_fields)
-        begin(line, {});
-    begin(m_whole, {});
+    for (const Row &row : m_fieldRows)
+        setRowSelection(row, {});
+    setRowSelection(m_deletionRow, {});
 }
 
-bool ConflictGrid::isAll(Side side) const
+bool ConflictGrid::isAllSelected(Side side) const
 {
-    const auto is = [side](const Line &line) { return !line.isUsed || line.of(side)->isChecked(); };
-    return std::all_of(m_fields.begin(), m_fields.end(), is) && is(m_whole);
+    const auto isSelected = [side](const Row &row) { return !row.isActive || row.button(side)->isChecked(); };
+    return std::all_of(m_fieldRows.begin(), m_fieldRows.end(), isSelected) && isSelected(m_deletionRow);
 }
 
 bool ConflictGrid::isComplete() const
 {
-    const auto is = [](const Line &line) { return !line.isUsed || line.sides->checkedButton(); };
-    return std::all_of(m_fields.begin(), m_fields.end(), is) && is(m_whole);
+    const auto hasSelection = [](const Row &row) { return !row.isActive || row.group->checkedButton(); };
+    return std::all_of(m_fieldRows.begin(), m_fieldRows.end(), hasSelection) && hasSelection(m_deletionRow);
 }
 
-std::optional<EntryFields> ConflictGrid::chosen() const
+std::optional<EntryFields> ConflictGrid::selectedFields() const
 {
-    if (isWhole())
-        return m_whole.mine->isChecked() ? m_conflict.mine : m_conflict.theirs;
-    EntryFields fields = *m_conflict.theirs;
-    for (const EntryField field : allFields) {
-        const Line &line = m_fields[static_cast<size_t>(field)];
-        if (line.isUsed && line.mine->isChecked())
-            takeField(fields, field, *m_conflict.mine);
+    if (isDeleteConflict())
+        return m_deletionRow.local->isChecked() ? m_conflict.local : m_conflict.remote;
+    EntryFields fields = *m_conflict.remote;
+    for (const EntryField field : conflictFields) {
+        const Row &row = m_fieldRows[static_cast<size_t>(field)];
+        if (row.isActive && row.local->isChecked())
+            copyField(fields, field, *m_conflict.local);
     }
     return fields;
 }

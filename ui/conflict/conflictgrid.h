@@ -13,7 +13,7 @@ class QLabel;
 
 namespace daybook {
 
-class TextChoice;
+class WrappingRadioButton;
 
 /// Both sides of a conflict beside what was before, a line for each field in which they differ and a choice
 /// in each line. Where one side deleted the entry there is one line, for the whole of it.
@@ -22,46 +22,46 @@ class ConflictGrid final : public QWidget
     Q_OBJECT
 
 public:
-    enum class Side { Mine, Theirs };
+    enum class Side { Local, Server };
 
     explicit ConflictGrid(QWidget *parent = nullptr);
 
     /// Choices already made stay. A new line begins with the side that alone changed it, or with none.
     void setConflict(const EntryConflict &conflict);
-    void chooseAll(Side side);
-    void chooseNone();
-    bool isAll(Side side) const;
+    void selectAll(Side side);
+    void clearSelection();
+    bool isAllSelected(Side side) const;
     bool isComplete() const; ///< a side is chosen in each line
     /// What the entry becomes; empty: it shall be gone.
-    std::optional<EntryFields> chosen() const;
+    std::optional<EntryFields> selectedFields() const;
 
 Q_SIGNALS:
-    void choiceChanged();
+    void selectionChanged();
 
 private:
-    struct Line
+    struct Row
     {
         QLabel *name = nullptr;
-        QLabel *before = nullptr;
-        TextChoice *mine = nullptr;
-        TextChoice *theirs = nullptr;
-        QButtonGroup *sides = nullptr;
-        bool isUsed = false;
+        QLabel *base = nullptr;
+        WrappingRadioButton *local = nullptr;
+        WrappingRadioButton *server = nullptr;
+        QButtonGroup *group = nullptr;
+        bool isActive = false;
 
-        TextChoice *of(Side side) const { return side == Side::Mine ? mine : theirs; }
+        WrappingRadioButton *button(Side side) const { return side == Side::Local ? local : server; }
     };
 
-    void addLine(QGridLayout *grid, Line &line);
-    void showFields();
-    void showWhole();
-    static void setUsed(Line &line, bool isUsed, std::optional<Side> first = {});
-    static void begin(const Line &line, std::optional<Side> side);
-    bool isWhole() const { return !m_conflict.mine || !m_conflict.theirs; }
+    void addRow(QGridLayout *grid, Row &row);
+    void showFieldRows();
+    void showDeletionRow();
+    static void setRowActive(Row &row, bool isActive, std::optional<Side> initialSide = {});
+    static void setRowSelection(const Row &row, std::optional<Side> side);
+    bool isDeleteConflict() const { return !m_conflict.local || !m_conflict.remote; }
 
     EntryConflict m_conflict;
-    QLabel *m_beforeTitle;
-    std::array<Line, 4> m_fields; ///< in the order of EntryField
-    Line m_whole;
+    QLabel *m_baseHeader;
+    std::array<Row, 4> m_fieldRows; ///< in the order of EntryField
+    Row m_deletionRow;
 };
 
 } // namespace daybook

@@ -10,56 +10,57 @@ namespace daybook {
 namespace {
 
 /// How much of the palette's highlight shows through where a choice is made.
-constexpr int chosenTint = 28;
+constexpr int checkedTintAlpha = 28;
 
 } // namespace
 
-TextChoice::TextChoice(QWidget *parent) : QRadioButton(parent)
+WrappingRadioButton::WrappingRadioButton(QWidget *parent) : QRadioButton(parent)
 {
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Minimum, QSizePolicy::RadioButton);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
 }
 
-void TextChoice::setWords(const QString &words, const QString &name)
+void WrappingRadioButton::setPlainText(const QString &text, const QString &name)
 {
     setAccessibleName(name);
-    if (words == m_words)
+    if (text == m_plainText)
         return;
-    m_words = words;
+    m_plainText = text;
     updateGeometry();
     update();
 }
 
 /// What stands before the text: room, the circle, and what the style has between the two.
-int TextChoice::indent() const
+int WrappingRadioButton::indent() const
 {
-    return room() + style()->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth, nullptr, this) +
+    return padding() + style()->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth, nullptr, this) +
            style()->pixelMetric(QStyle::PM_RadioButtonLabelSpacing, nullptr, this);
 }
 
-QSize TextChoice::sizeHint() const
+QSize WrappingRadioButton::sizeHint() const
 {
     const int width = fontMetrics().averageCharWidth() * 24;
     return {width, heightForWidth(width)};
 }
 
-QSize TextChoice::minimumSizeHint() const
+QSize WrappingRadioButton::minimumSizeHint() const
 {
-    return {indent() + fontMetrics().averageCharWidth() * 8, fontMetrics().height() + 2 * room()};
+    return {indent() + fontMetrics().averageCharWidth() * 8, fontMetrics().height() + 2 * padding()};
 }
 
-int TextChoice::heightForWidth(int width) const
+int WrappingRadioButton::heightForWidth(int width) const
 {
-    return std::max(layOut(width - indent() - room(), nullptr, {}), fontMetrics().height()) + 2 * room();
+    return std::max(layoutText(width - indent() - padding(), nullptr, {}), fontMetrics().height()) +
+           2 * padding();
 }
 
 /// Paints where there is a painter; gives the height. Words that are too long for a line are broken.
-int TextChoice::layOut(int width, QPainter *painter, QPoint at) const
+int WrappingRadioButton::layoutText(int width, QPainter *painter, QPoint position) const
 {
     QTextOption option(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    QTextLayout layout(QString(m_words).replace(QLatin1Char('\n'), QChar::LineSeparator), font());
+    QTextLayout layout(QString(m_plainText).replace(QLatin1Char('\n'), QChar::LineSeparator), font());
     layout.setTextOption(option);
     qreal height = 0;
     layout.beginLayout();
@@ -70,35 +71,35 @@ int TextChoice::layOut(int width, QPainter *painter, QPoint at) const
     }
     layout.endLayout();
     if (painter != nullptr)
-        layout.draw(painter, at);
+        layout.draw(painter, position);
     return qCeil(height);
 }
 
-void TextChoice::paintEvent(QPaintEvent *)
+void WrappingRadioButton::paintEvent(QPaintEvent *)
 {
     QStylePainter painter(this);
     QStyleOptionButton option;
     initStyleOption(&option);
     paintCard(painter);
-    const auto place = [this](const QRect &part) {
+    const auto visualRect = [this](const QRect &part) {
         return QStyle::visualRect(layoutDirection(), rect(), part);
     };
     const int width = style()->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth, nullptr, this);
     const int height = style()->pixelMetric(QStyle::PM_ExclusiveIndicatorHeight, nullptr, this);
-    option.rect = place({room(), room() + (fontMetrics().height() - height) / 2, width, height});
+    option.rect = visualRect({padding(), padding() + (fontMetrics().height() - height) / 2, width, height});
     painter.drawPrimitive(QStyle::PE_IndicatorRadioButton, option);
-    const QRect text = place(rect().adjusted(indent(), room(), -room(), -room()));
+    const QRect text = visualRect(rect().adjusted(indent(), padding(), -padding(), -padding()));
     painter.setPen(palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
-    layOut(text.width(), &painter, text.topLeft());
+    layoutText(text.width(), &painter, text.topLeft());
 }
 
 /// The choice stands on it, framed where it is made or has the keys.
-void TextChoice::paintCard(QPainter &painter) const
+void WrappingRadioButton::paintCard(QPainter &painter) const
 {
     const QPalette::ColorGroup group = isEnabled() ? QPalette::Active : QPalette::Disabled;
     const QColor highlight = palette().color(group, QPalette::Highlight);
     QColor tint = highlight;
-    tint.setAlpha(isChecked() ? chosenTint : 0);
+    tint.setAlpha(isChecked() ? checkedTintAlpha : 0);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(

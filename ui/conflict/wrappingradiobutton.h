@@ -5,15 +5,15 @@
 namespace daybook {
 
 /// A radio button for what people wrote: of any length, wrapped to the width there is, with `&` as it stands.
-class TextChoice final : public QRadioButton
+class WrappingRadioButton final : public QRadioButton
 {
     Q_OBJECT
 
 public:
-    explicit TextChoice(QWidget *parent = nullptr);
+    explicit WrappingRadioButton(QWidget *parent = nullptr);
     /// \p name is for screen readers, since the text alone does not say what it is of.
-    void setWords(const QString &words, const QString &name);
-    const QString &words() const { return m_words; }
+    void setPlainText(const QString &text, const QString &name);
+    const QString &plainText() const { return m_plainText; }
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -24,12 +24,12 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    int room() const { return fontMetrics().height() / 3; }
+    int padding() const { return fontMetrics().height() / 3; }
     int indent() const;
-    int layOut(int width, QPainter *painter, QPoint at) const;
+    int layoutText(int width, QPainter *painter, QPoint position) const;
     void paintCard(QPainter &painter) const;
 
-    QString m_words;
+    QString m_plainText;
 };
 
 } // namespace daybook

@@ -12,14 +12,15 @@ QVariant operationData(const Operation &operation, Instant now, int role)
 {
     switch (role) {
     case Qt::DisplayRole:
-    case Qt::AccessibleTextRole: return operationLine(operation, now);
-    case Qt::DecorationRole: return intentIcon(operation.type);
+    case Qt::AccessibleTextRole: return operationSummary(operation, now);
+    case Qt::DecorationRole: return operationTypeIcon(operation.type);
     case Qt::ToolTipRole: {
         const QString id =
-            AttemptWords::tr("Operation %1, the same in every attempt").arg(operation.id.toString());
+            AttemptProxyModel::tr("Operation %1, the same in every attempt").arg(operation.id.toString());
         return operation.lastErrorDetail.isEmpty()
                    ? id
-                   : plainToolTip(AttemptWords::tr("%1\nLast told: %2").arg(id, operation.lastErrorDetail));
+                   : plainToolTip(
+                         AttemptProxyModel::tr("%1\nLast told: %2").arg(id, operation.lastErrorDetail));
     }
     default: return {};
     }
@@ -30,23 +31,26 @@ QVariant attemptData(const Attempt &attempt, Instant now, int role)
     switch (role) {
     case Qt::DisplayRole:
     case Qt::ToolTipRole: {
-        const QString text = attemptLine(attempt, now) + QLatin1Char('\n') + resultWords(attempt);
+        const QString text = attemptSummary(attempt, now) + QLatin1Char('\n') + attemptResultText(attempt);
         return role == Qt::ToolTipRole ? plainToolTip(text) : text;
     }
     case Qt::AccessibleTextRole:
-        return AttemptWords::tr("Attempt %1. %2.").arg(attemptLine(attempt, now), resultWords(attempt));
-    case Qt::DecorationRole: return resultIcon(attempt);
+        return AttemptProxyModel::tr("Attempt %1. %2.")
+            .arg(attemptSummary(attempt, now), attemptResultText(attempt));
+    case Qt::DecorationRole: return attemptResultIcon(attempt);
     default: return {};
     }
 }
 
 } // namespace
 
-AttemptWords::AttemptWords(const Clock &clock, QObject *parent) : QIdentityProxyModel(parent), m_clock(clock)
+AttemptProxyModel::AttemptProxyModel(const Clock &clock, QObject *parent)
+    : QIdentityProxyModel(parent),
+      m_clock(clock)
 {
 }
 
-QVariant AttemptWords::data(const QModelIndex &index, int role) const
+QVariant AttemptProxyModel::data(const QModelIndex &index, int role) const
 {
     if (role >= Qt::UserRole)
         return QIdentityProxyModel::data(index, role);

@@ -7,13 +7,13 @@
 namespace daybook {
 
 /// The attempt model as people meet it: shapes and words, see attempttext.h. An attempt is two lines.
-class AttemptWords final : public QIdentityProxyModel
+class AttemptProxyModel final : public QIdentityProxyModel
 {
     Q_OBJECT
 
 public:
     /// \p clock must outlive the model.
-    AttemptWords(const Clock &clock, QObject *parent);
+    AttemptProxyModel(const Clock &clock, QObject *parent);
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
 
 private:

@@ -12,92 +12,99 @@ namespace daybook {
 
 namespace {
 
-struct IntentRow
+struct OperationTypeRow
 {
     OperationType type;
     QLatin1StringView icon;
-    const char *words;
+    const char *text;
 };
 
-constexpr std::array intentRows = {
-    IntentRow{OperationType::CreateEntry, QLatin1StringView("add"),
-              QT_TRANSLATE_NOOP("AttemptText", "Created")},
-    IntentRow{OperationType::UpdateEntry, QLatin1StringView("edit"),
-              QT_TRANSLATE_NOOP("AttemptText", "Edited")},
-    IntentRow{OperationType::DeleteEntry, QLatin1StringView("delete"),
-              QT_TRANSLATE_NOOP("AttemptText", "Deleted")},
+constexpr std::array operationTypeRows = {
+    OperationTypeRow{OperationType::CreateEntry, QLatin1StringView("add"),
+                     QT_TRANSLATE_NOOP("AttemptText", "Created")},
+    OperationTypeRow{OperationType::UpdateEntry, QLatin1StringView("edit"),
+                     QT_TRANSLATE_NOOP("AttemptText", "Edited")},
+    OperationTypeRow{OperationType::DeleteEntry, QLatin1StringView("delete"),
+                     QT_TRANSLATE_NOOP("AttemptText", "Deleted")},
 };
 
-struct StateRow
+struct OperationStateRow
 {
     OperationState state;
-    const char *words;
+    const char *text;
 };
 
-constexpr std::array stateRows = {
-    StateRow{OperationState::Pending, QT_TRANSLATE_NOOP("AttemptText", "waiting to be sent")},
-    StateRow{OperationState::Sending, QT_TRANSLATE_NOOP("AttemptText", "being sent")},
-    StateRow{OperationState::RetryWaiting, QT_TRANSLATE_NOOP("AttemptText", "waiting for its next try")},
-    StateRow{OperationState::PermanentFailed, QT_TRANSLATE_NOOP("AttemptText", "refused")},
-    StateRow{OperationState::Conflict, QT_TRANSLATE_NOOP("AttemptText", "in conflict")},
-    StateRow{OperationState::Quarantined, QT_TRANSLATE_NOOP("AttemptText", "kept for a newer Daybook")},
-    StateRow{OperationState::Done, QT_TRANSLATE_NOOP("AttemptText", "done")},
-    StateRow{OperationState::Superseded, QT_TRANSLATE_NOOP("AttemptText", "a later one took its place")},
-    StateRow{OperationState::Discarded, QT_TRANSLATE_NOOP("AttemptText", "discarded")},
+constexpr std::array operationStateRows = {
+    OperationStateRow{OperationState::Pending, QT_TRANSLATE_NOOP("AttemptText", "waiting to be sent")},
+    OperationStateRow{OperationState::Sending, QT_TRANSLATE_NOOP("AttemptText", "being sent")},
+    OperationStateRow{OperationState::RetryWaiting,
+                      QT_TRANSLATE_NOOP("AttemptText", "waiting for its next try")},
+    OperationStateRow{OperationState::PermanentFailed, QT_TRANSLATE_NOOP("AttemptText", "refused")},
+    OperationStateRow{OperationState::Conflict, QT_TRANSLATE_NOOP("AttemptText", "in conflict")},
+    OperationStateRow{OperationState::Quarantined,
+                      QT_TRANSLATE_NOOP("AttemptText", "kept for a newer Daybook")},
+    OperationStateRow{OperationState::Done, QT_TRANSLATE_NOOP("AttemptText", "done")},
+    OperationStateRow{OperationState::Superseded,
+                      QT_TRANSLATE_NOOP("AttemptText", "a later one took its place")},
+    OperationStateRow{OperationState::Discarded, QT_TRANSLATE_NOOP("AttemptText", "discarded")},
 };
 
-struct TriggerRow
+struct AttemptTriggerRow
 {
     AttemptTrigger trigger;
-    const char *words;
+    const char *text;
 };
 
-constexpr std::array triggerRows = {
-    TriggerRow{AttemptTrigger::NewOperation, QT_TRANSLATE_NOOP("AttemptText", "as soon as it was saved")},
-    TriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "by itself, after a wait")},
-    TriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "you asked for it")},
-    TriggerRow{AttemptTrigger::SignIn, QT_TRANSLATE_NOOP("AttemptText", "after signing in")},
-    TriggerRow{AttemptTrigger::Reconnected, QT_TRANSLATE_NOOP("AttemptText", "back online")},
-    TriggerRow{AttemptTrigger::LeaseRecovered,
-               QT_TRANSLATE_NOOP("AttemptText", "after a try that broke off")},
-    TriggerRow{AttemptTrigger::Start, QT_TRANSLATE_NOOP("AttemptText", "Daybook was started")},
-    TriggerRow{AttemptTrigger::Nudge, QT_TRANSLATE_NOOP("AttemptText", "another program asked for it")},
+constexpr std::array attemptTriggerRows = {
+    AttemptTriggerRow{AttemptTrigger::NewOperation,
+                      QT_TRANSLATE_NOOP("AttemptText", "as soon as it was saved")},
+    AttemptTriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "by itself, after a wait")},
+    AttemptTriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "you asked for it")},
+    AttemptTriggerRow{AttemptTrigger::SignIn, QT_TRANSLATE_NOOP("AttemptText", "after signing in")},
+    AttemptTriggerRow{AttemptTrigger::Reconnected, QT_TRANSLATE_NOOP("AttemptText", "back online")},
+    AttemptTriggerRow{AttemptTrigger::LeaseRecovered,
+                      QT_TRANSLATE_NOOP("AttemptText", "after a try that broke off")},
+    AttemptTriggerRow{AttemptTrigger::Start, QT_TRANSLATE_NOOP("AttemptText", "Daybook was started")},
+    AttemptTriggerRow{AttemptTrigger::ExternalChange,
+                      QT_TRANSLATE_NOOP("AttemptText", "another program asked for it")},
 };
 
-struct ResultRow
+struct AttemptResultRow
 {
     AttemptResult result;
     QLatin1StringView icon;
-    Tone tone;
-    bool hasCause; ///< the code says more than the words
-    const char *words;
+    Severity severity;
+    bool showsCause; ///< the code says more than the words
+    const char *text;
 };
 
-constexpr std::array resultRows = {
-    ResultRow{AttemptResult::Confirmed, QLatin1StringView("synced"), Tone::Information, false,
-              QT_TRANSLATE_NOOP("AttemptText", "Confirmed")},
-    ResultRow{AttemptResult::NotReachable, QLatin1StringView("unreachable"), Tone::Caution, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Not sent")},
-    ResultRow{AttemptResult::Unknown, QLatin1StringView("awaiting-reply"), Tone::Caution, false,
-              QT_TRANSLATE_NOOP("AttemptText", "No complete answer came; the server may have it")},
-    ResultRow{AttemptResult::Unexpected, QLatin1StringView("unexpected-reply"), Tone::Caution, false,
-              QT_TRANSLATE_NOOP("AttemptText", "No valid answer came; the server may have it")},
-    ResultRow{AttemptResult::NotNow, QLatin1StringView("retry-waiting"), Tone::Caution, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Put off")},
-    ResultRow{AttemptResult::ServerError, QLatin1StringView("server-error"), Tone::Caution, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Failed")},
-    ResultRow{AttemptResult::SessionRefused, QLatin1StringView("session"), Tone::Caution, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Not let in")},
-    ResultRow{AttemptResult::Refused, QLatin1StringView("needs-attention"), Tone::Alarm, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Refused")},
-    ResultRow{AttemptResult::Conflict, QLatin1StringView("conflict"), Tone::Decision, true,
-              QT_TRANSLATE_NOOP("AttemptText", "Conflict")},
-    ResultRow{AttemptResult::Aborted, QLatin1StringView("interrupted"), Tone::Caution, false,
-              QT_TRANSLATE_NOOP("AttemptText", "Interrupted on this computer; the server may have it")},
-    ResultRow{AttemptResult::LeaseExpired, QLatin1StringView("lease-expired"), Tone::Caution, false,
-              QT_TRANSLATE_NOOP("AttemptText", "Broke off on this computer; the server may have it")},
-    ResultRow{AttemptResult::Absent, QLatin1StringView("discard"), Tone::Information, false,
-              QT_TRANSLATE_NOOP("AttemptText", "The server was asked, and has not done it")},
+constexpr std::array attemptResultRows = {
+    AttemptResultRow{AttemptResult::Acknowledged, QLatin1StringView("synced"), Severity::Information, false,
+                     QT_TRANSLATE_NOOP("AttemptText", "Confirmed")},
+    AttemptResultRow{AttemptResult::NotReachable, QLatin1StringView("unreachable"), Severity::Warning, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Not sent")},
+    AttemptResultRow{AttemptResult::Unknown, QLatin1StringView("awaiting-reply"), Severity::Warning, false,
+                     QT_TRANSLATE_NOOP("AttemptText", "No complete answer came; the server may have it")},
+    AttemptResultRow{AttemptResult::Unexpected, QLatin1StringView("unexpected-reply"), Severity::Warning,
+                     false, QT_TRANSLATE_NOOP("AttemptText", "No valid answer came; the server may have it")},
+    AttemptResultRow{AttemptResult::Deferred, QLatin1StringView("retry-waiting"), Severity::Warning, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Put off")},
+    AttemptResultRow{AttemptResult::ServerError, QLatin1StringView("server-error"), Severity::Warning, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Failed")},
+    AttemptResultRow{AttemptResult::AuthenticationFailed, QLatin1StringView("session"), Severity::Warning,
+                     true, QT_TRANSLATE_NOOP("AttemptText", "Not let in")},
+    AttemptResultRow{AttemptResult::Rejected, QLatin1StringView("needs-attention"), Severity::Error, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Refused")},
+    AttemptResultRow{AttemptResult::Conflict, QLatin1StringView("conflict"), Severity::Conflict, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Conflict")},
+    AttemptResultRow{
+        AttemptResult::Aborted, QLatin1StringView("interrupted"), Severity::Warning, false,
+        QT_TRANSLATE_NOOP("AttemptText", "Interrupted on this computer; the server may have it")},
+    AttemptResultRow{AttemptResult::LeaseExpired, QLatin1StringView("lease-expired"), Severity::Warning,
+                     false,
+                     QT_TRANSLATE_NOOP("AttemptText", "Broke off on this computer; the server may have it")},
+    AttemptResultRow{AttemptResult::NotExecuted, QLatin1StringView("discard"), Severity::Information, false,
+                     QT_TRANSLATE_NOOP("AttemptText", "The server was asked, and has not done it")},
 };
 
 /// The translation context of this file.
@@ -106,86 +113,85 @@ struct AttemptText
     Q_DECLARE_TR_FUNCTIONS(AttemptText)
 };
 
-const IntentRow &rowOf(OperationType type)
+const OperationTypeRow &operationTypeRow(OperationType type)
 {
-    const IntentRow &row = intentRows[static_cast<size_t>(type) - 1];
+    const OperationTypeRow &row = operationTypeRows[static_cast<size_t>(type) - 1];
     Q_ASSERT(row.type == type);
     return row;
 }
 
-const ResultRow &rowOf(AttemptResult result)
+const AttemptResultRow &attemptResultRow(AttemptResult result)
 {
-    const ResultRow &row = resultRows[static_cast<size_t>(result)];
+    const AttemptResultRow &row = attemptResultRows[static_cast<size_t>(result)];
     Q_ASSERT(row.result == result);
     return row;
 }
 
 } // namespace
 
-QString intentWords(OperationType type) { return AttemptText::tr(rowOf(type).words); }
+QString operationTypeText(OperationType type) { return AttemptText::tr(operationTypeRow(type).text); }
 
-QString stateWords(OperationState state)
+QString operationStateText(OperationState state)
 {
-    const StateRow &row = stateRows[static_cast<size_t>(state)];
+    const OperationStateRow &row = operationStateRows[static_cast<size_t>(state)];
     Q_ASSERT(row.state == state);
-    return AttemptText::tr(row.words);
+    return AttemptText::tr(row.text);
 }
 
-QString triggerWords(AttemptTrigger trigger)
+QString attemptTriggerText(AttemptTrigger trigger)
 {
-    const TriggerRow &row = triggerRows[static_cast<size_t>(trigger)];
+    const AttemptTriggerRow &row = attemptTriggerRows[static_cast<size_t>(trigger)];
     Q_ASSERT(row.trigger == trigger);
-    return AttemptText::tr(row.words);
+    return AttemptText::tr(row.text);
 }
 
-QString resultWords(const Attempt &attempt)
+QString attemptResultText(const Attempt &attempt)
 {
     if (!attempt.result)
         return AttemptText::tr("Under way…");
-    const ResultRow &row = rowOf(*attempt.result);
-    const bool isRefusal = attempt.httpStatus >= 400;
-    QString words = AttemptText::tr(row.words);
-    if (*attempt.result == AttemptResult::Confirmed && isRefusal)
-        words = AttemptText::tr("Confirmed: there was nothing left to do");
-    else if (row.hasCause && !attempt.errorCode.isEmpty())
-        words = AttemptText::tr("%1: %2").arg(words, problemText(attempt.errorCode).what);
+    const AttemptResultRow &row = attemptResultRow(*attempt.result);
+    const bool isErrorStatus = attempt.httpStatus >= 400;
+    QString text = AttemptText::tr(row.text);
+    if (*attempt.result == AttemptResult::Acknowledged && isErrorStatus)
+        text = AttemptText::tr("Confirmed: there was nothing left to do");
+    else if (row.showsCause && !attempt.errorCode.isEmpty())
+        text = AttemptText::tr("%1: %2").arg(text, problemText(attempt.errorCode).reason);
     if (attempt.replayed)
-        words = AttemptText::tr("%1; the server replayed its stored answer").arg(words);
-    return attempt.httpStatus > 0 ? AttemptText::tr("%1 (HTTP %2)").arg(words).arg(attempt.httpStatus)
-                                  : words;
+        text = AttemptText::tr("%1; the server replayed its stored answer").arg(text);
+    return attempt.httpStatus > 0 ? AttemptText::tr("%1 (HTTP %2)").arg(text).arg(attempt.httpStatus) : text;
 }
 
-QIcon intentIcon(OperationType type) { return glyph(rowOf(type).icon); }
+QIcon operationTypeIcon(OperationType type) { return themedIcon(operationTypeRow(type).icon); }
 
-QIcon resultIcon(const Attempt &attempt)
+QIcon attemptResultIcon(const Attempt &attempt)
 {
     if (!attempt.result)
-        return glyph(QLatin1StringView("sending"), Tone::Information);
-    const ResultRow &row = rowOf(*attempt.result);
-    const bool isRepeated = attempt.replayed && *attempt.result == AttemptResult::Confirmed;
-    return glyph(isRepeated ? QLatin1StringView("replayed") : row.icon, row.tone);
+        return themedIcon(QLatin1StringView("sending"), Severity::Information);
+    const AttemptResultRow &row = attemptResultRow(*attempt.result);
+    const bool isReplayed = attempt.replayed && *attempt.result == AttemptResult::Acknowledged;
+    return themedIcon(isReplayed ? QLatin1StringView("replayed") : row.icon, row.severity);
 }
 
-QString operationLine(const Operation &operation, Instant now)
+QString operationSummary(const Operation &operation, Instant now)
 {
-    QString state = stateWords(operation.state);
-    if (operation.discardWanted && isUnfinished(operation.state))
+    QString state = operationStateText(operation.state);
+    if (operation.cancelRequested && isUnfinished(operation.state))
         state = AttemptText::tr("given up, the server will be asked");
-    else if (operation.discardWanted && operation.state == OperationState::Done)
+    else if (operation.cancelRequested && operation.state == OperationState::Done)
         state = AttemptText::tr("given up, but the server had done it");
     else if (operation.state == OperationState::Superseded && !operation.supersededBy)
         state = AttemptText::tr("not needed any more");
     return AttemptText::tr("%1 %2 · %3")
-        .arg(intentWords(operation.type), preciseMomentText(operation.createdAt, now), state);
+        .arg(operationTypeText(operation.type), preciseTimeText(operation.createdAt, now), state);
 }
 
-QString attemptLine(const Attempt &attempt, Instant now)
+QString attemptSummary(const Attempt &attempt, Instant now)
 {
-    QStringList facts{QString::number(attempt.number), preciseMomentText(attempt.startedAt, now),
-                      triggerWords(attempt.trigger)};
+    QStringList parts{QString::number(attempt.number), preciseTimeText(attempt.startedAt, now),
+                      attemptTriggerText(attempt.trigger)};
     if (attempt.finishedAt)
-        facts << shortDurationText(*attempt.finishedAt - attempt.startedAt);
-    return facts.join(QStringLiteral(" · "));
+        parts << preciseDurationText(*attempt.finishedAt - attempt.startedAt);
+    return parts.join(QStringLiteral(" · "));
 }
 
 } // namespace daybook

@@ -18,117 +18,121 @@ namespace daybook {
 
 namespace {
 
-QString reasonText(HistoryReason reason)
+QString historyReasonText(RevisionReason reason)
 {
     switch (reason) {
-    case HistoryReason::Edited: return PastView::tr("Until edited here");
-    case HistoryReason::Deleted: return PastView::tr("Until deleted here");
-    case HistoryReason::Merged: return PastView::tr("Until merged with a change from elsewhere");
-    case HistoryReason::ChangedRemotely: return PastView::tr("Until changed elsewhere");
-    case HistoryReason::Discarded: return PastView::tr("Until discarded here");
-    case HistoryReason::Decided: break;
+    case RevisionReason::Edited: return HistoryView::tr("Until edited here");
+    case RevisionReason::Deleted: return HistoryView::tr("Until deleted here");
+    case RevisionReason::Merged: return HistoryView::tr("Until merged with a change from elsewhere");
+    case RevisionReason::ChangedRemotely: return HistoryView::tr("Until changed elsewhere");
+    case RevisionReason::Discarded: return HistoryView::tr("Until discarded here");
+    case RevisionReason::ConflictResolved: break;
     }
-    return PastView::tr("Not kept in a conflict");
+    return HistoryView::tr("Not kept in a conflict");
 }
 
-QLatin1StringView reasonIcon(HistoryReason reason)
+QLatin1StringView historyReasonIcon(RevisionReason reason)
 {
     switch (reason) {
-    case HistoryReason::Edited: return QLatin1StringView("edit");
-    case HistoryReason::Deleted: return QLatin1StringView("delete");
-    case HistoryReason::Merged:
-    case HistoryReason::ChangedRemotely: return QLatin1StringView("sync-now");
-    case HistoryReason::Discarded: return QLatin1StringView("discard");
-    case HistoryReason::Decided: break;
+    case RevisionReason::Edited: return QLatin1StringView("edit");
+    case RevisionReason::Deleted: return QLatin1StringView("delete");
+    case RevisionReason::Merged:
+    case RevisionReason::ChangedRemotely: return QLatin1StringView("sync-now");
+    case RevisionReason::Discarded: return QLatin1StringView("discard");
+    case RevisionReason::ConflictResolved: break;
     }
     return QLatin1StringView("conflict");
 }
 
 } // namespace
 
-PastView::PastView(const Clock &clock, QWidget *parent)
+HistoryView::HistoryView(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
       m_model(new QStandardItemModel(this)),
-      m_list(new AttemptView),
-      m_putBack(glyphButton(QLatin1StringView("undo"), tr("Put this back"),
-                            tr("Make the entry again what is selected; that can be undone"))),
-      m_copy(glyphButton(QLatin1StringView("copy"), tr("Copy text"), tr("Copy what is selected")))
+      m_view(new WrappingTreeView),
+      m_restoreButton(createIconButton(QLatin1StringView("undo"), tr("Put this back"),
+                                       tr("Make the entry again what is selected; that can be undone"))),
+      m_copyButton(createIconButton(QLatin1StringView("copy"), tr("Copy text"), tr("Copy what is selected")))
 {
-    m_list->setObjectName(QStringLiteral("revisionView"));
-    m_putBack->setObjectName(QStringLiteral("restoreButton"));
-    m_copy->setObjectName(QStringLiteral("copyRevisionButton"));
-    m_list->setModel(m_model);
-    m_list->setRootIsDecorated(false);
-    m_list->setAccessibleName(tr("Earlier values"));
-    m_list->setMinimumHeight(fontMetrics().height() * 5);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto *buttons = new FlowLayout;
-    for (QPushButton *each : {m_putBack, m_copy})
-        buttons->addWidget(each);
-    column->addWidget(m_list, 1);
-    column->addLayout(buttons);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &PastView::adapt);
-    connect(m_putBack, &QPushButton::clicked, this, [this] {
-        if (const PastEntry *past = selected())
-            Q_EMIT putBackRequested(past->fields);
+    m_view->setObjectName(QStringLiteral("revisionView"));
+    m_restoreButton->setObjectName(QStringLiteral("restoreButton"));
+    m_copyButton->setObjectName(QStringLiteral("copyRevisionButton"));
+    m_view->setModel(m_model);
+    m_view->setRootIsDecorated(false);
+    m_view->setAccessibleName(tr("Earlier values"));
+    m_view->setMinimumHeight(fontMetrics().height() * 5);
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    auto *buttonLayout = new FlowLayout;
+    for (QPushButton *button : {m_restoreButton, m_copyButton})
+        buttonLayout->addWidget(button);
+    mainLayout->addWidget(m_view, 1);
+    mainLayout->addLayout(buttonLayout);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &HistoryView::updateControls);
+    connect(m_restoreButton, &QPushButton::clicked, this, [this] {
+        if (const Revision *revision = selectedRevision())
+            Q_EMIT restoreRequested(revision->fields);
     });
-    connect(m_copy, &QPushButton::clicked, this, [this] {
-        const PastEntry *past = selected();
-        if (past == nullptr)
+    connect(m_copyButton, &QPushButton::clicked, this, [this] {
+        const Revision *revision = selectedRevision();
+        if (revision == nullptr)
             return;
-        QGuiApplication::clipboard()->setText(entryText(past->fields, locale()));
-        QToolTip::showText(m_copy->mapToGlobal(m_copy->rect().bottomLeft()), tr("Copied"), m_copy);
+        QGuiApplication::clipboard()->setText(entryText(revision->fields, locale()));
+        QToolTip::showText(m_copyButton->mapToGlobal(m_copyButton->rect().bottomLeft()), tr("Copied"),
+                           m_copyButton);
     });
-    adapt();
+    updateControls();
 }
 
-void PastView::setPast(const QList<PastEntry> &past, const EntryFields &shown)
+void HistoryView::setRevisions(const QList<Revision> &revisions, const EntryFields &currentFields)
 {
-    m_shown = shown;
-    if (past != m_past) {
-        const PastEntry *before = selected();
-        const qsizetype row = before == nullptr ? -1 : past.indexOf(*before);
-        m_past = past;
-        fill();
-        m_list->setCurrentIndex(m_model->index(static_cast<int>(row), 0));
+    m_currentFields = currentFields;
+    if (revisions != m_revisions) {
+        const Revision *previous = selectedRevision();
+        const qsizetype row = previous == nullptr ? -1 : revisions.indexOf(*previous);
+        m_revisions = revisions;
+        populate();
+        m_view->setCurrentIndex(m_model->index(static_cast<int>(row), 0));
     }
-    adapt();
+    updateControls();
 }
 
-void PastView::setMayPutBack(bool may)
+void HistoryView::setRestoreEnabled(bool enabled)
 {
-    m_mayPutBack = may;
-    adapt();
+    m_isRestoreEnabled = enabled;
+    updateControls();
 }
 
-void PastView::fill()
+void HistoryView::populate()
 {
     m_model->clear();
     const Instant now = m_clock.now();
-    for (const PastEntry &past : std::as_const(m_past)) {
-        const QString when = tr("%1, %2").arg(reasonText(past.reason), momentText(past.replacedAt, now));
+    for (const Revision &revision : std::as_const(m_revisions)) {
+        const QString heading =
+            tr("%1, %2").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
         auto *item = new QStandardItem(
-            glyph(reasonIcon(past.reason), Tone::Quiet),
-            when + QLatin1Char('\n') +
-                entryText(past.fields, locale()).replace(QLatin1Char('\n'), QStringLiteral(" · ")));
+            themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
+            heading + QLatin1Char('\n') +
+                entryText(revision.fields, locale()).replace(QLatin1Char('\n'), QStringLiteral(" · ")));
         item->setEditable(false);
         m_model->appendRow(item);
     }
 }
 
-const PastEntry *PastView::selected() const
+const Revision *HistoryView::selectedRevision() const
 {
-    const QModelIndex current = m_list->currentIndex();
-    return current.isValid() ? &m_past.at(current.row()) : nullptr;
+    const QModelIndex current = m_view->currentIndex();
+    return current.isValid() ? &m_revisions.at(current.row()) : nullptr;
 }
 
-void PastView::adapt()
+void HistoryView::updateControls()
 {
-    const PastEntry *past = selected();
-    m_putBack->setEnabled(m_mayPutBack && past != nullptr && past->fields != m_shown);
-    m_copy->setEnabled(past != nullptr);
+    const Revision *revision = selectedRevision();
+    m_restoreButton->setEnabled(m_isRestoreEnabled && revision != nullptr &&
+                                revision->fields != m_currentFields);
+    m_copyButton->setEnabled(revision != nullptr);
 }
 
 } // namespace daybook

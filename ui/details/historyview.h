@@ -10,39 +10,39 @@ class QStandardItemModel;
 
 namespace daybook {
 
-class AttemptView;
+class WrappingTreeView;
 
 /// What an entry was before, the latest first, to be put back or copied. What is selected stays so while the
 /// past grows.
-class PastView final : public QWidget
+class HistoryView final : public QWidget
 {
     Q_OBJECT
 
 public:
     /// \p clock must outlive the view.
-    explicit PastView(const Clock &clock, QWidget *parent = nullptr);
+    explicit HistoryView(const Clock &clock, QWidget *parent = nullptr);
 
     /// \p shown is what the entry is now: that alone cannot be put back.
-    void setPast(const QList<PastEntry> &past, const EntryFields &shown);
+    void setRevisions(const QList<Revision> &revisions, const EntryFields &currentFields);
     /// Nothing can be put back while the entry is in conflict, which is to be decided first.
-    void setMayPutBack(bool may);
+    void setRestoreEnabled(bool enabled);
 
 Q_SIGNALS:
-    void putBackRequested(const daybook::EntryFields &fields);
+    void restoreRequested(const daybook::EntryFields &fields);
 
 private:
-    const PastEntry *selected() const;
-    void fill();
-    void adapt();
+    const Revision *selectedRevision() const;
+    void populate();
+    void updateControls();
 
     const Clock &m_clock;
-    QList<PastEntry> m_past;
-    EntryFields m_shown;
-    bool m_mayPutBack = true;
+    QList<Revision> m_revisions;
+    EntryFields m_currentFields;
+    bool m_isRestoreEnabled = true;
     QStandardItemModel *m_model;
-    AttemptView *m_list;
-    QPushButton *m_putBack;
-    QPushButton *m_copy;
+    WrappingTreeView *m_view;
+    QPushButton *m_restoreButton;
+    QPushButton *m_copyButton;
 };
 
 } // namespace daybook

@@ -28,239 +28,246 @@ using namespace std::chrono_literals;
 
 namespace {
 
-void setText(QLabel *label, const QString &text)
+void setTextOrHide(QLabel *label, const QString &text)
 {
     label->setText(text);
     label->setHidden(text.isEmpty());
 }
 
 /// As much of a note as leaves room for the rest; the editor shows all of it.
-QString beginningOf(const QString &note)
+QString truncatedNote(const QString &note)
 {
-    constexpr int lines = 6;
-    constexpr int characters = 300;
-    const QString start = note.section(QLatin1Char('\n'), 0, lines - 1).left(characters);
-    return start.size() == note.size() ? note : withoutUnstorable(start).trimmed() + QStringLiteral("…");
+    constexpr int maxLines = 6;
+    constexpr int maxCharacters = 300;
+    const QString start = note.section(QLatin1Char('\n'), 0, maxLines - 1).left(maxCharacters);
+    return start.size() == note.size() ? note
+                                       : removeUnstorableCharacters(start).trimmed() + QStringLiteral("…");
 }
 
 } // namespace
 
-struct WhyPanel::Private
+struct SyncDetailsPanel::Private
 {
-    Private(WhyPanel *p, const Clock &c);
+    Private(SyncDetailsPanel *detailsPanel, const Clock &appClock);
 
-    void layOut();
+    void setupUi();
     void connectButtons();
-    void show(const EntryDetails &now);
+    void showDetails(const EntryDetails &newDetails);
     void refresh();
-    void offer(const EntryChoices &choices);
+    void updateButtons(const AvailableActions &available);
 
-    WhyPanel *panel;
+    SyncDetailsPanel *q;
     const Clock &clock;
     std::optional<EntryDetails> details;
-    SendingHold hold;
+    SyncBlocker blocker;
 
-    AttemptModel attempts;
-    AttemptWords words;
-    QLabel *empty = wrappingLabel();
+    AttemptModel attemptModel;
+    AttemptProxyModel proxyModel;
+    QLabel *placeholderLabel = createWrappingLabel();
     QWidget *page = new QWidget;
-    QLabel *headline = wrappingLabel();
-    QLabel *time = wrappingLabel();
-    QLabel *note = wrappingLabel();
-    IconLabel *icon = new IconLabel;
-    QLabel *sentence = wrappingLabel();
-    QLabel *whatToDo = wrappingLabel();
-    QPushButton *undoDeletion =
-        glyphButton(QLatin1StringView("undo"), tr("Undo Deletion"), tr("Restore the deleted entry"));
-    QPushButton *retry =
-        glyphButton(QLatin1StringView("sync-now"), tr("Retry now"), tr("Send it now, whatever it waits for"));
-    QPushButton *edit =
-        glyphButton(QLatin1StringView("edit"), tr("Edit and resend…"),
-                    tr("Correct the entry; what you save is sent in the place of this change"));
-    QPushButton *decide =
-        glyphButton(QLatin1StringView("conflict"), tr("Decide…"), tr("See both sides and choose what stays"));
-    QPushButton *sendAsNew = glyphButton(QLatin1StringView("send-as-new"), tr("Send as new"),
-                                         tr("Send what is shown once more, as a new operation"));
-    QPushButton *discard = glyphButton(QLatin1StringView("discard"), tr("Discard this change…"),
-                                       tr("Give up what the server does not have; asks first"));
-    QPushButton *copy =
-        glyphButton(QLatin1StringView("copy"), tr("Copy details"),
-                    tr("Copy ids, times and codes for somebody who helps; none of what you wrote"));
-    AttemptView *view = new AttemptView;
-    QLabel *noOperations = wrappingLabel();
-    PastView *past;
-    QTabBar *tabs = new QTabBar;
-    QStackedWidget *lists = new QStackedWidget;
-    QTimer *ticks;
+    QLabel *headlineLabel = createWrappingLabel();
+    QLabel *timeLabel = createWrappingLabel();
+    QLabel *noteLabel = createWrappingLabel();
+    IconLabel *stateIcon = new IconLabel;
+    QLabel *stateLabel = createWrappingLabel();
+    QLabel *adviceLabel = createWrappingLabel();
+    QPushButton *undoDeletionButton =
+        createIconButton(QLatin1StringView("undo"), tr("Undo Deletion"), tr("Restore the deleted entry"));
+    QPushButton *retryButton = createIconButton(QLatin1StringView("sync-now"), tr("Retry now"),
+                                                tr("Send it now, whatever it waits for"));
+    QPushButton *editButton =
+        createIconButton(QLatin1StringView("edit"), tr("Edit and resend…"),
+                         tr("Correct the entry; what you save is sent in the place of this change"));
+    QPushButton *resolveButton = createIconButton(QLatin1StringView("conflict"), tr("Decide…"),
+                                                  tr("See both sides and choose what stays"));
+    QPushButton *sendAsNewButton = createIconButton(QLatin1StringView("send-as-new"), tr("Send as new"),
+                                                    tr("Send what is shown once more, as a new operation"));
+    QPushButton *discardButton = createIconButton(QLatin1StringView("discard"), tr("Discard this change…"),
+                                                  tr("Give up what the server does not have; asks first"));
+    QPushButton *copyButton =
+        createIconButton(QLatin1StringView("copy"), tr("Copy details"),
+                         tr("Copy ids, times and codes for somebody who helps; none of what you wrote"));
+    WrappingTreeView *attemptView = new WrappingTreeView;
+    QLabel *noOperationsLabel = createWrappingLabel();
+    HistoryView *historyView;
+    QTabBar *tabBar = new QTabBar;
+    QStackedWidget *stack = new QStackedWidget;
+    QTimer *countdownTimer;
 };
 
-WhyPanel::Private::Private(WhyPanel *p, const Clock &c)
-    : panel(p),
-      clock(c),
-      words(c, nullptr),
-      past(new PastView(c)),
-      ticks(new QTimer(p))
+SyncDetailsPanel::Private::Private(SyncDetailsPanel *detailsPanel, const Clock &appClock)
+    : q(detailsPanel),
+      clock(appClock),
+      proxyModel(appClock, nullptr),
+      historyView(new HistoryView(appClock)),
+      countdownTimer(new QTimer(detailsPanel))
 {
-    empty->setObjectName(QStringLiteral("selectionHintLabel"));
-    headline->setObjectName(QStringLiteral("headlineLabel"));
-    time->setObjectName(QStringLiteral("timeLabel"));
-    note->setObjectName(QStringLiteral("noteLabel"));
-    sentence->setObjectName(QStringLiteral("syncStateLabel"));
-    whatToDo->setObjectName(QStringLiteral("adviceLabel"));
-    noOperations->setObjectName(QStringLiteral("noOperationsLabel"));
-    retry->setObjectName(QStringLiteral("retryButton"));
-    edit->setObjectName(QStringLiteral("editButton"));
-    decide->setObjectName(QStringLiteral("resolveButton"));
-    sendAsNew->setObjectName(QStringLiteral("sendAsNewButton"));
-    discard->setObjectName(QStringLiteral("discardButton"));
-    copy->setObjectName(QStringLiteral("copyDetailsButton"));
-    view->setObjectName(QStringLiteral("attemptView"));
-    words.setSourceModel(&attempts);
-    view->setModel(&words);
-    ticks->setInterval(1s);
-    layOut();
+    placeholderLabel->setObjectName(QStringLiteral("selectionHintLabel"));
+    headlineLabel->setObjectName(QStringLiteral("headlineLabel"));
+    timeLabel->setObjectName(QStringLiteral("timeLabel"));
+    noteLabel->setObjectName(QStringLiteral("noteLabel"));
+    stateLabel->setObjectName(QStringLiteral("syncStateLabel"));
+    adviceLabel->setObjectName(QStringLiteral("adviceLabel"));
+    noOperationsLabel->setObjectName(QStringLiteral("noOperationsLabel"));
+    retryButton->setObjectName(QStringLiteral("retryButton"));
+    editButton->setObjectName(QStringLiteral("editButton"));
+    resolveButton->setObjectName(QStringLiteral("resolveButton"));
+    sendAsNewButton->setObjectName(QStringLiteral("sendAsNewButton"));
+    discardButton->setObjectName(QStringLiteral("discardButton"));
+    copyButton->setObjectName(QStringLiteral("copyDetailsButton"));
+    attemptView->setObjectName(QStringLiteral("attemptView"));
+    proxyModel.setSourceModel(&attemptModel);
+    attemptView->setModel(&proxyModel);
+    countdownTimer->setInterval(1s);
+    setupUi();
     connectButtons();
 }
 
-void WhyPanel::Private::layOut()
+void SyncDetailsPanel::Private::setupUi()
 {
-    QFont bold = headline->font();
-    bold.setBold(true);
-    headline->setFont(bold);
-    time->setForegroundRole(QPalette::PlaceholderText);
-    noOperations->setForegroundRole(QPalette::PlaceholderText);
-    noOperations->setText(tr("No operation of it is on record here."));
-    empty->setForegroundRole(QPalette::PlaceholderText);
-    empty->setAlignment(Qt::AlignCenter);
-    empty->setMargin(panel->fontMetrics().height());
+    QFont boldFont = headlineLabel->font();
+    boldFont.setBold(true);
+    headlineLabel->setFont(boldFont);
+    timeLabel->setForegroundRole(QPalette::PlaceholderText);
+    noOperationsLabel->setForegroundRole(QPalette::PlaceholderText);
+    noOperationsLabel->setText(tr("No operation of it is on record here."));
+    placeholderLabel->setForegroundRole(QPalette::PlaceholderText);
+    placeholderLabel->setAlignment(Qt::AlignCenter);
+    placeholderLabel->setMargin(q->fontMetrics().height());
 
-    auto *state = new QGridLayout;
-    state->setColumnStretch(1, 1);
-    state->addWidget(icon, 0, 0, Qt::AlignTop);
-    state->addWidget(sentence, 0, 1);
-    state->addWidget(whatToDo, 1, 1);
-    undoDeletion->setObjectName(QStringLiteral("undoDeletionButton"));
-    auto *buttons = new FlowLayout;
-    for (QPushButton *each : {decide, undoDeletion, retry, edit, sendAsNew, discard, copy})
-        buttons->addWidget(each);
-    auto *column = new QVBoxLayout(page);
+    auto *stateLayout = new QGridLayout;
+    stateLayout->setColumnStretch(1, 1);
+    stateLayout->addWidget(stateIcon, 0, 0, Qt::AlignTop);
+    stateLayout->addWidget(stateLabel, 0, 1);
+    stateLayout->addWidget(adviceLabel, 1, 1);
+    undoDeletionButton->setObjectName(QStringLiteral("undoDeletionButton"));
+    auto *buttonLayout = new FlowLayout;
+    for (QPushButton *button : {resolveButton, undoDeletionButton, retryButton, editButton, sendAsNewButton,
+                                discardButton, copyButton})
+        buttonLayout->addWidget(button);
+    auto *pageLayout = new QVBoxLayout(page);
     // In line with the table on one side and the edge of the window on the other.
-    column->setContentsMargins(column->contentsMargins().left(), 0, 0, 0);
-    column->addWidget(headline);
-    column->addWidget(time);
-    column->addLayout(state);
-    column->addLayout(buttons);
-    column->addWidget(note); // may be long, and is in the list as well
-    column->addWidget(tabs);
-    column->addWidget(lists, 1);
-    lists->setMinimumHeight(panel->fontMetrics().height() * 8);
-    auto *operations = new QWidget;
-    auto *operationsColumn = new QVBoxLayout(operations);
-    operationsColumn->setContentsMargins(0, 0, 0, 0);
-    operationsColumn->addWidget(noOperations);
-    operationsColumn->addWidget(view, 1);
-    operationsColumn->addStretch(0);
-    lists->addWidget(operations);
-    lists->addWidget(past);
-    for (QWidget *list : {operations, static_cast<QWidget *>(past)}) // take what is left, and scroll
-        list->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    tabs->setAccessibleName(tr("What is listed"));
-    tabs->setExpanding(false);
-    tabs->setElideMode(Qt::ElideRight);
-    tabs->setUsesScrollButtons(false);
-    tabs->addTab(tr("Operations"));
-    tabs->addTab(tr("Earlier values"));
-    connect(tabs, &QTabBar::currentChanged, lists, &QStackedWidget::setCurrentIndex);
+    pageLayout->setContentsMargins(pageLayout->contentsMargins().left(), 0, 0, 0);
+    pageLayout->addWidget(headlineLabel);
+    pageLayout->addWidget(timeLabel);
+    pageLayout->addLayout(stateLayout);
+    pageLayout->addLayout(buttonLayout);
+    pageLayout->addWidget(noteLabel); // may be long, and is in the list as well
+    pageLayout->addWidget(tabBar);
+    pageLayout->addWidget(stack, 1);
+    stack->setMinimumHeight(q->fontMetrics().height() * 8);
+    auto *operationsPage = new QWidget;
+    auto *operationsLayout = new QVBoxLayout(operationsPage);
+    operationsLayout->setContentsMargins(0, 0, 0, 0);
+    operationsLayout->addWidget(noOperationsLabel);
+    operationsLayout->addWidget(attemptView, 1);
+    operationsLayout->addStretch(0);
+    stack->addWidget(operationsPage);
+    stack->addWidget(historyView);
+    for (QWidget *widget :
+         {operationsPage, static_cast<QWidget *>(historyView)}) // take what is left, and scroll
+        widget->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    tabBar->setAccessibleName(tr("What is listed"));
+    tabBar->setExpanding(false);
+    tabBar->setElideMode(Qt::ElideRight);
+    tabBar->setUsesScrollButtons(false);
+    tabBar->addTab(tr("Operations"));
+    tabBar->addTab(tr("Earlier values"));
+    connect(tabBar, &QTabBar::currentChanged, stack, &QStackedWidget::setCurrentIndex);
     // Not stacked, since then the empty one would be as high as the other and have to be scrolled.
-    auto *pages = new QVBoxLayout(panel);
-    pages->setContentsMargins(0, 0, 0, 0);
-    pages->addWidget(empty);
-    pages->addWidget(page);
+    auto *mainLayout = new QVBoxLayout(q);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(placeholderLabel);
+    mainLayout->addWidget(page);
     page->hide(); // else all of it is laid out before an entry is selected
 }
 
-void WhyPanel::Private::connectButtons()
+void SyncDetailsPanel::Private::connectButtons()
 {
-    const auto asks = [this](QPushButton *pressed, void (WhyPanel::*request)(const ClientEntryId &)) {
-        connect(pressed, &QPushButton::clicked, panel, [this, request] {
+    const auto connectButton = [this](QPushButton *button,
+                                      void (SyncDetailsPanel::*signal)(const ClientEntryId &)) {
+        connect(button, &QPushButton::clicked, q, [this, signal] {
             if (details)
-                Q_EMIT(panel->*request)(details->entry.id);
+                Q_EMIT(q->*signal)(details->entry.id);
         });
     };
-    asks(undoDeletion, &WhyPanel::undoDeletionRequested);
-    asks(retry, &WhyPanel::retryRequested);
-    asks(edit, &WhyPanel::editRequested);
-    asks(decide, &WhyPanel::decisionRequested);
-    asks(sendAsNew, &WhyPanel::sendAsNewRequested);
-    asks(discard, &WhyPanel::discardRequested);
-    connect(copy, &QPushButton::clicked, panel, [this] {
-        QGuiApplication::clipboard()->setText(panel->detailsText());
-        QToolTip::showText(copy->mapToGlobal(copy->rect().bottomLeft()), tr("Copied"), copy);
+    connectButton(undoDeletionButton, &SyncDetailsPanel::undoDeletionRequested);
+    connectButton(retryButton, &SyncDetailsPanel::retryRequested);
+    connectButton(editButton, &SyncDetailsPanel::editRequested);
+    connectButton(resolveButton, &SyncDetailsPanel::resolveRequested);
+    connectButton(sendAsNewButton, &SyncDetailsPanel::sendAsNewRequested);
+    connectButton(discardButton, &SyncDetailsPanel::discardRequested);
+    connect(copyButton, &QPushButton::clicked, q, [this] {
+        QGuiApplication::clipboard()->setText(q->detailsText());
+        QToolTip::showText(copyButton->mapToGlobal(copyButton->rect().bottomLeft()), tr("Copied"),
+                           copyButton);
     });
-    connect(past, &PastView::putBackRequested, panel, [this](const EntryFields &fields) {
+    connect(historyView, &HistoryView::restoreRequested, q, [this](const EntryFields &fields) {
         const Entry &entry = details->entry;
         const auto version = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        Q_EMIT panel->putBackRequested({entry.id, entry.fields, version, fields});
+        Q_EMIT q->restoreRequested({entry.id, entry.fields, version, fields});
     });
-    connect(ticks, &QTimer::timeout, panel, [this] { refresh(); });
+    connect(countdownTimer, &QTimer::timeout, q, [this] { refresh(); });
 }
 
-void WhyPanel::Private::show(const EntryDetails &now)
+void SyncDetailsPanel::Private::showDetails(const EntryDetails &newDetails)
 {
-    const EntryFields &fields = now.entry.fields;
-    setText(headline, headlineText(fields, panel->locale()));
-    const QString recorded = recordedText(fields.recordedAt, panel->locale());
-    setText(time, now.entry.deleted ? tr("%1, deleted here").arg(recorded) : recorded);
-    setText(note, fields.note.isEmpty() ? QString() : tr("Note: %1").arg(beginningOf(fields.note)));
-    view->keepPlace();
-    attempts.setOperations(now.operations);
-    view->restorePlace();
-    view->setHidden(now.operations.isEmpty());
-    noOperations->setVisible(now.operations.isEmpty() && now.entry.sync.state != SyncState::LocalOnly);
-    past->setPast(now.past, fields);
-    tabs->setVisible(!now.past.isEmpty());
-    if (now.past.isEmpty())
-        tabs->setCurrentIndex(0);
+    const EntryFields &fields = newDetails.entry.fields;
+    setTextOrHide(headlineLabel, headlineText(fields, q->locale()));
+    const QString recorded = dateTimeText(fields.recordedAt, q->locale());
+    setTextOrHide(timeLabel, newDetails.entry.deleted ? tr("%1, deleted here").arg(recorded) : recorded);
+    setTextOrHide(noteLabel,
+                  fields.note.isEmpty() ? QString() : tr("Note: %1").arg(truncatedNote(fields.note)));
+    attemptView->saveScrollPosition();
+    attemptModel.setOperations(newDetails.operations);
+    attemptView->restoreScrollPosition();
+    attemptView->setHidden(newDetails.operations.isEmpty());
+    noOperationsLabel->setVisible(newDetails.operations.isEmpty() &&
+                                  newDetails.entry.sync.state != SyncState::LocalOnly);
+    historyView->setRevisions(newDetails.revisions, fields);
+    tabBar->setVisible(!newDetails.revisions.isEmpty());
+    if (newDetails.revisions.isEmpty())
+        tabBar->setCurrentIndex(0);
 }
 
 /// What depends on the time; it goes on by itself only while that can be seen.
-void WhyPanel::Private::refresh()
+void SyncDetailsPanel::Private::refresh()
 {
     if (!details) {
-        ticks->stop();
+        countdownTimer->stop();
         return;
     }
     const Instant now = clock.now();
     const SyncStatus &status = details->entry.sync;
-    const BadgeText text = badgeText(status, now, hold);
-    icon->setIcon(badgeIcon(status.state));
-    setText(sentence, text.what);
-    setText(whatToDo, text.whatToDo);
-    offer(choicesFor(*details, hold));
-    if (!panel->isVisible() || !(nextTryAt(status, hold) > now))
-        ticks->stop();
-    else if (!ticks->isActive())
-        ticks->start();
+    const BadgeText text = badgeText(status, now, blocker);
+    stateIcon->setIcon(badgeIcon(status.state));
+    setTextOrHide(stateLabel, text.description);
+    setTextOrHide(adviceLabel, text.advice);
+    updateButtons(availableActionsFor(*details, blocker));
+    if (!q->isVisible() || !(nextAttemptTime(status, blocker) > now))
+        countdownTimer->stop();
+    else if (!countdownTimer->isActive())
+        countdownTimer->start();
 }
 
-void WhyPanel::Private::offer(const EntryChoices &choices)
+void SyncDetailsPanel::Private::updateButtons(const AvailableActions &available)
 {
     // Nobody's key press is to hit another button because the one below it went away.
-    const auto set = [this](QPushButton *each, bool possible) {
-        if (!possible && each->hasFocus())
-            copy->setFocus();
-        each->setVisible(possible);
+    const auto setAvailable = [this](QPushButton *button, bool isAvailable) {
+        if (!isAvailable && button->hasFocus())
+            copyButton->setFocus();
+        button->setVisible(isAvailable);
     };
-    set(undoDeletion, choices.undoDeletion);
-    set(retry, choices.retry);
-    set(decide, choices.decide);
-    set(edit, choices.resend && choices.change);
-    set(sendAsNew, choices.resend);
-    set(discard, choices.discard);
-    past->setMayPutBack(!choices.decide && choices.change);
+    setAvailable(undoDeletionButton, available.canUndoDeletion);
+    setAvailable(retryButton, available.canRetry);
+    setAvailable(resolveButton, available.canResolve);
+    setAvailable(editButton, available.canResend && available.canEdit);
+    setAvailable(sendAsNewButton, available.canResend);
+    setAvailable(discardButton, available.canDiscard);
+    historyView->setRestoreEnabled(!available.canResolve && available.canEdit);
 }
 
-WhyPanel::WhyPanel(const Clock &clock, QWidget *parent)
+SyncDetailsPanel::SyncDetailsPanel(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       d(std::make_unique<Private>(this, clock))
 {
@@ -268,49 +275,49 @@ WhyPanel::WhyPanel(const Clock &clock, QWidget *parent)
     setSelectedCount(0);
 }
 
-WhyPanel::~WhyPanel() = default;
+SyncDetailsPanel::~SyncDetailsPanel() = default;
 
-void WhyPanel::setDetails(const std::optional<EntryDetails> &details)
+void SyncDetailsPanel::setDetails(const std::optional<EntryDetails> &details)
 {
     d->details = details;
     if (details)
-        d->show(*details);
+        d->showDetails(*details);
     else
-        d->attempts.setOperations({});
-    d->empty->setVisible(!details);
+        d->attemptModel.setOperations({});
+    d->placeholderLabel->setVisible(!details);
     d->page->setVisible(details.has_value());
     d->refresh();
 }
 
-void WhyPanel::setSelectedCount(int count)
+void SyncDetailsPanel::setSelectedCount(int count)
 {
-    d->empty->setText(count > 1
-                          ? tr("%1 entries are selected.\nSelect one to see why it is, or is not, synced.")
-                                .arg(locale().toString(count))
-                          : tr("Select an entry to see why it is, or is not, synced."));
+    d->placeholderLabel->setText(
+        count > 1 ? tr("%1 entries are selected.\nSelect one to see why it is, or is not, synced.")
+                        .arg(locale().toString(count))
+                  : tr("Select an entry to see why it is, or is not, synced."));
 }
 
-void WhyPanel::setHold(const SendingHold &hold)
+void SyncDetailsPanel::setBlocker(const SyncBlocker &blocker)
 {
-    d->hold = hold;
+    d->blocker = blocker;
     d->refresh();
 }
 
-QString WhyPanel::detailsText() const
+QString SyncDetailsPanel::detailsText() const
 {
     return d->details ? attemptReport(*d->details, d->clock.now()) : QString();
 }
 
-void WhyPanel::showEvent(QShowEvent *event)
+void SyncDetailsPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     d->refresh();
 }
 
-void WhyPanel::hideEvent(QHideEvent *event)
+void SyncDetailsPanel::hideEvent(QHideEvent *event)
 {
     QWidget::hideEvent(event);
-    d->ticks->stop();
+    d->countdownTimer->stop();
 }
 
 } // namespace daybook

@@ -9,23 +9,23 @@ namespace daybook {
 
 /// Why the data file cannot be used, and what the person can do about it: in place of the window, or over it
 /// where it has one for a parent.
-class StoreProblem final : public QMessageBox
+class DatabaseErrorDialog final : public QMessageBox
 {
     Q_OBJECT
 
 public:
-    enum class Remedy { None, TryAgain, Rescue };
+    enum class Action { None, Retry, Recover };
 
-    StoreProblem(const Error &error, const QString &folder, QWidget *parent = nullptr);
+    DatabaseErrorDialog(const Error &error, const QString &folder, QWidget *parent = nullptr);
     /// What was chosen, once it is closed.
-    Remedy remedy() const;
+    Action selectedAction() const;
 
 private:
-    QPushButton *m_tryAgain = nullptr;
-    QPushButton *m_rescue = nullptr;
+    QPushButton *m_retryButton = nullptr;
+    QPushButton *m_recoverButton = nullptr;
 };
 
 /// What a rescue brought, and where the damaged file is.
-QString rescuedText(const Rescued &rescued);
+QString recoveryReportText(const RecoveryReport &report);
 
 } // namespace daybook

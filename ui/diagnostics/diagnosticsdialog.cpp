@@ -28,7 +28,7 @@ namespace daybook {
 
 namespace {
 
-enum Column { Words, Value, Name, ColumnCount };
+enum MetricColumn { LabelColumn, ValueColumn, NameColumn, MetricColumnCount };
 
 } // namespace
 
@@ -36,48 +36,48 @@ struct DiagnosticsDialog::Private
 {
     explicit Private(DiagnosticsDialog *d)
         : dialog(d),
-          figures(new QTreeWidget),
+          metrics(new QTreeWidget),
           outcomeIcon(new IconLabel),
           outcome(new QLabel),
           busy(new QProgressBar),
-          findings(new QPlainTextEdit),
+          violations(new QPlainTextEdit),
           saved(new QLabel),
-          error(new MessageLine),
-          verify(new QPushButton(glyph(QLatin1StringView("verify")), tr("&Verify")))
+          error(new InlineMessage),
+          verify(new QPushButton(themedIcon(QLatin1StringView("verify")), tr("&Verify")))
     {
     }
 
-    void layOut();
-    void prepareFigures();
+    void setupUi();
+    void setupMetricsView();
     QLayout *outcomeRow();
     QLayout *buttons();
-    void fill(QTreeWidgetItem *group, const QList<DiagnosticFigure> &rows) const;
+    void updateGroup(QTreeWidgetItem *group, const QList<DiagnosticMetric> &rows) const;
     void setVerifying(bool verifying);
-    void sayWhatVerifyDoes();
-    void say(const QString &text, const QIcon &icon);
+    void showVerifyHint();
+    void setStatus(const QString &text, const QIcon &icon);
     void copy() const;
-    void askForPath();
+    void saveReport();
 
     DiagnosticsDialog *dialog;
-    QTreeWidget *figures;
+    QTreeWidget *metrics;
     IconLabel *outcomeIcon;
     QLabel *outcome;
     QProgressBar *busy;
-    QPlainTextEdit *findings;
+    QPlainTextEdit *violations;
     QLabel *saved;
-    MessageLine *error;
+    InlineMessage *error;
     QPushButton *verify;
 };
 
-void DiagnosticsDialog::Private::layOut()
+void DiagnosticsDialog::Private::setupUi()
 {
-    prepareFigures();
-    findings->setReadOnly(true);
-    findings->setTabChangesFocus(true);
-    findings->setLineWrapMode(QPlainTextEdit::NoWrap);
-    findings->setAccessibleName(tr("What Verify found"));
-    findings->setMinimumHeight(findings->fontMetrics().lineSpacing() * 4);
-    findings->hide();
+    setupMetricsView();
+    violations->setReadOnly(true);
+    violations->setTabChangesFocus(true);
+    violations->setLineWrapMode(QPlainTextEdit::NoWrap);
+    violations->setAccessibleName(tr("What Verify found"));
+    violations->setMinimumHeight(violations->fontMetrics().lineSpacing() * 4);
+    violations->hide();
     for (QLabel *label : {outcome, saved}) {
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
@@ -87,39 +87,39 @@ void DiagnosticsDialog::Private::layOut()
     saved->setObjectName(QStringLiteral("savedLabel"));
     saved->hide();
     auto *column = new QVBoxLayout(dialog);
-    column->addWidget(figures, 3);
+    column->addWidget(metrics, 3);
     column->addLayout(outcomeRow());
-    column->addWidget(findings, 1);
+    column->addWidget(violations, 1);
     column->addWidget(saved);
     column->addWidget(error);
     column->addLayout(buttons());
     busy->hide();
-    sayWhatVerifyDoes();
+    showVerifyHint();
 }
 
-void DiagnosticsDialog::Private::prepareFigures()
+void DiagnosticsDialog::Private::setupMetricsView()
 {
-    figures->setAccessibleName(tr("Figures"));
-    figures->setHeaderLabels({tr("Figure"), tr("Value"), tr("Name in Prometheus text")});
-    figures->headerItem()->setTextAlignment(Value, Qt::AlignRight | Qt::AlignVCenter);
-    figures->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    figures->setUniformRowHeights(true);
-    figures->setAllColumnsShowFocus(true);
-    figures->setItemDelegateForColumn(Name, new QuietDelegate(figures));
-    QHeaderView *header = figures->header();
+    metrics->setAccessibleName(tr("Figures"));
+    metrics->setHeaderLabels({tr("Figure"), tr("Value"), tr("Name in Prometheus text")});
+    metrics->headerItem()->setTextAlignment(ValueColumn, Qt::AlignRight | Qt::AlignVCenter);
+    metrics->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    metrics->setUniformRowHeights(true);
+    metrics->setAllColumnsShowFocus(true);
+    metrics->setItemDelegateForColumn(NameColumn, new SecondaryTextDelegate(metrics));
+    QHeaderView *header = metrics->header();
     header->setStretchLastSection(false);
     header->setSectionsMovable(false);
-    header->setSectionResizeMode(Words, QHeaderView::Stretch);
-    header->setSectionResizeMode(Value, QHeaderView::ResizeToContents);
-    header->setSectionResizeMode(Name, QHeaderView::Stretch);
-    new EmptyText(tr("Reading the figures…"), figures);
+    header->setSectionResizeMode(LabelColumn, QHeaderView::Stretch);
+    header->setSectionResizeMode(ValueColumn, QHeaderView::ResizeToContents);
+    header->setSectionResizeMode(NameColumn, QHeaderView::Stretch);
+    new PlaceholderLabel(tr("Reading the figures…"), metrics);
 
-    auto *copyAction = new QAction(glyph(QLatin1StringView("copy")), tr("Copy"), figures);
+    auto *copyAction = new QAction(themedIcon(QLatin1StringView("copy")), tr("Copy"), metrics);
     copyAction->setShortcut(QKeySequence::Copy);
     copyAction->setShortcutContext(Qt::WidgetShortcut);
     connect(copyAction, &QAction::triggered, dialog, [this] { copy(); });
-    figures->addAction(copyAction);
-    figures->setContextMenuPolicy(Qt::ActionsContextMenu);
+    metrics->addAction(copyAction);
+    metrics->setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
 QLayout *DiagnosticsDialog::Private::outcomeRow()
@@ -141,8 +141,8 @@ QLayout *DiagnosticsDialog::Private::outcomeRow()
 
 QLayout *DiagnosticsDialog::Private::buttons()
 {
-    auto *refresh = new QPushButton(glyph(QLatin1StringView("sync-now")), tr("&Refresh"));
-    auto *save = new QPushButton(glyph(QLatin1StringView("save-report")), tr("&Save report…"));
+    auto *refresh = new QPushButton(themedIcon(QLatin1StringView("sync-now")), tr("&Refresh"));
+    auto *save = new QPushButton(themedIcon(QLatin1StringView("save-report")), tr("&Save report…"));
     auto *close = new QPushButton(tr("&Close"));
     refresh->setObjectName(QStringLiteral("refreshButton"));
     verify->setObjectName(QStringLiteral("verifyButton"));
@@ -152,16 +152,16 @@ QLayout *DiagnosticsDialog::Private::buttons()
     save->setToolTip(tr("All figures and findings in a file, without values, notes and sessions"));
     connect(refresh, &QPushButton::clicked, dialog, [this] {
         error->clear();
-        Q_EMIT dialog->figuresRequested();
+        Q_EMIT dialog->metricsRequested();
     });
     connect(verify, &QPushButton::clicked, dialog, [this] {
         error->clear();
-        findings->hide();
+        violations->hide();
         setVerifying(true);
-        say(tr("Verifying…"), glyph(QLatin1StringView("verify"), Tone::Quiet));
+        setStatus(tr("Verifying…"), themedIcon(QLatin1StringView("verify"), Severity::Muted));
         Q_EMIT dialog->verifyRequested();
     });
-    connect(save, &QPushButton::clicked, dialog, [this] { askForPath(); });
+    connect(save, &QPushButton::clicked, dialog, [this] { saveReport(); });
     connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
     auto *row = new QHBoxLayout;
     for (QPushButton *button : {refresh, verify, save})
@@ -171,19 +171,20 @@ QLayout *DiagnosticsDialog::Private::buttons()
     return row;
 }
 
-void DiagnosticsDialog::Private::fill(QTreeWidgetItem *group, const QList<DiagnosticFigure> &rows) const
+void DiagnosticsDialog::Private::updateGroup(QTreeWidgetItem *group,
+                                             const QList<DiagnosticMetric> &rows) const
 {
     QStringList keys;
-    for (const DiagnosticFigure &figure : rows)
-        keys.append(figure.name + QLatin1Char('\n') + figure.words);
-    alignRows(group, keys);
+    for (const DiagnosticMetric &metric : rows)
+        keys.append(metric.name + QLatin1Char('\n') + metric.label);
+    updateChildItems(group, keys);
     for (int row = 0; row < rows.size(); ++row) {
         QTreeWidgetItem *item = group->child(row);
-        item->setText(Words, rows[row].words);
-        item->setText(Value, rows[row].value.isEmpty() ? tr("not known") : rows[row].value);
-        item->setText(Name, rows[row].name);
-        item->setTextAlignment(Value, Qt::AlignRight | Qt::AlignVCenter);
-        for (const Column column : {Words, Name})
+        item->setText(LabelColumn, rows[row].label);
+        item->setText(ValueColumn, rows[row].value.isEmpty() ? tr("not known") : rows[row].value);
+        item->setText(NameColumn, rows[row].name);
+        item->setTextAlignment(ValueColumn, Qt::AlignRight | Qt::AlignVCenter);
+        for (const MetricColumn column : {LabelColumn, NameColumn})
             item->setToolTip(column, plainToolTip(item->text(column)));
     }
 }
@@ -194,13 +195,13 @@ void DiagnosticsDialog::Private::setVerifying(bool verifying)
     verify->setEnabled(!verifying);
 }
 
-void DiagnosticsDialog::Private::sayWhatVerifyDoes()
+void DiagnosticsDialog::Private::showVerifyHint()
 {
-    say(tr("Verify reads the whole data file and checks that everything in it agrees."),
-        glyph(QLatin1StringView("verify"), Tone::Quiet));
+    setStatus(tr("Verify reads the whole data file and checks that everything in it agrees."),
+              themedIcon(QLatin1StringView("verify"), Severity::Muted));
 }
 
-void DiagnosticsDialog::Private::say(const QString &text, const QIcon &icon)
+void DiagnosticsDialog::Private::setStatus(const QString &text, const QIcon &icon)
 {
     outcome->setText(text);
     outcomeIcon->setIcon(icon);
@@ -209,10 +210,10 @@ void DiagnosticsDialog::Private::say(const QString &text, const QIcon &icon)
 void DiagnosticsDialog::Private::copy() const
 {
     QString text;
-    for (QTreeWidgetItemIterator each(figures, QTreeWidgetItemIterator::Selected); *each; ++each) {
+    for (QTreeWidgetItemIterator it(metrics, QTreeWidgetItemIterator::Selected); *it; ++it) {
         QStringList cells;
-        for (int column = Words; column < ColumnCount; ++column)
-            cells.append((*each)->text(column));
+        for (int column = LabelColumn; column < MetricColumnCount; ++column)
+            cells.append((*it)->text(column));
         while (cells.last().isEmpty()) // the name of a group
             cells.removeLast();
         text += cells.join(QLatin1Char('\t')) + QLatin1Char('\n');
@@ -220,10 +221,10 @@ void DiagnosticsDialog::Private::copy() const
     QGuiApplication::clipboard()->setText(text);
 }
 
-void DiagnosticsDialog::Private::askForPath()
+void DiagnosticsDialog::Private::saveReport()
 {
     const QString name = QStringLiteral("daybook-report-%1").arg(QDate::currentDate().toString(Qt::ISODate));
-    askForNewFile(dialog, tr("Save report"), {tr("Text (*.txt)")}, name, [this](const QString &path) {
+    openSaveFileDialog(dialog, tr("Save report"), {tr("Text (*.txt)")}, name, [this](const QString &path) {
         error->clear();
         saved->hide();
         Q_EMIT dialog->saveReportRequested(path);
@@ -233,49 +234,50 @@ void DiagnosticsDialog::Private::askForPath()
 DiagnosticsDialog::DiagnosticsDialog(QWidget *parent) : QDialog(parent), d(std::make_unique<Private>(this))
 {
     setWindowTitle(tr("Diagnostics"));
-    d->layOut();
+    d->setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 136, fontMetrics().lineSpacing() * 36)
                .boundedTo(screen()->availableSize() * 9 / 10));
 }
 
 DiagnosticsDialog::~DiagnosticsDialog() = default;
 
-void DiagnosticsDialog::setFigures(const QList<DiagnosticFigure> &figures)
+void DiagnosticsDialog::setMetrics(const QList<DiagnosticMetric> &metrics)
 {
     QStringList groups;
-    for (const DiagnosticFigure &figure : figures) {
-        if (!groups.contains(figure.group))
-            groups.append(figure.group);
+    for (const DiagnosticMetric &metric : metrics) {
+        if (!groups.contains(metric.group))
+            groups.append(metric.group);
     }
-    QTreeWidgetItem *root = d->figures->invisibleRootItem();
-    alignRows(root, groups);
+    QTreeWidgetItem *root = d->metrics->invisibleRootItem();
+    updateChildItems(root, groups);
     for (int row = 0; row < groups.size(); ++row) {
         QTreeWidgetItem *item = root->child(row);
-        QList<DiagnosticFigure> members;
-        std::copy_if(figures.begin(), figures.end(), std::back_inserter(members),
-                     [&](const DiagnosticFigure &figure) { return figure.group == groups[row]; });
+        QList<DiagnosticMetric> members;
+        std::copy_if(metrics.begin(), metrics.end(), std::back_inserter(members),
+                     [&](const DiagnosticMetric &metric) { return metric.group == groups[row]; });
         const bool isNew = item->childCount() == 0;
-        QFont font = item->font(Words);
+        QFont font = item->font(LabelColumn);
         font.setBold(true);
-        item->setFont(Words, font);
-        item->setText(Words, groups[row]);
+        item->setFont(LabelColumn, font);
+        item->setText(LabelColumn, groups[row]);
         item->setFirstColumnSpanned(true);
-        d->fill(item, members);
+        d->updateGroup(item, members);
         if (isNew)
             item->setExpanded(true);
     }
 }
 
-void DiagnosticsDialog::setVerified(const VerifyOutcome &outcome)
+void DiagnosticsDialog::setVerificationResult(const VerificationResult &result)
 {
     d->setVerifying(false);
-    d->say(outcome.summary, outcome.clean ? glyph(QLatin1StringView("synced"), Tone::Information)
-                                          : glyph(QLatin1StringView("needs-attention"), Tone::Alarm));
-    d->findings->setPlainText(outcome.findings.join(QLatin1Char('\n')));
-    d->findings->setVisible(!outcome.findings.isEmpty());
+    d->setStatus(result.summary, result.isClean
+                                     ? themedIcon(QLatin1StringView("synced"), Severity::Information)
+                                     : themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
+    d->violations->setPlainText(result.violations.join(QLatin1Char('\n')));
+    d->violations->setVisible(!result.violations.isEmpty());
 }
 
-void DiagnosticsDialog::reportSaved(const QString &path)
+void DiagnosticsDialog::showReportSaved(const QString &path)
 {
     d->saved->setText(tr("The report is saved in %1").arg(QDir::toNativeSeparators(path)));
     d->saved->show();
@@ -284,16 +286,16 @@ void DiagnosticsDialog::reportSaved(const QString &path)
 void DiagnosticsDialog::showError(const QString &text)
 {
     if (d->busy->isVisibleTo(this))
-        d->sayWhatVerifyDoes();
+        d->showVerifyHint();
     d->setVerifying(false);
-    d->error->show(text);
+    d->error->showError(text);
 }
 
 void DiagnosticsDialog::showEvent(QShowEvent *event)
 {
     QDialog::showEvent(event);
     if (!event->spontaneous())
-        Q_EMIT figuresRequested();
+        Q_EMIT metricsRequested();
 }
 
 } // namespace daybook

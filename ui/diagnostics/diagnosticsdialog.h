@@ -8,22 +8,22 @@
 namespace daybook {
 
 /// One figure of the diagnostics.
-struct DiagnosticFigure
+struct DiagnosticMetric
 {
     QString group; ///< figures of one group stand together
-    QString words; ///< "Waiting to be sent"
+    QString label; ///< "Waiting to be sent"
     QString value; ///< for people, in their locale; empty where it is not known
     QString name;  ///< as in Prometheus text: `offline_queue_depth{state="pending"}`
 
-    bool operator==(const DiagnosticFigure &) const = default;
+    bool operator==(const DiagnosticMetric &) const = default;
 };
 
 /// What *Verify* found in the whole data file.
-struct VerifyOutcome
+struct VerificationResult
 {
-    bool clean = false;
-    QString summary;      ///< one sentence with numbers
-    QStringList findings; ///< ids and numbers, never values or notes
+    bool isClean = false;
+    QString summary;        ///< one sentence with numbers
+    QStringList violations; ///< ids and numbers, never values or notes
 };
 
 /// The figures of queue and store, *Verify* and *Save report*. Not modal; opens empty and is filled when the
@@ -36,13 +36,13 @@ public:
     explicit DiagnosticsDialog(QWidget *parent = nullptr);
     ~DiagnosticsDialog() override;
 
-    void setFigures(const QList<DiagnosticFigure> &figures);
-    void setVerified(const VerifyOutcome &outcome);
-    void reportSaved(const QString &path);
+    void setMetrics(const QList<DiagnosticMetric> &metrics);
+    void setVerificationResult(const VerificationResult &result);
+    void showReportSaved(const QString &path);
     void showError(const QString &text); ///< of whatever was asked for last
 
 Q_SIGNALS:
-    void figuresRequested(); ///< when it opens, and by *Refresh*
+    void metricsRequested(); ///< when it opens, and by *Refresh*
     void verifyRequested();
     void saveReportRequested(const QString &path);
 

@@ -21,8 +21,8 @@ void CategoryEdit::setCategories(const QStringList &categories)
 {
     if (categories.isEmpty()) // of nobody who is still here
         completer()->popup()->hide();
-    const bool isChoosing = completer()->popup()->isVisible(); // who is not to lose the place in the list
-    if (!isChoosing && categories != m_categories->stringList())
+    const bool isPopupOpen = completer()->popup()->isVisible(); // who is not to lose the place in the list
+    if (!isPopupOpen && categories != m_categories->stringList())
         m_categories->setStringList(categories);
 }
 

@@ -14,15 +14,15 @@
 
 namespace daybook {
 
-EntryEditor::EntryEditor(const Entry &entry, const QStringList &categories, const Clock &clock,
-                         QWidget *parent)
+EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
+                                 QWidget *parent)
     : QDialog(parent),
       m_entry(entry),
       m_value(new ValueEdit),
       m_category(new CategoryEdit),
-      m_time(new TimeEdit(clock)),
+      m_time(new TimestampEdit(clock)),
       m_note(new QPlainTextEdit),
-      m_error(new MessageLine)
+      m_error(new InlineMessage)
 {
     setWindowTitle(tr("Edit entry"));
     m_value->setObjectName(QStringLiteral("valueEdit"));
@@ -40,11 +40,11 @@ EntryEditor::EntryEditor(const Entry &entry, const QStringList &categories, cons
     m_initialNote = m_note->document()->toRawText();
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
-    connect(buttons, &QDialogButtonBox::accepted, this, &EntryEditor::save);
+    connect(buttons, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
-    connect(m_value, &QLineEdit::textEdited, m_error, &MessageLine::clear);
-    connect(m_error, &MessageLine::answered, this, [this](const QString &value) {
+    connect(m_value, &QLineEdit::textEdited, m_error, &InlineMessage::clear);
+    connect(m_error, &InlineMessage::suggestionChosen, this, [this](const QString &value) {
         m_value->setText(value);
         save();
     });
@@ -57,18 +57,18 @@ EntryEditor::EntryEditor(const Entry &entry, const QStringList &categories, cons
     addField(tr("&Value"), m_value, tr("Value"));
     addField(tr("&Category"), m_category, tr("Category"));
     addField(tr("&Time"), m_time, tr("Time"));
-    m_time->setAccessibleNames(tr("Time"));
+    m_time->setEditorAccessibleName(tr("Time"));
     addField(tr("&Note"), m_note, tr("Note"));
     form->addRow(m_error);
     form->addRow(buttons);
     m_value->selectAll();
     for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter}) // which alone begins a line in the note
-        new QShortcut(Qt::CTRL | enter, this, this, &EntryEditor::save);
+        new QShortcut(Qt::CTRL | enter, this, this, &EntryEditDialog::save);
 }
 
-void EntryEditor::showError(const QString &text) { m_error->show(text); }
+void EntryEditDialog::showError(const QString &text) { m_error->showError(text); }
 
-bool EntryEditor::isBegun() const
+bool EntryEditDialog::hasUnsavedChanges() const
 {
     const auto recordedAt = m_time->recordedAt();
     return m_value->text() != m_initialValue || !recordedAt || *recordedAt != m_entry.fields.recordedAt ||
@@ -76,13 +76,13 @@ bool EntryEditor::isBegun() const
 }
 
 /// Returns the category to save. An unchanged category is not trimmed.
-QString EntryEditor::category() const
+QString EntryEditDialog::category() const
 {
     return m_category->text() == m_initialCategory ? m_entry.fields.category : m_category->text().trimmed();
 }
 
 /// Returns the note to save. An unchanged note keeps its original line endings, which the widget normalizes.
-QString EntryEditor::note() const
+QString EntryEditDialog::note() const
 {
     QString text = m_note->document()->toRawText();
     if (text == m_initialNote)
@@ -90,12 +90,12 @@ QString EntryEditor::note() const
     return text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
 }
 
-void EntryEditor::save()
+void EntryEditDialog::save()
 {
-    const auto read = readFields({m_value->text(), m_time->recordedAt(), category(), note()}, locale());
-    if (const auto *wrong = std::get_if<FieldError>(&read)) {
-        m_error->ask(wrong->text, wrong->readings, m_value);
-        switch (wrong->field) {
+    const auto result = validateEntry({m_value->text(), m_time->recordedAt(), category(), note()}, locale());
+    if (const auto *error = std::get_if<FieldError>(&result)) {
+        m_error->showSuggestions(error->text, error->suggestions, m_value);
+        switch (error->field) {
         case EntryField::Value: m_value->setFocus(); break;
         case EntryField::RecordedAt: m_time->setFocus(); break;
         case EntryField::Category: m_category->setFocus(); break;
@@ -105,7 +105,7 @@ void EntryEditor::save()
     }
     m_error->clear();
     const auto baseVersion = m_entry.server ? std::optional(m_entry.server->version) : std::nullopt;
-    Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, std::get<EntryFields>(read)});
+    Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, std::get<EntryFields>(result)});
 }
 
 } // namespace daybook

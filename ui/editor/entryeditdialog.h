@@ -10,24 +10,24 @@ class QPlainTextEdit;
 namespace daybook {
 
 class CategoryEdit;
-class MessageLine;
-class TimeEdit;
+class InlineMessage;
+class TimestampEdit;
 
 /// Edits one entry: a value goes in, an EntryEdit comes out. It stays open, with all that was typed, until it
 /// is told that the edit was saved.
-class EntryEditor final : public QDialog
+class EntryEditDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
     /// \p clock must outlive the dialog.
-    EntryEditor(const Entry &entry, const QStringList &categories, const Clock &clock,
-                QWidget *parent = nullptr);
+    EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
+                    QWidget *parent = nullptr);
 
     const ClientEntryId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
     /// Returns true if any field differs from its initial value.
-    bool isBegun() const;
+    bool hasUnsavedChanges() const;
 
 Q_SIGNALS:
     void saveRequested(const daybook::EntryEdit &edit);
@@ -40,9 +40,9 @@ private:
     Entry m_entry;
     QLineEdit *m_value;
     CategoryEdit *m_category;
-    TimeEdit *m_time;
+    TimestampEdit *m_time;
     QPlainTextEdit *m_note;
-    MessageLine *m_error;
+    InlineMessage *m_error;
 
     // The initial widget contents. The widgets' modified flags miss changes such as a completion.
     QString m_initialValue;

@@ -12,20 +12,20 @@ struct FieldError
 {
     EntryField field;
     QString text;
-    QStringList readings{}; ///< what the value may be meant to be, as it is to be written
+    QStringList suggestions{}; ///< what the value may be meant to be, as it is to be written
 };
 
 /// What stands in a form, as it was typed or pasted.
-struct TypedFields
+struct EntryInput
 {
     QString value;
-    Result<RecordedAt> recordedAt;
+    Result<OffsetDateTime> recordedAt;
     QString category;
     QString note;
 };
 
 /// The fields of an entry out of a form. Characters that can never be stored are left out; a text that is too
 /// long is refused, not cut.
-std::variant<EntryFields, FieldError> readFields(const TypedFields &typed, const QLocale &locale);
+std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, const QLocale &locale);
 
 } // namespace daybook

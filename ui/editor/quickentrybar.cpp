@@ -13,14 +13,14 @@
 
 namespace daybook {
 
-QuickEntry::QuickEntry(const Clock &clock, QWidget *parent)
+QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_value(new ValueEdit),
       m_category(new CategoryEdit),
-      m_time(new TimeEdit(clock)),
+      m_time(new TimestampEdit(clock)),
       m_note(new QLineEdit),
-      m_save(new QPushButton(tr("&Save"))),
-      m_error(new MessageLine)
+      m_saveButton(new QPushButton(tr("&Save"))),
+      m_error(new InlineMessage)
 {
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -33,7 +33,7 @@ QuickEntry::QuickEntry(const Clock &clock, QWidget *parent)
         grid->addWidget(caption, 0, column);
         grid->addWidget(field, 1, column);
         if (auto *line = qobject_cast<QLineEdit *>(field))
-            connect(line, &QLineEdit::textEdited, m_error, &MessageLine::clear);
+            connect(line, &QLineEdit::textEdited, m_error, &InlineMessage::clear);
     };
     addField(0, tr("&Value"), m_value, tr("Value of the new entry"));
     addField(1, tr("&Category"), m_category, tr("Category of the new entry"));
@@ -44,21 +44,20 @@ QuickEntry::QuickEntry(const Clock &clock, QWidget *parent)
     m_category->setObjectName(QStringLiteral("quickEntryCategory"));
     m_time->setObjectName(QStringLiteral("quickEntryTime"));
     m_note->setObjectName(QStringLiteral("quickEntryNote"));
-    m_save->setObjectName(QStringLiteral("quickEntrySaveButton"));
-    m_time->setAccessibleNames(m_time->accessibleName());
+    m_saveButton->setObjectName(QStringLiteral("quickEntrySaveButton"));
+    m_time->setEditorAccessibleName(m_time->accessibleName());
     m_value->setAlignment(Qt::AlignRight);
     m_value->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("0000000000000")));
-    m_value->setPlaceholderText(
-        tr("such as %1").arg(DecimalValue::fromThousandths(72'400)->toUserText(locale())));
-    m_save->setToolTip(tr("Save the entry (Enter)"));
-    grid->addWidget(m_save, 1, 4);
+    m_value->setPlaceholderText(tr("such as %1").arg(Decimal::fromThousandths(72'400)->toUserText(locale())));
+    m_saveButton->setToolTip(tr("Save the entry (Enter)"));
+    grid->addWidget(m_saveButton, 1, 4);
     grid->addWidget(m_error, 2, 0, 1, 5);
     grid->setColumnStretch(0, 2);
     grid->setColumnStretch(1, 3);
     grid->setColumnStretch(3, 5);
 
-    connect(m_save, &QPushButton::clicked, this, &QuickEntry::save);
-    connect(m_error, &MessageLine::answered, this, [this](const QString &value) {
+    connect(m_saveButton, &QPushButton::clicked, this, &QuickEntryBar::save);
+    connect(m_error, &InlineMessage::suggestionChosen, this, [this](const QString &value) {
         m_value->setText(value);
         save();
     });
@@ -66,9 +65,9 @@ QuickEntry::QuickEntry(const Clock &clock, QWidget *parent)
     m_time->followClock();
 }
 
-void QuickEntry::setCategories(const QStringList &categories) { m_category->setCategories(categories); }
+void QuickEntryBar::setCategories(const QStringList &categories) { m_category->setCategories(categories); }
 
-void QuickEntry::clear()
+void QuickEntryBar::clear()
 {
     for (QLineEdit *line : {m_value, static_cast<QLineEdit *>(m_category), m_note})
         line->setText({}); // unlike clear(), not to be undone: that would bring back what is saved
@@ -77,11 +76,14 @@ void QuickEntry::clear()
     m_value->setFocus();
 }
 
-void QuickEntry::showError(const QString &text) { m_error->show(text); }
+void QuickEntryBar::showError(const QString &text) { m_error->showError(text); }
 
-bool QuickEntry::isBegun() const { return !m_value->text().isEmpty() || !m_note->text().isEmpty(); }
+bool QuickEntryBar::hasUnsavedChanges() const
+{
+    return !m_value->text().isEmpty() || !m_note->text().isEmpty();
+}
 
-QWidget *QuickEntry::widgetOf(EntryField field) const
+QWidget *QuickEntryBar::widgetForField(EntryField field) const
 {
     switch (field) {
     case EntryField::Value: return m_value;
@@ -92,21 +94,21 @@ QWidget *QuickEntry::widgetOf(EntryField field) const
     return m_note;
 }
 
-void QuickEntry::save()
+void QuickEntryBar::save()
 {
-    const auto read = readFields(
+    const auto result = validateEntry(
         {m_value->text(), m_time->recordedAt(), m_category->text().trimmed(), m_note->text()}, locale());
-    if (const auto *wrong = std::get_if<FieldError>(&read)) {
-        m_error->ask(wrong->text, wrong->readings, m_value);
-        widgetOf(wrong->field)->setFocus();
+    if (const auto *error = std::get_if<FieldError>(&result)) {
+        m_error->showSuggestions(error->text, error->suggestions, m_value);
+        widgetForField(error->field)->setFocus();
         return;
     }
     m_error->clear();
-    Q_EMIT saveRequested(std::get<EntryFields>(read));
+    Q_EMIT saveRequested(std::get<EntryFields>(result));
 }
 
 /// Fields hand on the Enter they have no use for.
-void QuickEntry::keyPressEvent(QKeyEvent *event)
+void QuickEntryBar::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
         save();

@@ -18,7 +18,7 @@ namespace daybook {
 namespace {
 
 /// Tab leaves it, as any other field; from part to part lead the arrows.
-class OneStopEdit final : public QDateTimeEdit
+class SingleTabStopDateTimeEdit final : public QDateTimeEdit
 {
 protected:
     bool focusNextPrevChild(bool next) override
@@ -32,17 +32,17 @@ protected:
     {
         const auto *key =
             event->type() == QEvent::ShortcutOverride ? static_cast<QKeyEvent *>(event) : nullptr;
-        const bool isForWindow =
+        const bool isWindowShortcut =
             key && ((key->matches(QKeySequence::Undo) && !lineEdit()->isUndoAvailable()) ||
                     (key->matches(QKeySequence::Redo) && !lineEdit()->isRedoAvailable()));
-        if (isForWindow)
+        if (isWindowShortcut)
             event->ignore();
-        return isForWindow || QDateTimeEdit::event(event);
+        return isWindowShortcut || QDateTimeEdit::event(event);
     }
 };
 
 /// The wall clock in a calendar without summer time, so that the editor never jumps over an hour.
-QDateTime plainWallClock(const RecordedAt &recordedAt)
+QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QTime time = wallClock.time();
@@ -51,14 +51,14 @@ QDateTime plainWallClock(const RecordedAt &recordedAt)
 
 } // namespace
 
-TimeEdit::TimeEdit(const Clock &clock, QWidget *parent)
+TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
-      m_edit(new OneStopEdit),
+      m_edit(new SingleTabStopDateTimeEdit),
       m_offset(new QLabel),
-      m_which(new QComboBox),
-      m_now(new QToolButton),
-      m_ticks(new QTimer(this))
+      m_occurrence(new QComboBox),
+      m_nowButton(new QToolButton),
+      m_tickTimer(new QTimer(this))
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
     m_edit->setTimeZone(utcZone);
@@ -69,105 +69,107 @@ TimeEdit::TimeEdit(const Clock &clock, QWidget *parent)
     m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(utcZone), QDate(9999, 12, 31).endOfDay(utcZone));
     m_edit->setDisplayFormat(dateTimeFormat(locale()));
     m_edit->setCalendarPopup(true);
-    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimeEdit::leaveClock);
-    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimeEdit::findMoments);
-    connect(m_which, &QComboBox::activated, this, &TimeEdit::leaveClock);
-    m_which->setToolTip(tr("The clocks are put back here: this time comes twice"));
-    m_which->setAccessibleName(m_which->toolTip());
+    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::stopFollowingClock);
+    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::updateCandidates);
+    connect(m_occurrence, &QComboBox::activated, this, &TimestampEdit::stopFollowingClock);
+    m_occurrence->setToolTip(tr("The clocks are put back here: this time comes twice"));
+    m_occurrence->setAccessibleName(m_occurrence->toolTip());
     // Half a number is no new time yet, but must not be overwritten by the clock either.
-    connect(m_edit->findChild<QLineEdit *>(), &QLineEdit::textEdited, this, &TimeEdit::leaveClock);
+    connect(m_edit->findChild<QLineEdit *>(), &QLineEdit::textEdited, this,
+            &TimestampEdit::stopFollowingClock);
 
-    m_now->setIcon(glyph(QLatin1StringView("waiting")));
-    m_now->setCheckable(true);
-    m_now->setAutoRaise(true);
-    m_now->setToolTip(tr("Use the time of saving"));
-    m_now->setAccessibleName(m_now->toolTip());
-    connect(m_now, &QToolButton::clicked, this, [this](bool on) { on ? followClock() : leaveClock(); });
-    m_ticks->setSingleShot(true);
-    connect(m_ticks, &QTimer::timeout, this, &TimeEdit::tick);
+    m_nowButton->setIcon(themedIcon(QLatin1StringView("waiting")));
+    m_nowButton->setCheckable(true);
+    m_nowButton->setAutoRaise(true);
+    m_nowButton->setToolTip(tr("Use the time of saving"));
+    m_nowButton->setAccessibleName(m_nowButton->toolTip());
+    connect(m_nowButton, &QToolButton::clicked, this,
+            [this](bool on) { on ? followClock() : stopFollowingClock(); });
+    m_tickTimer->setSingleShot(true);
+    connect(m_tickTimer, &QTimer::timeout, this, &TimestampEdit::tick);
 
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(2);
     row->addWidget(m_edit, 1);
     row->addWidget(m_offset);
-    row->addWidget(m_which);
-    row->addWidget(m_now);
+    row->addWidget(m_occurrence);
+    row->addWidget(m_nowButton);
     setFocusProxy(m_edit);
 }
 
-void TimeEdit::setAccessibleNames(const QString &time) { m_edit->setAccessibleName(time); }
+void TimestampEdit::setEditorAccessibleName(const QString &name) { m_edit->setAccessibleName(name); }
 
-void TimeEdit::followClock()
+void TimestampEdit::followClock()
 {
-    m_now->setChecked(true);
+    m_nowButton->setChecked(true);
     tick();
 }
 
-void TimeEdit::tick()
+void TimestampEdit::tick()
 {
-    display(recordedHere(m_clock.now()));
+    display(withLocalOffset(m_clock.now()));
     constexpr auto minute = std::chrono::minutes(1);
-    const Instant now = m_shown.instant;
-    m_ticks->start(std::chrono::floor<std::chrono::minutes>(now) + minute - now);
+    const Instant now = m_initial.instant;
+    m_tickTimer->start(std::chrono::floor<std::chrono::minutes>(now) + minute - now);
 }
 
-void TimeEdit::leaveClock()
+void TimestampEdit::stopFollowingClock()
 {
-    m_ticks->stop();
-    m_now->setChecked(false);
+    m_tickTimer->stop();
+    m_nowButton->setChecked(false);
 }
 
-void TimeEdit::setRecordedAt(const RecordedAt &recordedAt)
+void TimestampEdit::setRecordedAt(const OffsetDateTime &recordedAt)
 {
-    m_now->hide();
-    leaveClock();
+    m_nowButton->hide();
+    stopFollowingClock();
     display(recordedAt);
 }
 
-void TimeEdit::display(const RecordedAt &recordedAt)
+void TimestampEdit::display(const OffsetDateTime &recordedAt)
 {
-    const QSignalBlocker quiet(m_edit);
-    m_shown = recordedAt;
-    m_edit->setDateTime(plainWallClock(recordedAt));
-    m_untouched =
+    const QSignalBlocker blocker(m_edit);
+    m_initial = recordedAt;
+    m_edit->setDateTime(toEditorDateTime(recordedAt));
+    m_initialDateTime =
         m_edit->dateTime(); // not quite what was set where the editor's calendar does not reach back
-    findMoments();
-    m_which->setCurrentIndex(static_cast<int>(m_moments.indexOf(recordedAt)));
+    updateCandidates();
+    m_occurrence->setCurrentIndex(static_cast<int>(m_candidates.indexOf(recordedAt)));
 }
 
-void TimeEdit::findMoments()
+void TimestampEdit::updateCandidates()
 {
-    const QDateTime typed = m_edit->dateTime();
-    const bool isUntouched = typed == m_untouched;
-    const bool isHere = isRecordedHere(m_shown);
-    const Instant wallClock = fromEpochMilliseconds(typed.toMSecsSinceEpoch());
-    if (isHere) // what was not edited keeps its seconds
-        m_moments = momentsHere(isUntouched ? m_shown.wallClock() : typed);
+    const QDateTime edited = m_edit->dateTime();
+    const bool isUnchanged = edited == m_initialDateTime;
+    const bool isLocalZone = hasLocalOffset(m_initial);
+    const Instant wallClock = fromEpochMilliseconds(edited.toMSecsSinceEpoch());
+    if (isLocalZone) // what was not edited keeps its seconds
+        m_candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : edited);
     else
-        m_moments = {{wallClock - m_shown.utcOffset, m_shown.utcOffset}};
-    if (isUntouched && m_moments.size() < 2)
-        m_moments = {m_shown};
+        m_candidates = {{wallClock - m_initial.utcOffset, m_initial.utcOffset}};
+    if (isUnchanged && m_candidates.size() < 2)
+        m_candidates = {m_initial};
 
-    const bool isTwice = m_moments.size() == 2;
-    const int which = m_which->currentIndex();
-    m_which->clear();
-    if (isTwice)
-        m_which->addItems({tr("%1 (first)").arg(offsetText(m_moments.first())),
-                           tr("%1 (again)").arg(offsetText(m_moments.last()))});
-    m_which->setCurrentIndex(isTwice ? std::max(which, 0) : -1);
-    m_which->setVisible(isTwice);
-    m_offset->setText(isHere ? tr("does not exist") : offsetText(m_shown));
-    m_offset->setVisible(!isHere || m_moments.isEmpty());
+    const bool isAmbiguous = m_candidates.size() == 2;
+    const int occurrence = m_occurrence->currentIndex();
+    m_occurrence->clear();
+    if (isAmbiguous)
+        m_occurrence->addItems({tr("%1 (first)").arg(offsetText(m_candidates.first())),
+                                tr("%1 (again)").arg(offsetText(m_candidates.last()))});
+    m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
+    m_occurrence->setVisible(isAmbiguous);
+    m_offset->setText(isLocalZone ? tr("does not exist") : offsetText(m_initial));
+    m_offset->setVisible(!isLocalZone || m_candidates.isEmpty());
 }
 
-Result<RecordedAt> TimeEdit::recordedAt() const
+Result<OffsetDateTime> TimestampEdit::recordedAt() const
 {
-    if (m_now->isChecked())
-        return recordedHere(m_clock.now());
-    if (m_moments.isEmpty())
+    if (m_nowButton->isChecked())
+        return withLocalOffset(m_clock.now());
+    if (m_candidates.isEmpty())
         return Error{ErrorKind::InvalidTime, QStringLiteral("the clocks here skip this time")};
-    return m_moments.at(std::max(m_which->currentIndex(), 0));
+    return m_candidates.at(std::max(m_occurrence->currentIndex(), 0));
 }
 
 } // namespace daybook

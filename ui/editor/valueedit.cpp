@@ -12,8 +12,8 @@ void ValueEdit::keyPressEvent(QKeyEvent *event)
         QLineEdit::keyPressEvent(event);
         return;
     }
-    QKeyEvent typed(event->type(), event->key(), event->modifiers(), locale().decimalPoint());
-    QLineEdit::keyPressEvent(&typed);
+    QKeyEvent localized(event->type(), event->key(), event->modifiers(), locale().decimalPoint());
+    QLineEdit::keyPressEvent(&localized);
 }
 
 } // namespace daybook

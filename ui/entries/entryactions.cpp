@@ -18,97 +18,99 @@ namespace daybook {
 namespace {
 
 /// More at once would be read, and asked about, entry by entry.
-constexpr int maximumAtOnce = 10'000;
+constexpr int maxEntriesPerAction = 10'000;
 
-QString summary(const Entry &entry)
+QString confirmationSummary(const Entry &entry)
 {
     const QLocale locale;
     QStringList parts{entry.fields.value.toUserText(locale)};
     if (!entry.fields.category.isEmpty())
         parts << entry.fields.category;
     return parts.join(QLatin1Char(' ')) + QStringLiteral(", ") +
-           recordedText(entry.fields.recordedAt, locale);
+           dateTimeText(entry.fields.recordedAt, locale);
 }
 
 } // namespace
 
-EntryCommands::EntryCommands(const WindowActions &actions, EntryBrowser &browser, WindowDialogs &dialogs,
-                             const Clock &clock, QObject *parent)
+EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
+                           const Clock &clock, QObject *parent)
     : QObject(parent),
       m_browser(browser),
       m_dialogs(dialogs),
       m_clock(clock)
 {
-    const auto does = [this](const QAction *action, const auto &what) {
-        connect(action, &QAction::triggered, this, what);
+    const auto connectAction = [this](const QAction *action, const auto &handler) {
+        connect(action, &QAction::triggered, this, handler);
     };
-    does(actions.edit, [this] { edit(); });
-    does(actions.remove, [this] { remove(); });
-    does(actions.undoDeletion, [this] { forward(&EntryCommands::undoDeletionRequested); });
-    does(actions.copyEntries, [this] { copyEntries(); });
-    does(actions.pasteEntries, [this] { Q_EMIT pasteRequested(QGuiApplication::clipboard()->text()); });
-    does(actions.decide, [this] { decide(); });
-    does(actions.retry, [this] { forward(&EntryCommands::retryRequested); });
-    does(actions.sendAsNew, [this] { forward(&EntryCommands::sendAsNewRequested); });
-    does(actions.discard, [this] { discard(); });
-    does(actions.copyDetails, [this] { copyDetails(); });
-    connect(&browser.table(), &EntryTable::openRequested, this, &EntryCommands::edit);
-    connect(&dialogs, &WindowDialogs::decisionRequested, this, &EntryCommands::decisionRequested);
-    connectWhyPanel();
+    connectAction(actions.edit, [this] { edit(); });
+    connectAction(actions.remove, [this] { remove(); });
+    connectAction(actions.undoDeletion,
+                  [this] { emitForSelectedEntry(&EntryActions::undoDeletionRequested); });
+    connectAction(actions.copyEntries, [this] { copyEntries(); });
+    connectAction(actions.pasteEntries,
+                  [this] { Q_EMIT pasteRequested(QGuiApplication::clipboard()->text()); });
+    connectAction(actions.resolveConflict, [this] { resolveConflict(); });
+    connectAction(actions.retry, [this] { emitForSelectedEntry(&EntryActions::retryRequested); });
+    connectAction(actions.sendAsNew, [this] { emitForSelectedEntry(&EntryActions::sendAsNewRequested); });
+    connectAction(actions.discard, [this] { discard(); });
+    connectAction(actions.copyDetails, [this] { copyDetails(); });
+    connect(&browser.table(), &EntryTableView::openRequested, this, &EntryActions::edit);
+    connect(&dialogs, &DialogController::resolveRequested, this, &EntryActions::resolveRequested);
+    connectDetailsPanel();
 }
 
-void EntryCommands::connectWhyPanel()
+void EntryActions::connectDetailsPanel()
 {
-    const WhyPanel *panel = &m_browser.why();
-    connect(panel, &WhyPanel::editRequested, this, &EntryCommands::edit);
-    connect(panel, &WhyPanel::decisionRequested, this, &EntryCommands::decide);
-    connect(panel, &WhyPanel::putBackRequested, this, &EntryCommands::putBackRequested);
-    connect(panel, &WhyPanel::undoDeletionRequested, this, &EntryCommands::undoDeletionRequested);
-    connect(panel, &WhyPanel::retryRequested, this, &EntryCommands::retryRequested);
-    connect(panel, &WhyPanel::sendAsNewRequested, this, &EntryCommands::sendAsNewRequested);
-    connect(panel, &WhyPanel::discardRequested, this, &EntryCommands::discard);
+    const SyncDetailsPanel *panel = &m_browser.detailsPanel();
+    connect(panel, &SyncDetailsPanel::editRequested, this, &EntryActions::edit);
+    connect(panel, &SyncDetailsPanel::resolveRequested, this, &EntryActions::resolveConflict);
+    connect(panel, &SyncDetailsPanel::restoreRequested, this, &EntryActions::restoreRequested);
+    connect(panel, &SyncDetailsPanel::undoDeletionRequested, this, &EntryActions::undoDeletionRequested);
+    connect(panel, &SyncDetailsPanel::retryRequested, this, &EntryActions::retryRequested);
+    connect(panel, &SyncDetailsPanel::sendAsNewRequested, this, &EntryActions::sendAsNewRequested);
+    connect(panel, &SyncDetailsPanel::discardRequested, this, &EntryActions::discard);
 }
 
-void EntryCommands::forward(void (EntryCommands::*request)(const ClientEntryId &))
+void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const ClientEntryId &))
 {
     if (const auto entry = m_browser.selectedEntry())
-        Q_EMIT(this->*request)(entry->id);
+        Q_EMIT(this->*signal)(entry->id);
 }
 
 /// An editor shows only one side of a conflict.
-void EntryCommands::edit()
+void EntryActions::edit()
 {
     if (m_browser.conflict())
-        decide();
+        resolveConflict();
     else if (const auto entry = m_browser.selectedEntry(); entry && !entry->deleted)
         m_dialogs.openEditor(*entry, m_categories, m_clock);
 }
 
-void EntryCommands::decide()
+void EntryActions::resolveConflict()
 {
     if (const auto conflict = m_browser.conflict())
         m_dialogs.openConflict(*conflict);
 }
 
-QList<Entry> EntryCommands::selectedEntries()
+QList<Entry> EntryActions::selectedEntries()
 {
     const QList<Entry> entries = m_browser.selectedEntries();
     if (entries.isEmpty())
-        Q_EMIT declined(tr("The list has just changed. Select the entries again."));
+        Q_EMIT failed(tr("The list has just changed. Select the entries again."));
     return entries;
 }
 
-void EntryCommands::remove()
+void EntryActions::remove()
 {
     if (const auto conflict = m_browser.conflict();
-        conflict && !conflict->mine) { // it is deleted here already
-        decide();
+        conflict && !conflict->local) { // it is deleted here already
+        resolveConflict();
         return;
     }
     const QLocale locale;
-    if (const int count = m_browser.table().selectedCount(); count > maximumAtOnce) {
-        Q_EMIT declined(tr("At most %1 entries can be deleted at once; %2 are selected.")
-                            .arg(locale.toString(maximumAtOnce), locale.toString(count)));
+    if (const int count = m_browser.table().selectedCount(); count > maxEntriesPerAction) {
+        Q_EMIT failed(tr("At most %1 entries can be deleted at once; %2 are selected.")
+                          .arg(locale.toString(maxEntriesPerAction), locale.toString(count)));
         return;
     }
     QList<Entry> entries = selectedEntries();
@@ -118,40 +120,43 @@ void EntryCommands::remove()
     QList<ClientEntryId> ids;
     for (const Entry &entry : entries)
         ids.append(entry.id);
-    const bool isOne = ids.size() == 1;
-    m_dialogs.confirm(isOne ? tr("Delete this entry?")
-                            : tr("Delete %1 entries?").arg(locale.toString(ids.size())),
-                      isOne ? summary(entries.first()) : QString(), tr("&Delete"), [this, ids] {
-                          const int row = m_browser.table().firstSelectedRow();
-                          Q_EMIT deleteRequested(ids);
-                          m_browser.table().selectNear(row);
-                      });
+    const bool isSingle = ids.size() == 1;
+    m_dialogs.confirm(
+        isSingle ? tr("Delete this entry?") : tr("Delete %1 entries?").arg(locale.toString(ids.size())),
+        isSingle ? confirmationSummary(entries.first()) : QString(), tr("&Delete"), [this, ids] {
+            const int row = m_browser.table().firstSelectedRow();
+            Q_EMIT deleteRequested(ids);
+            m_browser.table().selectNearestRow(row);
+        });
 }
 
-void EntryCommands::discard()
+void EntryActions::discard()
 {
     const auto entry = m_browser.selectedEntry();
     if (!entry)
         return;
-    const bool isKnownThere = entry->server && !entry->server->deleted;
-    const QString outcome = isKnownThere
+    const bool existsOnServer = entry->server && !entry->server->deleted;
+    const QString outcome = existsOnServer
                                 ? tr("The entry becomes what the server has.")
                                 : tr("The entry disappears, also from the server if it arrived there.");
-    m_dialogs.confirm(tr("Discard this change?"), summary(*entry) + QLatin1Char('\n') + outcome,
+    m_dialogs.confirm(tr("Discard this change?"), confirmationSummary(*entry) + QLatin1Char('\n') + outcome,
                       tr("&Discard"), [this, id = entry->id] { Q_EMIT discardRequested(id); });
 }
 
-void EntryCommands::copyEntries()
+void EntryActions::copyEntries()
 {
     const QLocale locale;
-    if (const int count = m_browser.table().selectedCount(); count > maximumAtOnce)
-        Q_EMIT declined(tr("At most %1 entries can be copied at once; %2 are selected. Export writes all of "
-                           "them to a file.")
-                            .arg(locale.toString(maximumAtOnce), locale.toString(count)));
+    if (const int count = m_browser.table().selectedCount(); count > maxEntriesPerAction)
+        Q_EMIT failed(tr("At most %1 entries can be copied at once; %2 are selected. Export writes all of "
+                         "them to a file.")
+                          .arg(locale.toString(maxEntriesPerAction), locale.toString(count)));
     else if (const QList<Entry> entries = selectedEntries(); !entries.isEmpty())
-        QGuiApplication::clipboard()->setText(rowsText(entries, locale));
+        QGuiApplication::clipboard()->setText(clipboardText(entries, locale));
 }
 
-void EntryCommands::copyDetails() { QGuiApplication::clipboard()->setText(m_browser.why().detailsText()); }
+void EntryActions::copyDetails()
+{
+    QGuiApplication::clipboard()->setText(m_browser.detailsPanel().detailsText());
+}
 
 } // namespace daybook

@@ -16,112 +16,112 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView chartShare("chart-share");
-constexpr QLatin1StringView whyShare("why-share");
+constexpr QLatin1StringView chartSplitterKey("chart-share");
+constexpr QLatin1StringView detailsSplitterKey("why-share");
 
 } // namespace
 
 EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
     : QWidget(parent),
-      m_badges(new BadgeModel(clock, this)),
-      m_filters(new FilterBar),
-      m_attention(new AttentionView),
-      m_table(new EntryTable),
-      m_why(new WhyPanel(clock)),
-      m_trend(new TrendPanel(clock)),
-      m_whyArea(new QScrollArea),
-      m_splitter(new QSplitter(Qt::Horizontal)),
-      m_entries(new QSplitter(Qt::Vertical))
+      m_proxyModel(new SyncBadgeProxyModel(clock, this)),
+      m_filterBar(new FilterBar),
+      m_failureSummary(new FailureSummary),
+      m_table(new EntryTableView),
+      m_detailsPanel(new SyncDetailsPanel(clock)),
+      m_trendPanel(new TrendPanel(clock)),
+      m_detailsScrollArea(new QScrollArea),
+      m_detailsSplitter(new QSplitter(Qt::Horizontal)),
+      m_chartSplitter(new QSplitter(Qt::Vertical))
 {
     // Before the table hears it, and lets go.
-    connect(m_badges, &QAbstractItemModel::rowsAboutToBeRemoved, this,
-            [this](const QModelIndex &, int first, int last) { keepSelected(first, last); });
-    connect(m_badges, &QAbstractItemModel::modelAboutToBeReset, this,
-            [this] { keepSelected(0, m_badges->rowCount() - 1); });
-    m_table->setModel(m_badges);
-    placeWhyPanel();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_filters);
-    column->addWidget(m_attention);
-    column->addWidget(m_splitter, 1);
-    m_attention->hide();
+    connect(m_proxyModel, &QAbstractItemModel::rowsAboutToBeRemoved, this,
+            [this](const QModelIndex &, int first, int last) { saveSelection(first, last); });
+    connect(m_proxyModel, &QAbstractItemModel::modelAboutToBeReset, this,
+            [this] { saveSelection(0, m_proxyModel->rowCount() - 1); });
+    m_table->setModel(m_proxyModel);
+    setupSplitters();
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(m_filterBar);
+    mainLayout->addWidget(m_failureSummary);
+    mainLayout->addWidget(m_detailsSplitter, 1);
+    m_failureSummary->hide();
 
-    connect(m_filters, &FilterBar::filterChanged, this, &EntryBrowser::applyFilter);
-    connect(m_filters, &FilterBar::listRequested, m_table, qOverload<>(&QWidget::setFocus));
-    connect(m_attention, &AttentionView::causeChosen, m_filters, &FilterBar::setCause);
-    connect(m_attention, &AttentionView::conflictsRequested, this, [this] {
-        m_filters->setSync(EntryFilter::Sync::Conflicts);
+    connect(m_filterBar, &FilterBar::filterChanged, this, &EntryBrowser::applyFilter);
+    connect(m_filterBar, &FilterBar::tableFocusRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_failureSummary, &FailureSummary::causeSelected, m_filterBar, &FilterBar::setCause);
+    connect(m_failureSummary, &FailureSummary::conflictsRequested, this, [this] {
+        m_filterBar->setSyncFilter(EntryFilter::Sync::Conflicts);
         m_table->setFocus();
     });
-    connect(m_attention, &AttentionView::retryCauseRequested, this, &EntryBrowser::retryCauseRequested);
-    connect(m_table, &EntryTable::showAllRequested, this, [this] {
-        m_attention->choose({});
-        m_filters->reset();
+    connect(m_failureSummary, &FailureSummary::retryCauseRequested, this, &EntryBrowser::retryCauseRequested);
+    connect(m_table, &EntryTableView::showAllRequested, this, [this] {
+        m_failureSummary->selectCause({});
+        m_filterBar->reset();
         m_table->setFocus();
     });
-    connect(m_table, &EntryTable::selectionChangedOrUpdated, this, &EntryBrowser::followSelection);
-    connect(m_trend, &TrendPanel::entryChosen, this, &EntryBrowser::showEntry);
-    describeEmptiness();
+    connect(m_table, &EntryTableView::selectionChangedOrUpdated, this, &EntryBrowser::handleSelectionChange);
+    connect(m_trendPanel, &TrendPanel::entryActivated, this, &EntryBrowser::revealEntry);
+    updatePlaceholderText();
 }
 
-void EntryBrowser::placeWhyPanel()
+void EntryBrowser::setupSplitters()
 {
-    m_whyArea->setWidget(m_why);
-    m_whyArea->setWidgetResizable(true);
-    m_whyArea->setFrameShape(QFrame::NoFrame);
-    m_whyArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_whyArea->setFocusPolicy(Qt::NoFocus);
-    m_whyArea->setMinimumWidth(fontMetrics().averageCharWidth() * 28);
-    m_whyArea->hide();
-    m_entries->addWidget(m_table);
-    m_entries->addWidget(m_trend);
-    m_entries->setStretchFactor(0, 1);
-    m_entries->setChildrenCollapsible(false);
-    m_trend->hide();
-    m_splitter->addWidget(m_entries);
-    m_splitter->addWidget(m_whyArea);
-    m_splitter->setStretchFactor(0, 3);
-    m_splitter->setStretchFactor(1, 1);
-    m_splitter->setChildrenCollapsible(false);
+    m_detailsScrollArea->setWidget(m_detailsPanel);
+    m_detailsScrollArea->setWidgetResizable(true);
+    m_detailsScrollArea->setFrameShape(QFrame::NoFrame);
+    m_detailsScrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_detailsScrollArea->setFocusPolicy(Qt::NoFocus);
+    m_detailsScrollArea->setMinimumWidth(fontMetrics().averageCharWidth() * 28);
+    m_detailsScrollArea->hide();
+    m_chartSplitter->addWidget(m_table);
+    m_chartSplitter->addWidget(m_trendPanel);
+    m_chartSplitter->setStretchFactor(0, 1);
+    m_chartSplitter->setChildrenCollapsible(false);
+    m_trendPanel->hide();
+    m_detailsSplitter->addWidget(m_chartSplitter);
+    m_detailsSplitter->addWidget(m_detailsScrollArea);
+    m_detailsSplitter->setStretchFactor(0, 3);
+    m_detailsSplitter->setStretchFactor(1, 1);
+    m_detailsSplitter->setChildrenCollapsible(false);
 }
 
 void EntryBrowser::setEntryModel(EntryTableModel *model)
 {
-    m_badges->setSourceModel(nullptr);
+    m_proxyModel->setSourceModel(nullptr);
     if (m_model)
         m_model->disconnect(this);
     m_model.clear();
-    m_filters->reset();
-    m_attention->setCauses({});
-    m_hasCauses = false;
+    m_filterBar->reset();
+    m_failureSummary->setCauses({});
+    m_hasFailures = false;
     setDetails({});
     m_model = model;
-    m_kept.reset();
-    chooseTrend();
+    m_savedSelection.reset();
+    updateTrendCategory();
     if (!model)
         return;
     connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::readFailed);
-    connect(model, &EntryTableModel::found, this, &EntryBrowser::selectFound);
-    model->setFilter(m_filters->filter());
-    m_badges->setSourceModel(model);
+    connect(model, &EntryTableModel::seekFinished, this, &EntryBrowser::handleSeekResult);
+    model->setFilter(m_filterBar->filter());
+    m_proxyModel->setSourceModel(model);
 }
 
-void EntryBrowser::setFacts(const WindowFacts &facts)
+void EntryBrowser::setViewState(const ViewState &viewState)
 {
-    m_hold = holdOf(facts);
-    m_badges->setHold(m_hold);
-    m_why->setHold(m_hold);
-    m_isSynced = !facts.account.isLocalOnly();
-    m_hasReadServer = facts.hasReadServer;
-    m_localEntries = facts.localEntries;
-    m_filters->setSyncs(m_isSynced);
-    m_filters->setCounts(facts.entries);
-    m_attention->setCauses(facts.causes);
-    m_attention->setConflicts(facts.entries.conflicts);
-    m_hasCauses = !facts.causes.isEmpty() || facts.entries.conflicts > 0;
-    showAttention();
-    describeEmptiness();
+    m_blocker = syncBlockerFor(viewState);
+    m_proxyModel->setBlocker(m_blocker);
+    m_detailsPanel->setBlocker(m_blocker);
+    m_hasAccount = !viewState.account.isLocalOnly();
+    m_hasPulled = viewState.hasPulled;
+    m_localEntryCount = viewState.localEntryCount;
+    m_filterBar->setSyncFiltersVisible(m_hasAccount);
+    m_filterBar->setCounts(viewState.entryCounts);
+    m_failureSummary->setCauses(viewState.causes);
+    m_failureSummary->setConflictCount(viewState.entryCounts.conflicts);
+    m_hasFailures = !viewState.causes.isEmpty() || viewState.entryCounts.conflicts > 0;
+    updateFailureSummary();
+    updatePlaceholderText();
     Q_EMIT selectionChangedOrUpdated();
 }
 
@@ -129,139 +129,141 @@ void EntryBrowser::setDetails(const std::optional<EntryDetails> &details)
 {
     m_details = details;
     // Its buttons go, and the next key is not to be typed into a field that happens to come after them.
-    if (!details && m_why->isAncestorOf(window()->focusWidget()))
+    if (!details && m_detailsPanel->isAncestorOf(window()->focusWidget()))
         m_table->setFocus();
-    m_why->setDetails(details);
+    m_detailsPanel->setDetails(details);
     Q_EMIT selectionChangedOrUpdated();
 }
 
-void EntryBrowser::setWhyVisible(bool visible)
+void EntryBrowser::setDetailsVisible(bool visible)
 {
-    m_whyArea->setVisible(visible);
-    shareWidth();
+    m_detailsScrollArea->setVisible(visible);
+    initSplitterSizes();
 }
 
 void EntryBrowser::setCategories(const QStringList &categories)
 {
     m_categories = categories;
-    m_filters->setCategories(categories);
-    chooseTrend();
+    m_filterBar->setCategories(categories);
+    updateTrendCategory();
 }
 
 /// The chart is of the category that is chosen above the list, else of the one that was recorded last.
-void EntryBrowser::chooseTrend()
+void EntryBrowser::updateTrendCategory()
 {
-    const QString newest = m_categories.value(0);
-    m_trend->setCategory(m_model ? std::optional(m_filters->filter().category.value_or(newest))
-                                 : std::nullopt);
+    const QString newestCategory = m_categories.value(0);
+    m_trendPanel->setCategory(m_model ? std::optional(m_filterBar->filter().category.value_or(newestCategory))
+                                      : std::nullopt);
 }
 
-bool EntryBrowser::showAdded(const ClientEntryId &id)
+bool EntryBrowser::revealAddedEntry(const ClientEntryId &id)
 {
-    const auto key = m_model ? m_model->keyOfShown(id) : std::nullopt;
+    const auto key = m_model ? m_model->visibleKey(id) : std::nullopt;
     if (!key)
-        return m_filters->filter() == EntryFilter(); // else it could not be read, which is told
-    m_chosen.reset();
-    m_kept.reset();
-    m_isAddedSought = true;
+        return m_filterBar->filter() == EntryFilter(); // else it could not be read, which is told
+    m_chartSelection.reset();
+    m_savedSelection.reset();
+    m_isSeekingAddedEntry = true;
     m_model->seek(*key);
     return true;
 }
 
-void EntryBrowser::showEntry(const EntryKey &key)
+void EntryBrowser::revealEntry(const EntryKey &key)
 {
-    m_chosen = key;
-    m_kept.reset();
-    m_isAddedSought = false;
+    m_chartSelection = key;
+    m_savedSelection.reset();
+    m_isSeekingAddedEntry = false;
     if (m_model)
         m_model->seek(key);
 }
 
 /// The model forgets rows that it cannot follow, and all of them for another filter. Where the selected entry
 /// is still among the new ones, nobody is to notice.
-void EntryBrowser::keepSelected(int firstRow, int lastRow)
+void EntryBrowser::saveSelection(int firstRow, int lastRow)
 {
     const QModelIndex current = m_table->currentIndex();
-    if (!m_explained && m_kept) // it is looked for already, in a list that is gone again
-        QMetaObject::invokeMethod(this, &EntryBrowser::seekKept, Qt::QueuedConnection);
-    if (!m_explained || current.row() < firstRow || current.row() > lastRow)
+    if (!m_detailsEntryId && m_savedSelection) // it is looked for already, in a list that is gone again
+        QMetaObject::invokeMethod(this, &EntryBrowser::findSavedSelection, Qt::QueuedConnection);
+    if (!m_detailsEntryId || current.row() < firstRow || current.row() > lastRow)
         return;
-    const QRect place = m_table->visualRect(current);
-    m_kept = m_explained;
-    m_keptTop = m_table->viewport()->rect().intersects(place) ? std::optional(place.top()) : std::nullopt;
-    QMetaObject::invokeMethod(this, &EntryBrowser::seekKept, Qt::QueuedConnection);
+    const QRect rowRect = m_table->visualRect(current);
+    m_savedSelection = m_detailsEntryId;
+    m_savedSelectionTop =
+        m_table->viewport()->rect().intersects(rowRect) ? std::optional(rowRect.top()) : std::nullopt;
+    QMetaObject::invokeMethod(this, &EntryBrowser::findSavedSelection, Qt::QueuedConnection);
 }
 
-void EntryBrowser::seekKept()
+void EntryBrowser::findSavedSelection()
 {
-    const auto key = m_model && m_kept ? m_model->keyOfShown(*m_kept) : std::nullopt;
+    const auto key = m_model && m_savedSelection ? m_model->visibleKey(*m_savedSelection) : std::nullopt;
     if (key)
         m_model->seek(*key);
     else
-        m_kept.reset();
+        m_savedSelection.reset();
 }
 
 /// Where search or chips hide the entry, they go.
-void EntryBrowser::selectFound(const std::optional<int> &row)
+void EntryBrowser::handleSeekResult(const std::optional<int> &row)
 {
-    if (std::exchange(m_kept, {})) {
+    if (std::exchange(m_savedSelection, {})) {
         if (row && m_table->selectedCount() == 0)
-            m_table->selectAt(*row, m_keptTop);
+            m_table->selectRowAt(*row, m_savedSelectionTop);
         return;
     }
-    const std::optional<QString> category = m_filters->filter().category;
-    const bool isAdded = std::exchange(m_isAddedSought, false);
+    const std::optional<QString> category = m_filterBar->filter().category;
+    const bool isAdded = std::exchange(m_isSeekingAddedEntry, false);
     if (row) {
-        const QModelIndex found = m_badges->index(*row, EntryTableModel::Time);
-        if (isAdded && m_table->viewport()->rect().contains(m_table->visualRect(found).center()))
+        const QModelIndex index = m_proxyModel->index(*row, EntryTableModel::Time);
+        if (isAdded && m_table->viewport()->rect().contains(m_table->visualRect(index).center()))
             return;
-        m_table->selectionModel()->setCurrentIndex(found, QItemSelectionModel::ClearAndSelect |
+        m_table->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect |
                                                               QItemSelectionModel::Rows);
-        m_table->scrollTo(found, QAbstractItemView::PositionAtCenter);
-    } else if (m_chosen && m_filters->filter() != EntryFilter{EntryFilter::Sync::All, {}, category}) {
-        m_attention->choose({});
-        m_filters->reset(category);
-        m_kept.reset(); // that was selected before
-        m_model->seek(*std::exchange(m_chosen, {}));
+        m_table->scrollTo(index, QAbstractItemView::PositionAtCenter);
+    } else if (m_chartSelection &&
+               m_filterBar->filter() != EntryFilter{EntryFilter::Sync::All, {}, category}) {
+        m_failureSummary->selectCause({});
+        m_filterBar->reset(category);
+        m_savedSelection.reset(); // that was selected before
+        m_model->seek(*std::exchange(m_chartSelection, {}));
     }
 }
 
 void EntryBrowser::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    shareWidth();
+    initSplitterSizes();
 }
 
 /// Once, when both are seen for the first time; from then on each keeps what it was given.
-void EntryBrowser::shareWidth()
+void EntryBrowser::initSplitterSizes()
 {
-    if (m_isWidthShared || !m_whyArea->isVisible())
+    if (m_hasSplitterSizes || !m_detailsScrollArea->isVisible())
         return;
-    m_isWidthShared = true;
-    const int panel = std::max(width() * 3 / 10, fontMetrics().averageCharWidth() * 36);
-    m_splitter->setSizes({width() - panel, panel});
+    m_hasSplitterSizes = true;
+    const int panelWidth = std::max(width() * 3 / 10, fontMetrics().averageCharWidth() * 36);
+    m_detailsSplitter->setSizes({width() - panelWidth, panelWidth});
 }
 
-QVariantMap EntryBrowser::shares() const
+QVariantMap EntryBrowser::splitterState() const
 {
-    QVariantMap shares{{chartShare, m_entries->saveState()}};
-    if (m_isWidthShared)
-        shares[whyShare] = m_splitter->saveState();
-    return shares;
+    QVariantMap state{{chartSplitterKey, m_chartSplitter->saveState()}};
+    if (m_hasSplitterSizes)
+        state[detailsSplitterKey] = m_detailsSplitter->saveState();
+    return state;
 }
 
-void EntryBrowser::setShares(const QVariantMap &shares)
+void EntryBrowser::restoreSplitterState(const QVariantMap &state)
 {
-    m_entries->restoreState(shares.value(chartShare).toByteArray());
-    if (m_splitter->restoreState(shares.value(whyShare).toByteArray()))
-        m_isWidthShared = true;
+    m_chartSplitter->restoreState(state.value(chartSplitterKey).toByteArray());
+    if (m_detailsSplitter->restoreState(state.value(detailsSplitterKey).toByteArray()))
+        m_hasSplitterSizes = true;
 }
 
 QList<Entry> EntryBrowser::selectedEntries()
 {
     const int count = m_table->selectedCount();
     if (m_model && count > 1)
-        m_model->settle();
+        m_model->finishCounting();
     return m_table->selectedCount() == count ? m_table->selectedEntries() : QList<Entry>();
 }
 
@@ -273,37 +275,38 @@ std::optional<Entry> EntryBrowser::selectedEntry() const
 
 std::optional<EntryConflict> EntryBrowser::conflict() const
 {
-    return m_details ? conflictOf(*m_details) : std::nullopt;
+    return m_details ? findConflict(*m_details) : std::nullopt;
 }
 
-std::optional<EntryChoices> EntryBrowser::choices() const
+std::optional<AvailableActions> EntryBrowser::availableActions() const
 {
-    return m_details ? std::optional(choicesFor(*m_details, m_hold)) : std::nullopt;
+    return m_details ? std::optional(availableActionsFor(*m_details, m_blocker)) : std::nullopt;
 }
 
-void EntryBrowser::showAttention()
+void EntryBrowser::updateFailureSummary()
 {
-    m_attention->setVisible(m_hasCauses && m_filters->filter().sync == EntryFilter::Sync::NeedsAttention);
+    m_failureSummary->setVisible(m_hasFailures &&
+                                 m_filterBar->filter().sync == EntryFilter::Sync::NeedsAttention);
 }
 
 void EntryBrowser::applyFilter()
 {
-    showAttention();
-    describeEmptiness();
-    chooseTrend();
+    updateFailureSummary();
+    updatePlaceholderText();
+    updateTrendCategory();
     if (m_model)
-        m_model->setFilter(m_filters->filter());
+        m_model->setFilter(m_filterBar->filter());
 }
 
-void EntryBrowser::followSelection()
+void EntryBrowser::handleSelectionChange()
 {
-    const std::optional<Entry> one = selectedEntry();
-    m_why->setSelectedCount(m_table->selectedCount());
-    const auto id = one ? std::optional(one->id) : std::nullopt;
+    const std::optional<Entry> entry = selectedEntry();
+    m_detailsPanel->setSelectedCount(m_table->selectedCount());
+    const auto id = entry ? std::optional(entry->id) : std::nullopt;
     if (m_model)
-        m_model->keep(id);
-    if (std::exchange(m_explained, id) != id) {
-        m_trend->mark(one ? std::optional(keyOf(*one)) : std::nullopt);
+        m_model->pin(id);
+    if (std::exchange(m_detailsEntryId, id) != id) {
+        m_trendPanel->setCurrentEntry(entry ? std::optional(keyOf(*entry)) : std::nullopt);
         setDetails({});
         Q_EMIT detailsRequested(id);
     }
@@ -311,17 +314,17 @@ void EntryBrowser::followSelection()
 }
 
 /// What an empty list means under this filter, and the way back from it.
-void EntryBrowser::describeEmptiness()
+void EntryBrowser::updatePlaceholderText()
 {
-    const EntryFilter &filter = m_filters->filter();
+    const EntryFilter &filter = m_filterBar->filter();
     const bool isFiltered = filter != EntryFilter();
     const bool isSyncOnly = filter.search.isEmpty() && !filter.category && !filter.errorCode;
     const auto text = [&]() -> QString {
-        if (!isFiltered && m_isSynced && !m_hasReadServer)
+        if (!isFiltered && m_hasAccount && !m_hasPulled)
             return (tr("The entries of this account have not been fetched from the server yet.") +
-                    QLatin1Char('\n') + m_hold.whatToDo)
+                    QLatin1Char('\n') + m_blocker.advice)
                 .trimmed();
-        if (!isFiltered && m_isSynced)
+        if (!isFiltered && m_hasAccount)
             return tr("No entries yet.\nType a value above and press Enter.");
         if (!isFiltered)
             return tr("No entries yet.\nType a value above and press Enter.\n\nSign in to have your entries "
@@ -329,18 +332,18 @@ void EntryBrowser::describeEmptiness()
         if (isSyncOnly && filter.sync == EntryFilter::Sync::NotSynced)
             return tr("No entry waits to be synced.");
         if (isSyncOnly && filter.sync == EntryFilter::Sync::NeedsAttention)
-            return m_hasCauses ? tr("No entry was refused.") : tr("Nothing needs you.");
+            return m_hasFailures ? tr("No entry was refused.") : tr("Nothing needs you.");
         if (isSyncOnly && filter.sync == EntryFilter::Sync::Conflicts)
             return tr("No conflicts.");
         return tr("Nothing matches.");
     };
-    const QString earlier =
-        m_localEntries > 0 && !isFiltered
+    const QString localEntriesHint =
+        m_localEntryCount > 0 && !isFiltered
             ? QStringLiteral("\n\n") +
                   tr("Recorded here without an account: %1. The menu Account can move that into this one.")
-                      .arg(locale().toString(m_localEntries))
+                      .arg(locale().toString(m_localEntryCount))
             : QString();
-    m_table->setEmptyText(text() + earlier, isFiltered);
+    m_table->setPlaceholderText(text() + localEntriesHint, isFiltered);
 }
 
 } // namespace daybook

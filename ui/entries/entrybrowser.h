@@ -16,13 +16,13 @@ class QSplitter;
 
 namespace daybook {
 
-class AttentionView;
-class BadgeModel;
-class EntryTable;
+class FailureSummary;
+class SyncBadgeProxyModel;
+class EntryTableView;
 class EntryTableModel;
 class FilterBar;
 class TrendPanel;
-class WhyPanel;
+class SyncDetailsPanel;
 
 /// The entries of an account to look through: which ones, the list of them, and why the selected one is or is
 /// not synced.
@@ -36,23 +36,23 @@ public:
 
     /// Another account's entries; nothing of the former one stays. Null for none.
     void setEntryModel(EntryTableModel *model);
-    void setFacts(const WindowFacts &facts);
+    void setViewState(const ViewState &viewState);
     void setDetails(const std::optional<EntryDetails> &details);
-    void setWhyVisible(bool visible);
+    void setDetailsVisible(bool visible);
     /// How the person shared the room out between list, chart and Why? panel.
-    QVariantMap shares() const;
-    void setShares(const QVariantMap &shares);
+    QVariantMap splitterState() const;
+    void restoreSplitterState(const QVariantMap &state);
     /// Those in use, the one of the newest entry first.
     void setCategories(const QStringList &categories);
 
     /// Whoever saves an entry sees it: the list goes to it where it is out of sight. False where the filter
     /// hides it.
-    bool showAdded(const ClientEntryId &id);
+    bool revealAddedEntry(const ClientEntryId &id);
 
-    FilterBar &filters() { return *m_filters; }
-    EntryTable &table() { return *m_table; }
-    WhyPanel &why() { return *m_why; }
-    TrendPanel &trend() { return *m_trend; }
+    FilterBar &filterBar() { return *m_filterBar; }
+    EntryTableView &table() { return *m_table; }
+    SyncDetailsPanel &detailsPanel() { return *m_detailsPanel; }
+    TrendPanel &trendPanel() { return *m_trendPanel; }
     /// The selected entry, where exactly one is.
     std::optional<Entry> selectedEntry() const;
     /// To be acted upon. Nothing where others came in unheard between them, since it is not known then which
@@ -61,7 +61,7 @@ public:
     /// Nothing where the selected entry is not in conflict.
     std::optional<EntryConflict> conflict() const;
     /// What can be done about it; empty as long as its details are not known.
-    std::optional<EntryChoices> choices() const;
+    std::optional<AvailableActions> availableActions() const;
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
@@ -74,40 +74,40 @@ protected:
 
 private:
     void applyFilter();
-    void showAttention();
-    void followSelection();
-    void showEntry(const EntryKey &key);
-    void keepSelected(int firstRow, int lastRow);
-    void seekKept();
-    void selectFound(const std::optional<int> &row);
-    void chooseTrend();
-    void describeEmptiness();
-    void placeWhyPanel();
-    void shareWidth();
+    void updateFailureSummary();
+    void handleSelectionChange();
+    void revealEntry(const EntryKey &key);
+    void saveSelection(int firstRow, int lastRow);
+    void findSavedSelection();
+    void handleSeekResult(const std::optional<int> &row);
+    void updateTrendCategory();
+    void updatePlaceholderText();
+    void setupSplitters();
+    void initSplitterSizes();
 
-    BadgeModel *m_badges;
-    FilterBar *m_filters;
-    AttentionView *m_attention;
-    EntryTable *m_table;
-    WhyPanel *m_why;
-    TrendPanel *m_trend;
-    QScrollArea *m_whyArea; ///< a low window shows the panel piece by piece
-    QSplitter *m_splitter;
-    QSplitter *m_entries; ///< list and chart
+    SyncBadgeProxyModel *m_proxyModel;
+    FilterBar *m_filterBar;
+    FailureSummary *m_failureSummary;
+    EntryTableView *m_table;
+    SyncDetailsPanel *m_detailsPanel;
+    TrendPanel *m_trendPanel;
+    QScrollArea *m_detailsScrollArea; ///< a low window shows the panel piece by piece
+    QSplitter *m_detailsSplitter;
+    QSplitter *m_chartSplitter; ///< list and chart
     QStringList m_categories;
-    std::optional<EntryKey> m_chosen; ///< in the chart, and to be selected in the list
-    bool m_isAddedSought = false;
-    std::optional<ClientEntryId> m_kept; ///< was selected in rows that went
-    std::optional<int> m_keptTop;        ///< where it stood on the screen
-    bool m_isSynced = false;             ///< there is an account
-    qint64 m_localEntries = 0;           ///< that belong to no account, while somebody is signed in
-    bool m_hasReadServer = true;
-    bool m_hasCauses = false;
-    bool m_isWidthShared = false;
+    std::optional<EntryKey> m_chartSelection; ///< in the chart, and to be selected in the list
+    bool m_isSeekingAddedEntry = false;
+    std::optional<ClientEntryId> m_savedSelection; ///< was selected in rows that went
+    std::optional<int> m_savedSelectionTop;        ///< where it stood on the screen
+    bool m_hasAccount = false;                     ///< there is an account
+    qint64 m_localEntryCount = 0;                  ///< that belong to no account, while somebody is signed in
+    bool m_hasPulled = true;
+    bool m_hasFailures = false;
+    bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;
-    std::optional<ClientEntryId> m_explained; ///< the entry details were asked for
+    std::optional<ClientEntryId> m_detailsEntryId; ///< the entry details were asked for
     std::optional<EntryDetails> m_details;
-    SendingHold m_hold;
+    SyncBlocker m_blocker;
 };
 
 } // namespace daybook

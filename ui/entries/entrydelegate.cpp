@@ -12,17 +12,17 @@ namespace daybook {
 namespace {
 
 /// At both sides of a cell, so that a number at the right edge does not touch the text that follows.
-int room(const QFontMetrics &metrics) { return metrics.averageCharWidth() / 2; }
+int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() / 2; }
 
-QFont fontOf(int column, const QFont &font)
+QFont columnFont(int column, const QFont &font)
 {
-    QFont shown = font;
-    shown.setBold(column == EntryTableModel::Value || column == EntryTableModel::Day);
-    return shown;
+    QFont result = font;
+    result.setBold(column == EntryTableModel::Value || column == EntryTableModel::Day);
+    return result;
 }
 
 /// Where the keys are, which is not seen already by the row being selected.
-bool isCurrent(const QStyleOptionViewItem &option, const QModelIndex &index)
+bool needsFocusIndicator(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
     return view && view->hasFocus() && view->currentIndex().row() == index.row() &&
@@ -33,16 +33,16 @@ bool startsDay(const QModelIndex &index) { return index.data(EntryTableModel::Da
 
 } // namespace
 
-int EntryDelegate::widthFor(const QString &text, int column, const QFont &font)
+int EntryDelegate::cellWidth(const QString &text, int column, const QFont &font)
 {
-    const QFontMetrics metrics(fontOf(column, font));
-    return metrics.horizontalAdvance(text) + 3 * room(QFontMetrics(font)) + metrics.averageCharWidth();
+    const QFontMetrics metrics(columnFont(column, font));
+    return metrics.horizontalAdvance(text) + 3 * cellMargin(QFontMetrics(font)) + metrics.averageCharWidth();
 }
 
 void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
-    option->font = fontOf(index.column(), option->font);
+    option->font = columnFont(index.column(), option->font);
     option->fontMetrics = QFontMetrics(option->font);
     option->state.setFlag(QStyle::State_HasFocus, false); // the whole row shows it
     if (option->text.isRightToLeft()) { // read from its own side, and still at the left of its column
@@ -53,8 +53,8 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
         (index.row() < m_topRow || !startsDay(index)))
         option->text.clear();
     if (index.column() == EntryTableModel::Badge) {
-        const int words = option->rect.width() - option->decorationSize.width();
-        if (words < option->fontMetrics.averageCharWidth() * 6)
+        const int textWidth = option->rect.width() - option->decorationSize.width();
+        if (textWidth < option->fontMetrics.averageCharWidth() * 6)
             option->text.clear(); // three letters and dots say less than the shape alone
     }
 }
@@ -66,9 +66,9 @@ bool EntryDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const 
     if (event->type() != QEvent::ToolTip)
         return QStyledItemDelegate::helpEvent(event, view, option, index);
     const QString text = index.data(Qt::ToolTipRole).toString().toHtmlEscaped();
-    const QString tip =
+    const QString toolTip =
         text.isEmpty() ? text : QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text);
-    QToolTip::showText(event->globalPos(), tip, view, view->visualRect(index));
+    QToolTip::showText(event->globalPos(), toolTip, view, view->visualRect(index));
     return true;
 }
 
@@ -76,15 +76,15 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
 {
     option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-    QStyleOptionViewItem inner = option;
-    const int margin = room(option.fontMetrics);
-    inner.rect.adjust(margin, 0, -margin, 0);
-    QStyledItemDelegate::paint(painter, inner, index);
+    QStyleOptionViewItem contentOption = option;
+    const int margin = cellMargin(option.fontMetrics);
+    contentOption.rect.adjust(margin, 0, -margin, 0);
+    QStyledItemDelegate::paint(painter, contentOption, index);
     if (index.row() > 0 && startsDay(index)) {
         painter->setPen(option.palette.color(QPalette::Mid));
         painter->drawLine(option.rect.topLeft(), option.rect.topRight());
     }
-    if (isCurrent(option, index)) {
+    if (needsFocusIndicator(option, index)) {
         painter->setPen(option.palette.color(QPalette::Highlight));
         painter->drawLine(option.rect.topLeft(), option.rect.topRight());
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());

@@ -17,7 +17,7 @@ public:
     void setTopRow(int row) { m_topRow = row; }
     int topRow() const { return m_topRow; }
     /// How wide a cell with \p text has to be.
-    static int widthFor(const QString &text, int column, const QFont &font);
+    static int cellWidth(const QString &text, int column, const QFont &font);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;

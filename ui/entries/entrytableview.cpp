@@ -19,15 +19,15 @@ namespace daybook {
 
 using namespace std::chrono_literals;
 
-EntryTable::EntryTable(QWidget *parent)
+EntryTableView::EntryTableView(QWidget *parent)
     : QTableView(parent),
       m_delegate(new EntryDelegate(this)),
-      m_columns(new TableColumns(this)),
-      m_empty(new QWidget),
-      m_emptyText(new QLabel),
-      m_showAll(new QPushButton(tr("Show all entries"))),
-      m_ticks(new QTimer(this)),
-      m_fit(new QTimer(this))
+      m_columnLayout(new ColumnLayout(this)),
+      m_placeholder(new QWidget),
+      m_placeholderLabel(new QLabel),
+      m_showAllButton(new QPushButton(tr("Show all entries"))),
+      m_countdownTimer(new QTimer(this)),
+      m_fitColumnsTimer(new QTimer(this))
 {
     setItemDelegate(m_delegate);
     setSelectionBehavior(SelectRows);
@@ -43,78 +43,78 @@ EntryTable::EntryTable(QWidget *parent)
     setAccessibleName(tr("Entries"));
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    connect(this, &QTableView::doubleClicked, this, &EntryTable::openRequested);
+    connect(this, &QTableView::doubleClicked, this, &EntryTableView::openRequested);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == EntryTableModel::Badge)
-            Q_EMIT whyRequested();
+            Q_EMIT badgeClicked();
     });
-    m_ticks->setObjectName(QStringLiteral("countdown"));
-    m_ticks->setSingleShot(true);
-    m_ticks->setInterval(1s);
-    connect(m_ticks, &QTimer::timeout, this, [this] { updateColumn(EntryTableModel::Badge); });
-    m_fit->setSingleShot(true);
-    m_fit->setInterval(0);
-    connect(m_fit, &QTimer::timeout, this, &EntryTable::fitColumns);
-    buildEmptyState();
-    adaptToFont();
+    m_countdownTimer->setObjectName(QStringLiteral("countdown"));
+    m_countdownTimer->setSingleShot(true);
+    m_countdownTimer->setInterval(1s);
+    connect(m_countdownTimer, &QTimer::timeout, this, [this] { updateColumn(EntryTableModel::Badge); });
+    m_fitColumnsTimer->setSingleShot(true);
+    m_fitColumnsTimer->setInterval(0);
+    connect(m_fitColumnsTimer, &QTimer::timeout, this, &EntryTableView::fitColumns);
+    setupPlaceholder();
+    updateFontMetrics();
 }
 
-void EntryTable::buildEmptyState()
+void EntryTableView::setupPlaceholder()
 {
-    m_emptyText->setAlignment(Qt::AlignCenter);
-    m_emptyText->setWordWrap(true);
-    m_emptyText->setTextFormat(Qt::PlainText);
-    m_emptyText->setForegroundRole(QPalette::PlaceholderText);
-    connect(m_showAll, &QPushButton::clicked, this, &EntryTable::showAllRequested);
-    auto *column = new QVBoxLayout(m_empty);
-    column->addStretch(1);
-    column->addWidget(m_emptyText);
-    column->addSpacing(fontMetrics().height() / 2);
-    column->addWidget(m_showAll, 0, Qt::AlignHCenter);
-    column->addStretch(2);
-    auto *middle = new QVBoxLayout(viewport());
-    middle->setContentsMargins(0, 0, 0, 0);
-    middle->addWidget(m_empty);
+    m_placeholderLabel->setAlignment(Qt::AlignCenter);
+    m_placeholderLabel->setWordWrap(true);
+    m_placeholderLabel->setTextFormat(Qt::PlainText);
+    m_placeholderLabel->setForegroundRole(QPalette::PlaceholderText);
+    connect(m_showAllButton, &QPushButton::clicked, this, &EntryTableView::showAllRequested);
+    auto *placeholderLayout = new QVBoxLayout(m_placeholder);
+    placeholderLayout->addStretch(1);
+    placeholderLayout->addWidget(m_placeholderLabel);
+    placeholderLayout->addSpacing(fontMetrics().height() / 2);
+    placeholderLayout->addWidget(m_showAllButton, 0, Qt::AlignHCenter);
+    placeholderLayout->addStretch(2);
+    auto *viewportLayout = new QVBoxLayout(viewport());
+    viewportLayout->setContentsMargins(0, 0, 0, 0);
+    viewportLayout->addWidget(m_placeholder);
 }
 
-void EntryTable::setModel(QAbstractItemModel *model)
+void EntryTableView::setModel(QAbstractItemModel *model)
 {
     QTableView::setModel(model);
     // After the view's own connections, so that its geometry is that of the changed rows already.
-    for (const auto about :
+    for (const auto beforeSignal :
          {&QAbstractItemModel::rowsAboutToBeInserted, &QAbstractItemModel::rowsAboutToBeRemoved})
-        connect(model, about, this, &EntryTable::keepPlace);
-    for (const auto done : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
-        connect(model, done, this, &EntryTable::restorePlace);
-    connect(model, &QAbstractItemModel::rowsAboutToBeMoved, this, &EntryTable::keepPlace);
-    connect(model, &QAbstractItemModel::rowsMoved, this, &EntryTable::restorePlace);
-    connect(model, &QAbstractItemModel::modelReset, this, &EntryTable::startAnew);
-    connect(model, &QAbstractItemModel::dataChanged, this, &EntryTable::selectionChangedOrUpdated);
-    connect(model, &QAbstractItemModel::dataChanged, m_fit, qOverload<>(&QTimer::start));
-    startAnew();
+        connect(model, beforeSignal, this, &EntryTableView::saveScrollPosition);
+    for (const auto afterSignal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
+        connect(model, afterSignal, this, &EntryTableView::restoreScrollPosition);
+    connect(model, &QAbstractItemModel::rowsAboutToBeMoved, this, &EntryTableView::saveScrollPosition);
+    connect(model, &QAbstractItemModel::rowsMoved, this, &EntryTableView::restoreScrollPosition);
+    connect(model, &QAbstractItemModel::modelReset, this, &EntryTableView::handleModelReset);
+    connect(model, &QAbstractItemModel::dataChanged, this, &EntryTableView::selectionChangedOrUpdated);
+    connect(model, &QAbstractItemModel::dataChanged, m_fitColumnsTimer, qOverload<>(&QTimer::start));
+    handleModelReset();
 }
 
-void EntryTable::setEmptyText(const QString &text, bool isFiltered)
+void EntryTableView::setPlaceholderText(const QString &text, bool isFiltered)
 {
-    m_emptyText->setText(text);
-    m_showAll->setVisible(isFiltered);
+    m_placeholderLabel->setText(text);
+    m_showAllButton->setVisible(isFiltered);
 }
 
-void EntryTable::startAnew()
+void EntryTableView::handleModelReset()
 {
-    m_columns->startAnew();
-    showEmptyState();
-    m_fit->start();
+    m_columnLayout->reset();
+    updatePlaceholder();
+    m_fitColumnsTimer->start();
     Q_EMIT selectionChangedOrUpdated();
 }
 
-void EntryTable::showEmptyState()
+void EntryTableView::updatePlaceholder()
 {
-    m_empty->setVisible(!model() || model()->rowCount() == 0);
-    m_columns->divideWidth();
+    m_placeholder->setVisible(!model() || model()->rowCount() == 0);
+    m_columnLayout->updateWidths();
 }
 
-int EntryTable::selectedCount() const
+int EntryTableView::selectedCount() const
 {
     int count = 0;
     if (selectionModel()) {
@@ -124,30 +124,31 @@ int EntryTable::selectedCount() const
     return count;
 }
 
-void EntryTable::selectAt(int row, const std::optional<int> &top)
+void EntryTableView::selectRowAt(int row, const std::optional<int> &top)
 {
-    const int place = verticalScrollBar()->value();
+    const int scrollValue = verticalScrollBar()->value();
     selectionModel()->setCurrentIndex(model()->index(row, EntryTableModel::Time),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     updateGeometries(); // the scroll bar's range may still be that of other rows
-    verticalScrollBar()->setValue(top ? verticalHeader()->sectionPosition(row) - *top : place);
+    verticalScrollBar()->setValue(top ? verticalHeader()->sectionPosition(row) - *top : scrollValue);
 }
 
-int EntryTable::firstSelectedRow() const
+int EntryTableView::firstSelectedRow() const
 {
     const QItemSelection selection = selectionModel()->selection();
-    const auto first = std::min_element(selection.begin(), selection.end(),
-                                        [](const auto &a, const auto &b) { return a.top() < b.top(); });
+    const auto first =
+        std::min_element(selection.begin(), selection.end(),
+                         [](const auto &a, const auto &filterBar) { return a.top() < filterBar.top(); });
     return first == selection.end() ? -1 : first->top();
 }
 
-void EntryTable::selectNear(int row)
+void EntryTableView::selectNearestRow(int row)
 {
     if (row >= 0 && selectedCount() == 0 && model()->rowCount() > 0)
-        selectAt(std::min(row, model()->rowCount() - 1), {});
+        selectRowAt(std::min(row, model()->rowCount() - 1), {});
 }
 
-QList<Entry> EntryTable::selectedEntries() const
+QList<Entry> EntryTableView::selectedEntries() const
 {
     QList<int> rows;
     for (const QItemSelectionRange &range : selectionModel()->selection()) {
@@ -164,31 +165,31 @@ QList<Entry> EntryTable::selectedEntries() const
     return entries;
 }
 
-void EntryTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
+void EntryTableView::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
 {
     QTableView::selectionChanged(selected, deselected);
     Q_EMIT selectionChangedOrUpdated();
 }
 
 /// Home and End lead to the first and the last entry, since from cell to cell nobody can see.
-QModelIndex EntryTable::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
+QModelIndex EntryTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
 {
-    const bool isFar = action == MoveHome || action == MoveEnd;
-    return QTableView::moveCursor(action, isFar ? modifiers | Qt::ControlModifier : modifiers);
+    const bool isHomeOrEnd = action == MoveHome || action == MoveEnd;
+    return QTableView::moveCursor(action, isHomeOrEnd ? modifiers | Qt::ControlModifier : modifiers);
 }
 
 /// The delegate marks the whole row.
-void EntryTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+void EntryTableView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     QTableView::currentChanged(current, previous);
-    for (const QModelIndex &each : {current, previous}) {
-        if (each.isValid())
-            viewport()->update(0, rowViewportPosition(each.row()), viewport()->width(),
-                               rowHeight(each.row()));
+    for (const QModelIndex &index : {current, previous}) {
+        if (index.isValid())
+            viewport()->update(0, rowViewportPosition(index.row()), viewport()->width(),
+                               rowHeight(index.row()));
     }
 }
 
-void EntryTable::keyPressEvent(QKeyEvent *event)
+void EntryTableView::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
         Q_EMIT openRequested();
@@ -196,90 +197,93 @@ void EntryTable::keyPressEvent(QKeyEvent *event)
         QTableView::keyPressEvent(event);
 }
 
-void EntryTable::keepPlace()
+void EntryTableView::saveScrollPosition()
 {
     const int value = verticalScrollBar()->value();
-    m_top = value > 0 ? model()->index(rowAt(0), 0) : QModelIndex();
-    m_topOffset = m_top.isValid() ? value - verticalHeader()->sectionPosition(m_top.row()) : 0;
+    m_topIndex = value > 0 ? model()->index(rowAt(0), 0) : QModelIndex();
+    m_topOffset = m_topIndex.isValid() ? value - verticalHeader()->sectionPosition(m_topIndex.row()) : 0;
 }
 
-void EntryTable::restorePlace()
+void EntryTableView::restoreScrollPosition()
 {
-    showEmptyState();
-    m_fit->start();
-    if (!m_top.isValid())
+    updatePlaceholder();
+    m_fitColumnsTimer->start();
+    if (!m_topIndex.isValid())
         return;
     updateGeometries(); // the scroll bar's range is otherwise still that of before
-    verticalScrollBar()->setValue(verticalHeader()->sectionPosition(m_top.row()) + m_topOffset);
-    m_top = QModelIndex();
+    verticalScrollBar()->setValue(verticalHeader()->sectionPosition(m_topIndex.row()) + m_topOffset);
+    m_topIndex = QModelIndex();
 }
 
-void EntryTable::paintEvent(QPaintEvent *event)
+void EntryTableView::paintEvent(QPaintEvent *event)
 {
     m_delegate->setTopRow(topRow());
     QTableView::paintEvent(event);
-    if (m_ticks->isActive() || !model())
+    if (m_countdownTimer->isActive() || !model())
         return;
     const int end = rowAfterLastVisible();
     for (int row = std::max(rowAt(0), 0); row < end; ++row) {
-        if (model()->index(row, EntryTableModel::Badge).data(BadgeModel::CountsDownRole).toBool()) {
-            m_ticks->start();
+        if (model()
+                ->index(row, EntryTableModel::Badge)
+                .data(SyncBadgeProxyModel::HasCountdownRole)
+                .toBool()) {
+            m_countdownTimer->start();
             return;
         }
     }
 }
 
-void EntryTable::scrollContentsBy(int dx, int dy)
+void EntryTableView::scrollContentsBy(int dx, int dy)
 {
     QTableView::scrollContentsBy(dx, dy);
     updateColumn(EntryTableModel::Day); // another row names its day now
-    m_fit->start();
+    m_fitColumnsTimer->start();
 }
 
-int EntryTable::rowAfterLastVisible() const
+int EntryTableView::rowAfterLastVisible() const
 {
     const int last = rowAt(viewport()->height() - 1);
     return last < 0 && model() ? model()->rowCount() : last + 1;
 }
 
-int EntryTable::topRow() const
+int EntryTableView::topRow() const
 {
     const int row = rowAt(0);
     return row >= 0 && rowViewportPosition(row) < 0 ? row + 1 : row;
 }
 
-void EntryTable::updateColumn(int column)
+void EntryTableView::updateColumn(int column)
 {
     viewport()->update(columnViewportPosition(column), 0, columnWidth(column), viewport()->height());
 }
 
-void EntryTable::resizeEvent(QResizeEvent *event)
+void EntryTableView::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
-    m_columns->divideWidth();
-    m_fit->start();
+    m_columnLayout->updateWidths();
+    m_fitColumnsTimer->start();
 }
 
-void EntryTable::changeEvent(QEvent *event)
+void EntryTableView::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        adaptToFont();
+        updateFontMetrics();
 }
 
-void EntryTable::adaptToFont()
+void EntryTableView::updateFontMetrics()
 {
-    const int icon = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
-    setIconSize({icon, icon});
-    verticalHeader()->setDefaultSectionSize(std::max(fontMetrics().height(), icon) +
+    const int iconExtent = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
+    setIconSize({iconExtent, iconExtent});
+    verticalHeader()->setDefaultSectionSize(std::max(fontMetrics().height(), iconExtent) +
                                             fontMetrics().height() / 2);
-    m_columns->adaptToFont();
+    m_columnLayout->updateFontMetrics();
 }
 
-void EntryTable::fitColumns()
+void EntryTableView::fitColumns()
 {
     if (model())
-        m_columns->fitTo(std::max(rowAt(0), 0), rowAfterLastVisible());
+        m_columnLayout->fitToRows(std::max(rowAt(0), 0), rowAfterLastVisible());
 }
 
 } // namespace daybook

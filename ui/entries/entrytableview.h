@@ -11,30 +11,30 @@ class QTimer;
 namespace daybook {
 
 class EntryDelegate;
-class TableColumns;
+class ColumnLayout;
 
 /// The list of entries, grouped by day. While entries come and go above what is looked at, that stays where
 /// it is on the screen; at the top new entries come into view. Badges that count down do so while they are
 /// seen.
-class EntryTable final : public QTableView
+class EntryTableView final : public QTableView
 {
     Q_OBJECT
 
 public:
-    explicit EntryTable(QWidget *parent = nullptr);
+    explicit EntryTableView(QWidget *parent = nullptr);
 
     void setModel(QAbstractItemModel *model) override;
     /// What an empty list says, and whether it offers to show all entries.
-    void setEmptyText(const QString &text, bool isFiltered);
+    void setPlaceholderText(const QString &text, bool isFiltered);
 
-    TableColumns &columns() { return *m_columns; }
+    ColumnLayout &columnLayout() { return *m_columnLayout; }
     int selectedCount() const;
     /// So many pixels below the top of the list; without them nothing is scrolled.
-    void selectAt(int row, const std::optional<int> &top);
+    void selectRowAt(int row, const std::optional<int> &top);
     int firstSelectedRow() const; ///< -1 where there is none
     /// The row that stands there by now, or the last one, for the next key to have an entry. Nothing where
     /// one is selected.
-    void selectNear(int row);
+    void selectNearestRow(int row);
     /// The selected entries, newest first; reads those that are not in memory.
     QList<Entry> selectedEntries() const;
 
@@ -43,7 +43,7 @@ public:
 
 Q_SIGNALS:
     void openRequested(); ///< double click or Enter on an entry
-    void whyRequested();  ///< a badge was clicked
+    void badgeClicked();  ///< a badge was clicked
     void showAllRequested();
     void selectionChangedOrUpdated();
 
@@ -58,25 +58,25 @@ protected:
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
 
 private:
-    void buildEmptyState();
-    void keepPlace();
-    void restorePlace();
-    void startAnew();
-    void showEmptyState();
-    void adaptToFont();
+    void setupPlaceholder();
+    void saveScrollPosition();
+    void restoreScrollPosition();
+    void handleModelReset();
+    void updatePlaceholder();
+    void updateFontMetrics();
     void fitColumns();
     int rowAfterLastVisible() const;
     int topRow() const;
     void updateColumn(int column);
 
     EntryDelegate *m_delegate;
-    TableColumns *m_columns;
-    QWidget *m_empty;
-    QLabel *m_emptyText;
-    QPushButton *m_showAll;
-    QTimer *m_ticks; ///< from one painting of a countdown to the next
-    QTimer *m_fit;
-    QPersistentModelIndex m_top; ///< the row at the top while rows change above it
+    ColumnLayout *m_columnLayout;
+    QWidget *m_placeholder;
+    QLabel *m_placeholderLabel;
+    QPushButton *m_showAllButton;
+    QTimer *m_countdownTimer; ///< from one painting of a countdown to the next
+    QTimer *m_fitColumnsTimer;
+    QPersistentModelIndex m_topIndex; ///< the row at the top while rows change above it
     int m_topOffset = 0;
 };
 

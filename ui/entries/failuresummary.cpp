@@ -16,82 +16,83 @@ namespace daybook {
 
 namespace {
 
-constexpr size_t mostRowsInSight = 3;
+constexpr size_t maxVisibleCauseRows = 3;
 
-QString causeSentence(const AttentionCause &cause)
+QString causeText(const FailureGroup &cause)
 {
-    const ProblemText problem = cause.errorCode.isEmpty()
-                                    ? ProblemText{AttentionView::tr("made by a newer version of Daybook"),
-                                                  AttentionView::tr("Install the latest version of Daybook.")}
-                                    : problemText(cause.errorCode);
-    const QString sentence =
-        cause.entries == 1
-            ? AttentionView::tr("1 entry: %1.").arg(problem.what)
-            : AttentionView::tr("%1 entries: %2.").arg(QLocale().toString(cause.entries), problem.what);
-    return problem.whatToDo.isEmpty() ? sentence : sentence + QLatin1Char(' ') + problem.whatToDo;
+    const ProblemText description =
+        cause.errorCode.isEmpty() ? ProblemText{FailureSummary::tr("made by a newer version of Daybook"),
+                                                FailureSummary::tr("Install the latest version of Daybook.")}
+                                  : problemText(cause.errorCode);
+    const QString summary = cause.entryCount == 1
+                                ? FailureSummary::tr("1 entry: %1.").arg(description.reason)
+                                : FailureSummary::tr("%1 entries: %2.")
+                                      .arg(QLocale().toString(cause.entryCount), description.reason);
+    return description.advice.isEmpty() ? summary : summary + QLatin1Char(' ') + description.advice;
 }
 
-QPushButton *button(const QString &text)
+QPushButton *createSummaryButton(const QString &text)
 {
-    auto *made = new QPushButton(text);
-    made->setAutoDefault(false);
-    return made;
+    auto *button = new QPushButton(text);
+    button->setAutoDefault(false);
+    return button;
 }
 
 /// An icon and a sentence, which buttons can follow.
-QHBoxLayout *lineOf(QWidget *row, const QIcon &icon, QLabel *text)
+QHBoxLayout *createSummaryRowLayout(QWidget *row, const QIcon &icon, QLabel *label)
 {
-    auto *line = new QHBoxLayout(row);
-    const int room = row->fontMetrics().height() / 4;
-    line->setContentsMargins(2 * room, room, room, room);
-    line->addWidget(new IconLabel(icon));
-    line->addWidget(text, 1);
-    text->setTextFormat(Qt::PlainText);
-    text->setWordWrap(true);
-    return line;
+    auto *layout = new QHBoxLayout(row);
+    const int margin = row->fontMetrics().height() / 4;
+    layout->setContentsMargins(2 * margin, margin, margin, margin);
+    layout->addWidget(new IconLabel(icon));
+    layout->addWidget(label, 1);
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    return layout;
 }
 
 } // namespace
 
-struct AttentionView::Row
+struct FailureSummary::Row
 {
     explicit Row(QString code) : errorCode(std::move(code))
     {
-        auto *line = lineOf(widget.get(), glyph(QLatin1StringView("needs-attention"), Tone::Alarm), text);
-        line->addWidget(show);
-        line->addWidget(retry);
-        text->setObjectName(QStringLiteral("causeLabel"));
-        show->setObjectName(QStringLiteral("showCauseButton"));
-        retry->setObjectName(QStringLiteral("retryCauseButton"));
-        show->setCheckable(true);
-        show->setToolTip(tr("List only the entries with this cause"));
-        retry->setToolTip(tr("Send all entries with this cause once more as they are"));
-        retry->setHidden(errorCode.isEmpty()); // nobody refused it
+        auto *layout = createSummaryRowLayout(
+            widget.get(), themedIcon(QLatin1StringView("needs-attention"), Severity::Error), label);
+        layout->addWidget(showButton);
+        layout->addWidget(retryButton);
+        label->setObjectName(QStringLiteral("causeLabel"));
+        showButton->setObjectName(QStringLiteral("showCauseButton"));
+        retryButton->setObjectName(QStringLiteral("retryCauseButton"));
+        showButton->setCheckable(true);
+        showButton->setToolTip(tr("List only the entries with this cause"));
+        retryButton->setToolTip(tr("Send all entries with this cause once more as they are"));
+        retryButton->setHidden(errorCode.isEmpty()); // nobody refused it
     }
 
-    void set(const AttentionCause &cause)
+    void setCause(const FailureGroup &cause)
     {
-        const QString sentence = causeSentence(cause);
-        if (sentence == text->text())
+        const QString text = causeText(cause);
+        if (text == label->text())
             return;
-        text->setText(sentence);
-        show->setAccessibleName(tr("Show these: %1").arg(sentence));
-        retry->setAccessibleName(tr("Retry all: %1").arg(sentence));
+        label->setText(text);
+        showButton->setAccessibleName(tr("Show these: %1").arg(text));
+        retryButton->setAccessibleName(tr("Retry all: %1").arg(text));
     }
 
-    bool hasFocus() const { return show->hasFocus() || retry->hasFocus(); }
+    bool hasFocus() const { return showButton->hasFocus() || retryButton->hasFocus(); }
 
     QString errorCode;
     std::unique_ptr<QWidget> widget = std::make_unique<QWidget>();
-    QLabel *text = new QLabel;
-    QPushButton *show = button(tr("Show these"));
-    QPushButton *retry = button(tr("Retry all"));
+    QLabel *label = new QLabel;
+    QPushButton *showButton = createSummaryButton(tr("Show these"));
+    QPushButton *retryButton = createSummaryButton(tr("Retry all"));
 };
 
-AttentionView::AttentionView(QWidget *parent)
+FailureSummary::FailureSummary(QWidget *parent)
     : QScrollArea(parent),
-      m_conflicts(new QWidget),
-      m_conflictsText(new QLabel)
+      m_conflictsRow(new QWidget),
+      m_conflictsLabel(new QLabel)
 {
     setAccessibleName(tr("Needs attention"));
     setFrameShape(NoFrame);
@@ -99,104 +100,109 @@ AttentionView::AttentionView(QWidget *parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidgetResizable(true);
     setWidget(new QWidget);
-    auto *rows = new QVBoxLayout(widget());
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
+    auto *rowsLayout = new QVBoxLayout(widget());
+    rowsLayout->setContentsMargins(0, 0, 0, 0);
+    rowsLayout->setSpacing(0);
     addConflictsRow();
-    adaptHeight();
+    updateHeight();
 }
 
-AttentionView::~AttentionView() = default;
+FailureSummary::~FailureSummary() = default;
 
-void AttentionView::setCauses(const QList<AttentionCause> &causes)
+void FailureSummary::setCauses(const QList<FailureGroup> &causes)
 {
-    const auto isOf = [](const QString &code) {
-        return [&code](const auto &each) { return each->errorCode == code; };
+    const auto hasErrorCode = [](const QString &code) {
+        return [&code](const auto &row) { return row->errorCode == code; };
     };
-    const auto stays = [&causes](const std::unique_ptr<Row> &row) {
+    const auto isRetained = [&causes](const std::unique_ptr<Row> &row) {
         return std::any_of(causes.begin(), causes.end(),
-                           [&row](const AttentionCause &cause) { return cause.errorCode == row->errorCode; });
+                           [&row](const FailureGroup &cause) { return cause.errorCode == row->errorCode; });
     };
-    const auto gone = std::stable_partition(m_rows.begin(), m_rows.end(), stays);
-    const bool losesFocus = std::any_of(gone, m_rows.end(), [](const auto &row) { return row->hasFocus(); });
-    m_rows.erase(gone, m_rows.end());
-    for (const AttentionCause &cause : causes) {
-        if (std::none_of(m_rows.begin(), m_rows.end(), isOf(cause.errorCode)))
+    const auto firstRemoved = std::stable_partition(m_rows.begin(), m_rows.end(), isRetained);
+    const bool losesFocus =
+        std::any_of(firstRemoved, m_rows.end(), [](const auto &row) { return row->hasFocus(); });
+    m_rows.erase(firstRemoved, m_rows.end());
+    for (const FailureGroup &cause : causes) {
+        if (std::none_of(m_rows.begin(), m_rows.end(), hasErrorCode(cause.errorCode)))
             addRow(cause.errorCode);
-        (*std::find_if(m_rows.begin(), m_rows.end(), isOf(cause.errorCode)))->set(cause);
+        (*std::find_if(m_rows.begin(), m_rows.end(), hasErrorCode(cause.errorCode)))->setCause(cause);
     }
-    adaptHeight();
+    updateHeight();
     if (losesFocus && !m_rows.empty())
-        m_rows.front()->show->setFocus();
-    if (m_chosen && std::none_of(m_rows.begin(), m_rows.end(), isOf(*m_chosen)))
-        choose({});
+        m_rows.front()->showButton->setFocus();
+    if (m_selectedCause && std::none_of(m_rows.begin(), m_rows.end(), hasErrorCode(*m_selectedCause)))
+        selectCause({});
 }
 
-void AttentionView::addConflictsRow()
+void FailureSummary::addConflictsRow()
 {
-    auto *line = lineOf(m_conflicts, glyph(QLatin1StringView("conflict"), Tone::Decision), m_conflictsText);
-    QPushButton *show = button(tr("Show conflicts"));
-    show->setObjectName(QStringLiteral("showConflictsButton"));
-    m_conflictsText->setObjectName(QStringLiteral("conflictsLabel"));
-    show->setToolTip(tr("List only the entries in conflict, each of which can be decided there"));
-    line->addWidget(show);
-    connect(show, &QPushButton::clicked, this, &AttentionView::conflictsRequested);
-    widget()->layout()->addWidget(m_conflicts);
-    m_conflicts->hide();
+    auto *rowLayout = createSummaryRowLayout(
+        m_conflictsRow, themedIcon(QLatin1StringView("conflict"), Severity::Conflict), m_conflictsLabel);
+    QPushButton *showButton = createSummaryButton(tr("Show conflicts"));
+    showButton->setObjectName(QStringLiteral("showConflictsButton"));
+    m_conflictsLabel->setObjectName(QStringLiteral("conflictsLabel"));
+    showButton->setToolTip(tr("List only the entries in conflict, each of which can be decided there"));
+    rowLayout->addWidget(showButton);
+    connect(showButton, &QPushButton::clicked, this, &FailureSummary::conflictsRequested);
+    widget()->layout()->addWidget(m_conflictsRow);
+    m_conflictsRow->hide();
 }
 
-void AttentionView::setConflicts(qint64 count)
+void FailureSummary::setConflictCount(qint64 count)
 {
-    m_conflictsText->setText(count == 1 ? tr("1 entry was changed here and elsewhere. Decide what stays.")
-                                        : tr("%1 entries were changed here and elsewhere. Decide what stays.")
-                                              .arg(locale().toString(count)));
-    m_conflicts->setVisible(count > 0);
-    adaptHeight();
+    m_conflictsLabel->setText(count == 1
+                                  ? tr("1 entry was changed here and elsewhere. Decide what stays.")
+                                  : tr("%1 entries were changed here and elsewhere. Decide what stays.")
+                                        .arg(locale().toString(count)));
+    m_conflictsRow->setVisible(count > 0);
+    updateHeight();
 }
 
-void AttentionView::addRow(const QString &errorCode)
+void FailureSummary::addRow(const QString &errorCode)
 {
-    QWidget *above = m_rows.empty() ? m_conflicts->findChild<QPushButton *>() : m_rows.back()->retry;
+    QWidget *previousButton =
+        m_rows.empty() ? m_conflictsRow->findChild<QPushButton *>() : m_rows.back()->retryButton;
     Row &row = *m_rows.emplace_back(std::make_unique<Row>(errorCode));
     widget()->layout()->addWidget(row.widget.get());
-    setTabOrder(above, row.show);
-    setTabOrder(row.show, row.retry);
-    connect(row.show, &QPushButton::clicked, this,
-            [this, errorCode](bool chosen) { choose(chosen ? std::optional(errorCode) : std::nullopt); });
-    connect(row.retry, &QPushButton::clicked, this,
+    setTabOrder(previousButton, row.showButton);
+    setTabOrder(row.showButton, row.retryButton);
+    connect(row.showButton, &QPushButton::clicked, this, [this, errorCode](bool checked) {
+        selectCause(checked ? std::optional(errorCode) : std::nullopt);
+    });
+    connect(row.retryButton, &QPushButton::clicked, this,
             [this, errorCode] { Q_EMIT retryCauseRequested(errorCode); });
 }
 
-void AttentionView::choose(const std::optional<QString> &errorCode)
+void FailureSummary::selectCause(const std::optional<QString> &errorCode)
 {
-    m_chosen = errorCode;
+    m_selectedCause = errorCode;
     for (const auto &row : m_rows)
-        row->show->setChecked(row->errorCode == errorCode);
-    Q_EMIT causeChosen(errorCode);
+        row->showButton->setChecked(row->errorCode == errorCode);
+    Q_EMIT causeSelected(errorCode);
 }
 
-void AttentionView::resizeEvent(QResizeEvent *event)
+void FailureSummary::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    adaptHeight();
+    updateHeight();
 }
 
-void AttentionView::changeEvent(QEvent *event)
+void FailureSummary::changeEvent(QEvent *event)
 {
     QScrollArea::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        adaptHeight();
+        updateHeight();
 }
 
-void AttentionView::adaptHeight()
+void FailureSummary::updateHeight()
 {
-    const auto heightOf = [this](const QWidget *row) {
+    const auto rowHeight = [this](const QWidget *row) {
         return row->layout()->totalHeightForWidth(viewport()->width());
     };
-    const bool hasConflicts = !m_conflicts->isHidden();
-    int height = hasConflicts ? heightOf(m_conflicts) : 0;
-    for (size_t row = 0; row < std::min(m_rows.size(), mostRowsInSight - (hasConflicts ? 1 : 0)); ++row)
-        height += heightOf(m_rows[row]->widget.get());
+    const bool hasConflicts = !m_conflictsRow->isHidden();
+    int height = hasConflicts ? rowHeight(m_conflictsRow) : 0;
+    for (size_t row = 0; row < std::min(m_rows.size(), maxVisibleCauseRows - (hasConflicts ? 1 : 0)); ++row)
+        height += rowHeight(m_rows[row]->widget.get());
     setFixedHeight(height);
 }
 

@@ -13,24 +13,24 @@ namespace daybook {
 
 /// What needs the person, by its cause, in plain words with what to do about it. Shown above the list while
 /// that shows what needs attention; takes no more height than three causes do.
-class AttentionView final : public QScrollArea
+class FailureSummary final : public QScrollArea
 {
     Q_OBJECT
 
 public:
-    explicit AttentionView(QWidget *parent = nullptr);
-    ~AttentionView() override;
+    explicit FailureSummary(QWidget *parent = nullptr);
+    ~FailureSummary() override;
 
     /// A cause that stays keeps its place, its focus and whether it is the chosen one. Where the chosen one
     /// is gone, all are chosen again.
-    void setCauses(const QList<AttentionCause> &causes);
-    void setConflicts(qint64 count); ///< which have a list of their own
-    void choose(const std::optional<QString> &errorCode);
+    void setCauses(const QList<FailureGroup> &causes);
+    void setConflictCount(qint64 count); ///< which have a list of their own
+    void selectCause(const std::optional<QString> &errorCode);
     /// The cause whose entries alone are listed; empty for all.
-    const std::optional<QString> &chosenCause() const { return m_chosen; }
+    const std::optional<QString> &selectedCause() const { return m_selectedCause; }
 
 Q_SIGNALS:
-    void causeChosen(const std::optional<QString> &errorCode);
+    void causeSelected(const std::optional<QString> &errorCode);
     void retryCauseRequested(const QString &errorCode);
     void conflictsRequested();
 
@@ -42,12 +42,12 @@ private:
     struct Row;
     void addConflictsRow();
     void addRow(const QString &errorCode);
-    void adaptHeight();
+    void updateHeight();
 
-    QWidget *m_conflicts;
-    QLabel *m_conflictsText;
+    QWidget *m_conflictsRow;
+    QLabel *m_conflictsLabel;
     std::vector<std::unique_ptr<Row>> m_rows;
-    std::optional<QString> m_chosen;
+    std::optional<QString> m_selectedCause;
 };
 
 } // namespace daybook

@@ -28,47 +28,47 @@ constexpr auto searchDelay = 60ms;
 
 struct FilterBar::Private
 {
-    explicit Private(FilterBar *b);
-    void layOut();
-    void addChip(EntryFilter::Sync sync, const QString &words, const QString &hint);
+    explicit Private(FilterBar *filterBar);
+    void setupUi();
+    void addChip(EntryFilter::Sync sync, const QString &text, const QString &toolTip);
     Chip *chip(EntryFilter::Sync sync) const { return chips[static_cast<size_t>(sync)]; }
     void apply();
-    void chooseRows();
+    void updateLayoutDirection();
 
-    FilterBar *bar;
-    QBoxLayout *rows;
-    QBoxLayout *fields;
+    FilterBar *q;
+    QBoxLayout *mainLayout;
+    QBoxLayout *fieldsLayout;
     QWidget *chipRow;
     std::array<Chip *, 4> chips{};
-    QComboBox *category;
-    QLineEdit *search;
+    QComboBox *categoryCombo;
+    QLineEdit *searchEdit;
     QTimer *searchTimer;
-    QString composed; ///< what an input method has not put into the search field yet, as the last syllable of
-                      ///< Korean
+    QString preeditText; ///< what an input method has not put into the search field yet, as the last syllable
+                         ///< of Korean
     QStringList categories;
     std::optional<QString> cause;
     EntryFilter filter;
 };
 
-FilterBar::Private::Private(FilterBar *b)
-    : bar(b),
-      rows(new QBoxLayout(QBoxLayout::LeftToRight, b)),
-      fields(new QHBoxLayout),
+FilterBar::Private::Private(FilterBar *filterBar)
+    : q(filterBar),
+      mainLayout(new QBoxLayout(QBoxLayout::LeftToRight, filterBar)),
+      fieldsLayout(new QHBoxLayout),
       chipRow(new QWidget),
-      category(new QComboBox),
-      search(new QLineEdit),
-      searchTimer(new QTimer(b))
+      categoryCombo(new QComboBox),
+      searchEdit(new QLineEdit),
+      searchTimer(new QTimer(filterBar))
 {
     searchTimer->setSingleShot(true);
     searchTimer->setInterval(searchDelay);
-    connect(searchTimer, &QTimer::timeout, bar, [this] { apply(); });
+    connect(searchTimer, &QTimer::timeout, q, [this] { apply(); });
 }
 
-void FilterBar::Private::layOut()
+void FilterBar::Private::setupUi()
 {
     auto *chipLayout = new QHBoxLayout(chipRow);
     chipLayout->setContentsMargins(0, 0, 0, 0);
-    chipLayout->setSpacing(bar->fontMetrics().averageCharWidth() * 3 / 4);
+    chipLayout->setSpacing(q->fontMetrics().averageCharWidth() * 3 / 4);
     addChip(EntryFilter::Sync::All, tr("All"), tr("Show all entries"));
     addChip(EntryFilter::Sync::NotSynced, tr("Not synced"), tr("Only entries the server does not have yet"));
     addChip(EntryFilter::Sync::NeedsAttention, tr("Needs attention"),
@@ -82,78 +82,79 @@ void FilterBar::Private::layOut()
     chip(EntryFilter::Sync::Conflicts)->setObjectName(QStringLiteral("conflictsChip"));
     chip(EntryFilter::Sync::All)->setChecked(true);
 
-    category->setObjectName(QStringLiteral("categoryFilterCombo"));
-    category->setAccessibleName(tr("Category"));
-    category->setToolTip(tr("Only entries of this category"));
-    category->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    category->setMinimumContentsLength(14);
-    category->addItem(tr("All categories"));
-    connect(category, &QComboBox::currentIndexChanged, bar, [this] { apply(); });
+    categoryCombo->setObjectName(QStringLiteral("categoryFilterCombo"));
+    categoryCombo->setAccessibleName(tr("Category"));
+    categoryCombo->setToolTip(tr("Only entries of this category"));
+    categoryCombo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    categoryCombo->setMinimumContentsLength(14);
+    categoryCombo->addItem(tr("All categories"));
+    connect(categoryCombo, &QComboBox::currentIndexChanged, q, [this] { apply(); });
 
-    search->setObjectName(QStringLiteral("searchEdit"));
-    search->setAccessibleName(tr("Search"));
-    search->setPlaceholderText(tr("Search categories and notes"));
-    search->setToolTip(tr("Only entries with words that begin like these (Ctrl+F)"));
-    search->setClearButtonEnabled(true);
-    search->addAction(glyph(QLatin1StringView("search"), Tone::Quiet), QLineEdit::LeadingPosition);
-    search->setMinimumWidth(bar->fontMetrics().averageCharWidth() * 18);
-    search->installEventFilter(bar);
-    connect(search, &QLineEdit::textChanged, searchTimer, qOverload<>(&QTimer::start));
-    connect(search, &QLineEdit::returnPressed, bar, [this] { apply(); });
-    auto *escape = new QShortcut(Qt::Key_Escape, search);
+    searchEdit->setObjectName(QStringLiteral("searchEdit"));
+    searchEdit->setAccessibleName(tr("Search"));
+    searchEdit->setPlaceholderText(tr("Search categories and notes"));
+    searchEdit->setToolTip(tr("Only entries with words that begin like these (Ctrl+F)"));
+    searchEdit->setClearButtonEnabled(true);
+    searchEdit->addAction(themedIcon(QLatin1StringView("search"), Severity::Muted),
+                          QLineEdit::LeadingPosition);
+    searchEdit->setMinimumWidth(q->fontMetrics().averageCharWidth() * 18);
+    searchEdit->installEventFilter(q);
+    connect(searchEdit, &QLineEdit::textChanged, searchTimer, qOverload<>(&QTimer::start));
+    connect(searchEdit, &QLineEdit::returnPressed, q, [this] { apply(); });
+    auto *escape = new QShortcut(Qt::Key_Escape, searchEdit);
     escape->setContext(Qt::WidgetShortcut);
-    connect(escape, &QShortcut::activated, search, &QLineEdit::clear);
-    auto *down = new QShortcut(Qt::Key_Down, search);
+    connect(escape, &QShortcut::activated, searchEdit, &QLineEdit::clear);
+    auto *down = new QShortcut(Qt::Key_Down, searchEdit);
     down->setContext(Qt::WidgetShortcut);
-    connect(down, &QShortcut::activated, bar, &FilterBar::listRequested);
+    connect(down, &QShortcut::activated, q, &FilterBar::tableFocusRequested);
 
-    fields->addWidget(category, 1);
-    fields->addWidget(search, 2);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->addWidget(chipRow);
-    rows->addLayout(fields, 1);
+    fieldsLayout->addWidget(categoryCombo, 1);
+    fieldsLayout->addWidget(searchEdit, 2);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(chipRow);
+    mainLayout->addLayout(fieldsLayout, 1);
 }
 
-void FilterBar::Private::addChip(EntryFilter::Sync sync, const QString &words, const QString &hint)
+void FilterBar::Private::addChip(EntryFilter::Sync sync, const QString &text, const QString &toolTip)
 {
-    auto *made = new Chip(words);
-    made->setToolTip(hint);
-    connect(made, &QAbstractButton::toggled, bar, [this](bool on) {
-        if (on)
+    auto *newChip = new Chip(text);
+    newChip->setToolTip(toolTip);
+    connect(newChip, &QAbstractButton::toggled, q, [this](bool checked) {
+        if (checked)
             apply();
     });
-    chips[static_cast<size_t>(sync)] = made;
-    chipRow->layout()->addWidget(made);
+    chips[static_cast<size_t>(sync)] = newChip;
+    chipRow->layout()->addWidget(newChip);
 }
 
 void FilterBar::Private::apply()
 {
     searchTimer->stop();
-    EntryFilter chosen;
+    EntryFilter newFilter;
     for (size_t i = 0; i < chips.size(); ++i) {
         if (chips[i]->isChecked())
-            chosen.sync = static_cast<EntryFilter::Sync>(i);
+            newFilter.sync = static_cast<EntryFilter::Sync>(i);
     }
-    chosen.search = search->text().insert(search->cursorPosition(), composed).simplified();
-    if (category->currentIndex() > 0)
-        chosen.category = category->currentText();
-    if (chosen.sync == EntryFilter::Sync::NeedsAttention)
-        chosen.errorCode = cause;
-    if (std::exchange(filter, chosen) != chosen)
-        Q_EMIT bar->filterChanged(filter);
+    newFilter.search = searchEdit->text().insert(searchEdit->cursorPosition(), preeditText).simplified();
+    if (categoryCombo->currentIndex() > 0)
+        newFilter.category = categoryCombo->currentText();
+    if (newFilter.sync == EntryFilter::Sync::NeedsAttention)
+        newFilter.errorCode = cause;
+    if (std::exchange(filter, newFilter) != newFilter)
+        Q_EMIT q->filterChanged(filter);
 }
 
 /// Two rows where there is no room for one.
-void FilterBar::Private::chooseRows()
+void FilterBar::Private::updateLayoutDirection()
 {
-    const int chipsWidth = chipRow->isHidden() ? 0 : chipRow->sizeHint().width() + rows->spacing();
-    const bool hasRoom = bar->width() >= chipsWidth + fields->minimumSize().width();
-    rows->setDirection(hasRoom ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    const int chipsWidth = chipRow->isHidden() ? 0 : chipRow->sizeHint().width() + mainLayout->spacing();
+    const bool fitsInOneRow = q->width() >= chipsWidth + fieldsLayout->minimumSize().width();
+    mainLayout->setDirection(fitsInOneRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 FilterBar::FilterBar(QWidget *parent) : QWidget(parent), d(std::make_unique<Private>(this))
 {
-    d->layOut();
+    d->setupUi();
     setCounts({});
 }
 
@@ -164,11 +165,11 @@ const EntryFilter &FilterBar::filter() const { return d->filter; }
 void FilterBar::reset(const std::optional<QString> &category)
 {
     {
-        const QSignalBlocker quietCategory(d->category);
-        d->composed.clear();
-        d->search->setText({}); // unlike clear(), not to be undone by whoever signs in next
-        d->category->setCurrentIndex(
-            category ? d->category->findText(*category, Qt::MatchExactly | Qt::MatchCaseSensitive) : 0);
+        const QSignalBlocker blocker(d->categoryCombo);
+        d->preeditText.clear();
+        d->searchEdit->setText({}); // unlike clear(), not to be undone by whoever signs in next
+        d->categoryCombo->setCurrentIndex(
+            category ? d->categoryCombo->findText(*category, Qt::MatchExactly | Qt::MatchCaseSensitive) : 0);
         d->cause.reset();
     }
     d->chip(EntryFilter::Sync::All)->setChecked(true);
@@ -177,41 +178,42 @@ void FilterBar::reset(const std::optional<QString> &category)
 
 void FilterBar::setCounts(const EntryCounts &counts)
 {
-    d->chip(EntryFilter::Sync::NotSynced)->setNumber(counts.notSynced);
-    d->chip(EntryFilter::Sync::NeedsAttention)->setNumber(counts.needAttention);
-    d->chip(EntryFilter::Sync::Conflicts)->setNumber(counts.conflicts);
-    d->chooseRows();
+    d->chip(EntryFilter::Sync::NotSynced)->setCount(counts.notSynced);
+    d->chip(EntryFilter::Sync::NeedsAttention)->setCount(counts.needAttention);
+    d->chip(EntryFilter::Sync::Conflicts)->setCount(counts.conflicts);
+    d->updateLayoutDirection();
 }
 
-void FilterBar::setSyncs(bool syncs)
+void FilterBar::setSyncFiltersVisible(bool visible)
 {
-    if (!syncs)
-        setSync(EntryFilter::Sync::All);
-    d->chipRow->setVisible(syncs);
-    d->chooseRows();
+    if (!visible)
+        setSyncFilter(EntryFilter::Sync::All);
+    d->chipRow->setVisible(visible);
+    d->updateLayoutDirection();
 }
 
 void FilterBar::setCategories(const QStringList &categories)
 {
     if (categories.isEmpty()) // of nobody who is still here
-        d->category->hidePopup();
-    if (d->category->view()->isVisible()) // nothing moves under the hand of who chooses
+        d->categoryCombo->hidePopup();
+    if (d->categoryCombo->view()->isVisible()) // nothing moves under the hand of who chooses
         return;
-    QStringList offered = categories;
-    const QString chosen = d->filter.category.value_or(QString());
-    if (!chosen.isEmpty() && !offered.contains(chosen))
-        offered.prepend(chosen);
-    if (std::exchange(d->categories, offered) == offered)
+    QStringList items = categories;
+    const QString selected = d->filter.category.value_or(QString());
+    if (!selected.isEmpty() && !items.contains(selected))
+        items.prepend(selected);
+    if (std::exchange(d->categories, items) == items)
         return;
-    const QSignalBlocker quiet(d->category);
-    while (d->category->count() > 1)
-        d->category->removeItem(1);
-    d->category->addItems(offered);
-    d->category->setCurrentIndex(
-        chosen.isEmpty() ? 0 : d->category->findText(chosen, Qt::MatchExactly | Qt::MatchCaseSensitive));
+    const QSignalBlocker blocker(d->categoryCombo);
+    while (d->categoryCombo->count() > 1)
+        d->categoryCombo->removeItem(1);
+    d->categoryCombo->addItems(items);
+    d->categoryCombo->setCurrentIndex(
+        selected.isEmpty() ? 0
+                           : d->categoryCombo->findText(selected, Qt::MatchExactly | Qt::MatchCaseSensitive));
 }
 
-void FilterBar::setSync(EntryFilter::Sync sync) { d->chip(sync)->setChecked(true); }
+void FilterBar::setSyncFilter(EntryFilter::Sync sync) { d->chip(sync)->setChecked(true); }
 
 void FilterBar::setCause(const std::optional<QString> &errorCode)
 {
@@ -221,21 +223,21 @@ void FilterBar::setCause(const std::optional<QString> &errorCode)
 
 void FilterBar::focusSearch()
 {
-    d->search->setFocus(Qt::ShortcutFocusReason);
-    d->search->selectAll();
+    d->searchEdit->setFocus(Qt::ShortcutFocusReason);
+    d->searchEdit->selectAll();
 }
 
 QSize FilterBar::minimumSizeHint() const
 {
-    const int fields = d->fields->minimumSize().width();
-    const int chips = d->chipRow->isHidden() ? 0 : d->chipRow->minimumSizeHint().width();
-    return {std::max(fields, chips), QWidget::minimumSizeHint().height()};
+    const int fieldsWidth = d->fieldsLayout->minimumSize().width();
+    const int chipsWidth = d->chipRow->isHidden() ? 0 : d->chipRow->minimumSizeHint().width();
+    return {std::max(fieldsWidth, chipsWidth), QWidget::minimumSizeHint().height()};
 }
 
 bool FilterBar::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::InputMethod) {
-        d->composed = static_cast<QInputMethodEvent *>(event)->preeditString();
+        d->preeditText = static_cast<QInputMethodEvent *>(event)->preeditString();
         d->searchTimer->start();
     }
     return QWidget::eventFilter(watched, event);
@@ -244,7 +246,7 @@ bool FilterBar::eventFilter(QObject *watched, QEvent *event)
 void FilterBar::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    d->chooseRows();
+    d->updateLayoutDirection();
 }
 
 } // namespace daybook

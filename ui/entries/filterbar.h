@@ -24,10 +24,10 @@ public:
     void reset(const std::optional<QString> &category = {});
     void setCounts(const EntryCounts &counts);
     /// Without an account nothing is ever unsynced: no chips then.
-    void setSyncs(bool syncs);
+    void setSyncFiltersVisible(bool visible);
     void setCategories(const QStringList &categories);
     /// Chooses the chip.
-    void setSync(EntryFilter::Sync sync);
+    void setSyncFilter(EntryFilter::Sync sync);
     /// Only those entries of the ones needing attention; empty for all of them.
     void setCause(const std::optional<QString> &errorCode);
     void focusSearch();
@@ -36,7 +36,7 @@ public:
 
 Q_SIGNALS:
     void filterChanged(const daybook::EntryFilter &filter);
-    void listRequested(); ///< somebody goes on from the search to what it found
+    void tableFocusRequested(); ///< somebody goes on from the search to what it found
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -9,36 +9,41 @@ namespace daybook {
 namespace {
 
 /// Returns a strikeout font if the deletion of \p entry is pending.
-QVariant fontOf(const QVariant &entry)
+QVariant deletionFont(const QVariant &entry)
 {
     if (!entry.isValid() || !entry.value<Entry>().deleted)
         return {};
-    QFont struck;
-    struck.setStrikeOut(true);
-    return struck;
+    QFont font;
+    font.setStrikeOut(true);
+    return font;
 }
 
 } // namespace
 
-BadgeModel::BadgeModel(const Clock &clock, QObject *parent) : QIdentityProxyModel(parent), m_clock(clock) {}
-
-void BadgeModel::setHold(const SendingHold &hold)
+SyncBadgeProxyModel::SyncBadgeProxyModel(const Clock &clock, QObject *parent)
+    : QIdentityProxyModel(parent),
+      m_clock(clock)
 {
-    if (std::exchange(m_hold, hold) != hold && rowCount() > 0)
+}
+
+void SyncBadgeProxyModel::setBlocker(const SyncBlocker &blocker)
+{
+    if (std::exchange(m_blocker, blocker) != blocker && rowCount() > 0)
         Q_EMIT dataChanged(index(0, EntryTableModel::Badge), index(rowCount() - 1, EntryTableModel::Badge));
 }
 
-QVariant BadgeModel::data(const QModelIndex &index, int role) const
+QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
 {
     const bool isBadge = index.isValid() && index.column() == EntryTableModel::Badge;
-    const bool isWorded = role == Qt::DisplayRole || role == Qt::DecorationRole || role == Qt::ToolTipRole ||
-                          role == Qt::AccessibleTextRole || role == CountsDownRole;
-    const bool isOfContents = index.column() == EntryTableModel::Value ||
-                              index.column() == EntryTableModel::Category ||
-                              index.column() == EntryTableModel::Note;
-    if (isOfContents && role == Qt::FontRole)
-        return fontOf(QIdentityProxyModel::data(index, EntryTableModel::EntryRole));
-    if (!isBadge || !isWorded)
+    const bool isBadgeRole = role == Qt::DisplayRole || role == Qt::DecorationRole ||
+                             role == Qt::ToolTipRole || role == Qt::AccessibleTextRole ||
+                             role == HasCountdownRole;
+    const bool isContentColumn = index.column() == EntryTableModel::Value ||
+                                 index.column() == EntryTableModel::Category ||
+                                 index.column() == EntryTableModel::Note;
+    if (isContentColumn && role == Qt::FontRole)
+        return deletionFont(QIdentityProxyModel::data(index, EntryTableModel::EntryRole));
+    if (!isBadge || !isBadgeRole)
         return QIdentityProxyModel::data(index, role);
     const QVariant value = QIdentityProxyModel::data(index, EntryTableModel::SyncStatusRole);
     if (!value.isValid())
@@ -49,12 +54,13 @@ QVariant BadgeModel::data(const QModelIndex &index, int role) const
     const bool needsUser = status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict;
     switch (role) {
     case Qt::DisplayRole:
-        return isDeleted && !needsUser ? tr("Deletion pending") : badgeWords(status, m_clock.now(), m_hold);
+        return isDeleted && !needsUser ? tr("Deletion pending")
+                                       : badgeLabel(status, m_clock.now(), m_blocker);
     case Qt::DecorationRole: return badgeIcon(status.state);
-    case CountsDownRole: return nextTryAt(status, m_hold) > m_clock.now();
+    case HasCountdownRole: return nextAttemptTime(status, m_blocker) > m_clock.now();
     default: break;
     }
-    const QString sentence = badgeSentence(status, m_clock.now(), m_hold);
+    const QString sentence = badgeToolTip(status, m_clock.now(), m_blocker);
     return isDeleted ? tr("The deletion of this entry is not synced. %1").arg(sentence) : sentence;
 }
 

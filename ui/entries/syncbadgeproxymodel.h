@@ -10,22 +10,22 @@ namespace daybook {
 
 /// The entry table as people meet it: its sync status as shape, words and sentence.
 /// The sentence is made when it is asked for, so that "next try in 40 s" is true then.
-class BadgeModel final : public QIdentityProxyModel
+class SyncBadgeProxyModel final : public QIdentityProxyModel
 {
     Q_OBJECT
 
 public:
     enum Role {
-        CountsDownRole = EntryTableModel::DayStartRole + 1, ///< bool: the badge speaks of a time to come
+        HasCountdownRole = EntryTableModel::DayStartRole + 1, ///< bool: the badge speaks of a time to come
     };
 
-    BadgeModel(const Clock &clock, QObject *parent);
-    void setHold(const SendingHold &hold);
+    SyncBadgeProxyModel(const Clock &clock, QObject *parent);
+    void setBlocker(const SyncBlocker &blocker);
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
 
 private:
     const Clock &m_clock;
-    SendingHold m_hold;
+    SyncBlocker m_blocker;
 };
 
 } // namespace daybook

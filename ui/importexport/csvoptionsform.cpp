@@ -10,10 +10,10 @@ namespace daybook {
 
 namespace {
 
-constexpr qsizetype longestColumnName = 24;
+constexpr qsizetype maxColumnNameLength = 24;
 
 template<typename Value>
-QVariant asData(const std::optional<Value> &value)
+QVariant toItemData(const std::optional<Value> &value)
 {
     if constexpr (std::is_enum_v<Value>)
         return value ? QVariant(static_cast<int>(*value)) : QVariant();
@@ -21,35 +21,35 @@ QVariant asData(const std::optional<Value> &value)
         return value ? QVariant(*value) : QVariant();
 }
 
-void select(QComboBox *choice, const QVariant &data)
+void selectItemData(QComboBox *comboBox, const QVariant &data)
 {
-    choice->setCurrentIndex(data.isValid() ? choice->findData(data) : -1);
+    comboBox->setCurrentIndex(data.isValid() ? comboBox->findData(data) : -1);
 }
 
 } // namespace
 
-CsvRulesForm::CsvRulesForm(const QStringList &categories, QWidget *parent)
+CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
     : QWidget(parent),
       m_grid(new QGridLayout(this)),
       m_category(new CategoryEdit)
 {
     m_grid->setContentsMargins(0, 0, 0, 0);
-    const auto value = [](auto choice) { return QVariant(static_cast<int>(choice)); };
+    const auto value = [](auto enumerator) { return QVariant(static_cast<int>(enumerator)); };
     m_encoding =
-        addChoice(tr("&Characters"), {{QStringLiteral("UTF-8"), value(TextEncoding::Utf8)},
-                                      {QStringLiteral("UTF-16 LE"), value(TextEncoding::Utf16LittleEndian)},
-                                      {QStringLiteral("UTF-16 BE"), value(TextEncoding::Utf16BigEndian)},
-                                      {QStringLiteral("Windows-1252"), value(TextEncoding::Windows1252)},
-                                      {QStringLiteral("Windows-949"), value(TextEncoding::Windows949)}});
-    m_separator = addChoice(tr("Se&parator"), {{tr("comma"), QChar(u',')},
-                                               {tr("semicolon"), QChar(u';')},
-                                               {tr("tab"), QChar(u'\t')},
-                                               {tr("vertical line"), QChar(u'|')}});
+        addComboBox(tr("&Characters"), {{QStringLiteral("UTF-8"), value(TextEncoding::Utf8)},
+                                        {QStringLiteral("UTF-16 LE"), value(TextEncoding::Utf16LittleEndian)},
+                                        {QStringLiteral("UTF-16 BE"), value(TextEncoding::Utf16BigEndian)},
+                                        {QStringLiteral("Windows-1252"), value(TextEncoding::Windows1252)},
+                                        {QStringLiteral("Windows-949"), value(TextEncoding::Windows949)}});
+    m_separator = addComboBox(tr("Se&parator"), {{tr("comma"), QChar(u',')},
+                                                 {tr("semicolon"), QChar(u';')},
+                                                 {tr("tab"), QChar(u'\t')},
+                                                 {tr("vertical line"), QChar(u'|')}});
     m_decimalPoint =
-        addChoice(tr("N&umbers"), {{tr("as 1,234.5"), QChar(u'.')}, {tr("as 1.234,5"), QChar(u',')}});
-    m_dateOrder = addChoice(tr("&Dates"), {{tr("day, month, year"), value(DateOrder::DayFirst)},
-                                           {tr("month, day, year"), value(DateOrder::MonthFirst)},
-                                           {tr("year, month, day"), value(DateOrder::YearFirst)}});
+        addComboBox(tr("N&umbers"), {{tr("as 1,234.5"), QChar(u'.')}, {tr("as 1.234,5"), QChar(u',')}});
+    m_dateOrder = addComboBox(tr("&Dates"), {{tr("day, month, year"), value(DateOrder::DayFirst)},
+                                             {tr("month, day, year"), value(DateOrder::MonthFirst)},
+                                             {tr("year, month, day"), value(DateOrder::YearFirst)}});
     m_encoding->setObjectName(QStringLiteral("encodingCombo"));
     m_separator->setObjectName(QStringLiteral("separatorCombo"));
     m_decimalPoint->setObjectName(QStringLiteral("decimalPointCombo"));
@@ -58,101 +58,102 @@ CsvRulesForm::CsvRulesForm(const QStringList &categories, QWidget *parent)
     const std::array objectNames = {"valueColumnCombo", "timeColumnCombo", "timeOfDayColumnCombo",
                                     "categoryColumnCombo", "noteColumnCombo"};
     for (size_t i = 0; i < names.size(); ++i) {
-        m_columns[i] = addChoice(names[i]);
+        m_columns[i] = addComboBox(names[i]);
         m_columns[i]->setObjectName(QString::fromLatin1(objectNames[i]));
         connect(m_columns[i], &QComboBox::activated, this,
-                [this, i] { chooseColumn(static_cast<CsvPurpose>(i), m_columns[i]->currentData().toInt()); });
+                [this, i] { assignColumn(static_cast<ColumnRole>(i), m_columns[i]->currentData().toInt()); });
     }
     m_category->setCategories(categories);
-    m_categoryLabel = add(tr("Category of &all"), m_category);
+    m_categoryLabel = addField(tr("Category of &all"), m_category);
 
-    const auto readAnew = [this] {                           // by other rules, columns are others
+    const auto resetOverrides = [this] {                     // by other rules, columns are others
         const QVariant encoding = m_encoding->currentData(); // not there before the file was looked through
         const QVariant separator = m_separator->currentData();
-        m_chosen = {encoding.isValid() ? std::optional(TextEncoding(encoding.toInt())) : std::nullopt,
-                    separator.isValid() ? std::optional(separator.toChar()) : std::nullopt,
-                    {},
-                    {},
-                    {},
-                    m_chosen.category};
-        Q_EMIT chosenChanged();
+        m_overrides = {encoding.isValid() ? std::optional(TextEncoding(encoding.toInt())) : std::nullopt,
+                       separator.isValid() ? std::optional(separator.toChar()) : std::nullopt,
+                       {},
+                       {},
+                       {},
+                       m_overrides.category};
+        Q_EMIT overridesChanged();
     };
-    connect(m_encoding, &QComboBox::activated, this, readAnew);
-    connect(m_separator, &QComboBox::activated, this, readAnew);
+    connect(m_encoding, &QComboBox::activated, this, resetOverrides);
+    connect(m_separator, &QComboBox::activated, this, resetOverrides);
     connect(m_decimalPoint, &QComboBox::activated, this, [this] {
-        m_chosen.decimalPoint = m_decimalPoint->currentData().toChar();
-        Q_EMIT chosenChanged();
+        m_overrides.decimalPoint = m_decimalPoint->currentData().toChar();
+        Q_EMIT overridesChanged();
     });
     connect(m_dateOrder, &QComboBox::activated, this, [this] {
-        m_chosen.dateOrder = static_cast<DateOrder>(m_dateOrder->currentData().toInt());
-        Q_EMIT chosenChanged();
+        m_overrides.dateOrder = static_cast<DateOrder>(m_dateOrder->currentData().toInt());
+        Q_EMIT overridesChanged();
     });
     connect(m_category, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_chosen.category = text;
-        Q_EMIT chosenChanged();
+        m_overrides.category = text;
+        Q_EMIT overridesChanged();
     });
 }
 
-QComboBox *CsvRulesForm::addChoice(const QString &name, const Choices &choices)
+QComboBox *CsvOptionsForm::addComboBox(const QString &name, const ComboItems &items)
 {
-    auto *choice = new QComboBox;
-    choice->setPlaceholderText(tr("Choose…"));
-    choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    choice->setMinimumContentsLength(12);
-    for (const auto &[text, value] : choices)
-        choice->addItem(text, value);
-    add(name, choice);
-    return choice;
+    auto *comboBox = new QComboBox;
+    comboBox->setPlaceholderText(tr("Choose…"));
+    comboBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    comboBox->setMinimumContentsLength(12);
+    for (const auto &[text, value] : items)
+        comboBox->addItem(text, value);
+    addField(name, comboBox);
+    return comboBox;
 }
 
 /// Two beside each other.
-QLabel *CsvRulesForm::add(const QString &name, QWidget *field)
+QLabel *CsvOptionsForm::addField(const QString &name, QWidget *field)
 {
-    const int place = m_grid->count() / 2;
+    const int fieldIndex = m_grid->count() / 2;
     auto *label = new QLabel(name);
     label->setBuddy(field);
     field->setAccessibleName(QString(name).remove(QLatin1Char('&')));
-    m_grid->addWidget(label, place / 2, place % 2 * 2);
-    m_grid->addWidget(field, place / 2, place % 2 * 2 + 1);
-    m_grid->setColumnStretch(place % 2 * 2 + 1, 1);
+    m_grid->addWidget(label, fieldIndex / 2, fieldIndex % 2 * 2);
+    m_grid->addWidget(field, fieldIndex / 2, fieldIndex % 2 * 2 + 1);
+    m_grid->setColumnStretch(fieldIndex % 2 * 2 + 1, 1);
     return label;
 }
 
-void CsvRulesForm::chooseColumn(CsvPurpose purpose, int column)
+void CsvOptionsForm::assignColumn(ColumnRole role, int column)
 {
-    for (std::optional<int> &other : m_chosen.columns) // a column is for one purpose
+    for (std::optional<int> &other : m_overrides.columns) // a column is for one purpose
         if (column != noColumn && other == column)
             other.reset();
-    m_chosen.column(purpose) = column;
-    Q_EMIT chosenChanged();
+    m_overrides.column(role) = column;
+    Q_EMIT overridesChanged();
 }
 
-void CsvRulesForm::fillColumns(const QStringList &columns)
+void CsvOptionsForm::setColumnNames(const QStringList &columns)
 {
-    if (columns == m_known)
+    if (columns == m_columnNames)
         return;
-    m_known = columns;
-    for (QComboBox *choice : m_columns) {
-        choice->clear();
-        choice->addItem(tr("none"), noColumn);
+    m_columnNames = columns;
+    for (QComboBox *comboBox : m_columns) {
+        comboBox->clear();
+        comboBox->addItem(tr("none"), noColumn);
         for (int i = 0; i < columns.size(); ++i)
-            choice->addItem(tr("%1: %2").arg(i + 1).arg(columns[i].simplified().left(longestColumnName)), i);
+            comboBox->addItem(tr("%1: %2").arg(i + 1).arg(columns[i].simplified().left(maxColumnNameLength)),
+                              i);
     }
 }
 
-void CsvRulesForm::setReport(const ImportReport &report)
+void CsvOptionsForm::setReport(const ImportReport &report)
 {
-    const CsvRules &rules = report.rules;
-    select(m_encoding, asData(rules.encoding));
-    select(m_separator, asData(rules.separator));
-    select(m_decimalPoint, asData(rules.decimalPoint));
-    select(m_dateOrder, asData(rules.dateOrder));
+    const CsvFormat &format = report.format;
+    selectItemData(m_encoding, toItemData(format.encoding));
+    selectItemData(m_separator, toItemData(format.separator));
+    selectItemData(m_decimalPoint, toItemData(format.decimalPoint));
+    selectItemData(m_dateOrder, toItemData(format.dateOrder));
     if (!report.columns.isEmpty())
-        fillColumns(report.columns);
+        setColumnNames(report.columns);
     for (size_t i = 0; i < m_columns.size(); ++i)
-        select(m_columns[i], rules.columnOf(static_cast<CsvPurpose>(i)));
+        selectItemData(m_columns[i], format.columnIndex(static_cast<ColumnRole>(i)));
     for (QWidget *widget : {static_cast<QWidget *>(m_category), static_cast<QWidget *>(m_categoryLabel)})
-        widget->setVisible(rules.columnOf(CsvPurpose::Category) == noColumn);
+        widget->setVisible(format.columnIndex(ColumnRole::Category) == noColumn);
 }
 
 } // namespace daybook

@@ -15,36 +15,36 @@ namespace daybook {
 class CategoryEdit;
 
 /// How a table file is read, in words. What the person chooses stays; the rest is as the file tells it.
-class CsvRulesForm final : public QWidget
+class CsvOptionsForm final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit CsvRulesForm(const QStringList &categories, QWidget *parent = nullptr);
+    explicit CsvOptionsForm(const QStringList &categories, QWidget *parent = nullptr);
 
     /// What the person chose; the rest is empty.
-    const CsvRules &chosen() const { return m_chosen; }
+    const CsvFormat &overrides() const { return m_overrides; }
     void setReport(const ImportReport &report);
 
 Q_SIGNALS:
-    void chosenChanged();
+    void overridesChanged();
 
 private:
-    using Choices = QList<std::pair<QString, QVariant>>;
+    using ComboItems = QList<std::pair<QString, QVariant>>;
 
-    QComboBox *addChoice(const QString &name, const Choices &choices = {});
-    QLabel *add(const QString &name, QWidget *field);
-    void fillColumns(const QStringList &columns);
-    void chooseColumn(CsvPurpose purpose, int column);
+    QComboBox *addComboBox(const QString &name, const ComboItems &items = {});
+    QLabel *addField(const QString &name, QWidget *field);
+    void setColumnNames(const QStringList &columns);
+    void assignColumn(ColumnRole role, int column);
 
-    CsvRules m_chosen;
-    QStringList m_known;
+    CsvFormat m_overrides;
+    QStringList m_columnNames;
     QGridLayout *m_grid;
     QComboBox *m_encoding;
     QComboBox *m_separator;
     QComboBox *m_decimalPoint;
     QComboBox *m_dateOrder;
-    std::array<QComboBox *, 5> m_columns{}; ///< by CsvPurpose
+    std::array<QComboBox *, 5> m_columns{}; ///< by ColumnRole
     CategoryEdit *m_category;
     QLabel *m_categoryLabel;
 };

@@ -28,7 +28,7 @@ namespace {
 
 constexpr int progressSteps = 1000;
 
-QStringList cellsOf(const EntryFields &fields, const QLocale &locale)
+QStringList previewCells(const EntryFields &fields, const QLocale &locale)
 {
     QStringList cells;
     for (const EntryField field :
@@ -37,9 +37,9 @@ QStringList cellsOf(const EntryFields &fields, const QLocale &locale)
     return cells;
 }
 
-QString whyText(const BadRow &row)
+QString invalidRowReason(const InvalidRow &row)
 {
-    switch (row.why) {
+    switch (row.reason) {
     case ErrorKind::InvalidValue:
         return row.text.isEmpty() ? ImportDialog::tr("no value")
                                   : ImportDialog::tr("no number that can be kept");
@@ -52,7 +52,7 @@ QString whyText(const BadRow &row)
 }
 
 /// By which a file tells that it has changed.
-std::pair<qint64, QDateTime> stateOf(const QString &path)
+std::pair<qint64, QDateTime> fileStamp(const QString &path)
 {
     const QFileInfo file(path);
     return {file.size(), file.lastModified()};
@@ -63,68 +63,69 @@ std::pair<qint64, QDateTime> stateOf(const QString &path)
 ImportDialog::ImportDialog(const QString &path, const QStringList &categories, QWidget *parent)
     : QDialog(parent),
       m_path(path),
-      m_rules(new CsvRulesForm(categories)),
+      m_optionsForm(new CsvOptionsForm(categories)),
       m_tabs(new QTabWidget),
-      m_skipsKnown(new QCheckBox(tr("&Skip entries that are here already"))),
-      m_summary(wrappingLabel()),
+      m_skipDuplicates(new QCheckBox(tr("&Skip entries that are here already"))),
+      m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
-      m_problem(new MessageLine),
-      m_copy(new QPushButton(glyph(QLatin1StringView("copy")), tr("Copy &list"))),
-      m_import(new QPushButton(tr("&Import"))),
-      m_close(new QPushButton)
+      m_error(new InlineMessage),
+      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy &list"))),
+      m_importButton(new QPushButton(tr("&Import"))),
+      m_closeButton(new QPushButton)
 {
     setWindowTitle(tr("Import %1").arg(QFileInfo(path).fileName()));
-    layOut();
+    setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 110, fontMetrics().lineSpacing() * 32)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(m_rules, &CsvRulesForm::chosenChanged, this, &ImportDialog::look);
-    connect(m_skipsKnown, &QCheckBox::clicked, this, &ImportDialog::look);
-    connect(m_copy, &QPushButton::clicked, this, &ImportDialog::copyBadRows);
-    connect(m_import, &QPushButton::clicked, this, &ImportDialog::import);
-    connect(m_close, &QPushButton::clicked, this, &ImportDialog::reject);
-    showRows();
-    enter(Phase::Looking);
+    connect(m_optionsForm, &CsvOptionsForm::overridesChanged, this, &ImportDialog::requestPreview);
+    connect(m_skipDuplicates, &QCheckBox::clicked, this, &ImportDialog::requestPreview);
+    connect(m_copyButton, &QPushButton::clicked, this, &ImportDialog::copyInvalidRows);
+    connect(m_importButton, &QPushButton::clicked, this, &ImportDialog::startImport);
+    connect(m_closeButton, &QPushButton::clicked, this, &ImportDialog::reject);
+    updatePreview();
+    setState(State::Scanning);
 }
 
-void ImportDialog::layOut()
+void ImportDialog::setupUi()
 {
-    m_rules->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
+    m_optionsForm->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
     m_tabs->setAccessibleName(tr("What stands in the file"));
-    m_skipsKnown->setChecked(true);
+    m_skipDuplicates->setChecked(true);
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the import"));
     QSizePolicy policy = m_progress->sizePolicy();
     policy.setRetainSizeWhenHidden(true); // so that nothing moves when it comes
     m_progress->setSizePolicy(policy);
-    m_first = addList(tr("First entries"), {tr("Time"), tr("Category"), tr("Value"), tr("Note")});
-    m_first->headerItem()->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-    new EmptyText(tr("No entry can be read yet."), m_first);
-    m_bad = addList(tr("Rows that cannot be read"), {tr("Line"), tr("Why"), tr("What stands there")});
-    m_noneBad = new EmptyText({}, m_bad);
-    m_import->setDefault(true);
-    m_import->setObjectName(QStringLiteral("import"));
-    m_close->setObjectName(QStringLiteral("closeButton"));
-    m_copy->setObjectName(QStringLiteral("copyButton"));
-    m_skipsKnown->setObjectName(QStringLiteral("skipKnownCheckBox"));
+    m_previewTree = addTreeTab(tr("First entries"), {tr("Time"), tr("Category"), tr("Value"), tr("Note")});
+    m_previewTree->headerItem()->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
+    new PlaceholderLabel(tr("No entry can be read yet."), m_previewTree);
+    m_invalidRowsTree =
+        addTreeTab(tr("Rows that cannot be read"), {tr("Line"), tr("Why"), tr("What stands there")});
+    m_invalidRowsPlaceholder = new PlaceholderLabel({}, m_invalidRowsTree);
+    m_importButton->setDefault(true);
+    m_importButton->setObjectName(QStringLiteral("import"));
+    m_closeButton->setObjectName(QStringLiteral("closeButton"));
+    m_copyButton->setObjectName(QStringLiteral("copyButton"));
+    m_skipDuplicates->setObjectName(QStringLiteral("skipKnownCheckBox"));
     m_summary->setObjectName(QStringLiteral("summaryLabel"));
-    m_close->setAutoDefault(false);
-    m_copy->setAutoDefault(false);
+    m_closeButton->setAutoDefault(false);
+    m_copyButton->setAutoDefault(false);
 
     auto *buttons = new QHBoxLayout;
-    buttons->addWidget(m_copy);
+    buttons->addWidget(m_copyButton);
     buttons->addWidget(m_progress, 1);
-    buttons->addWidget(m_import);
-    buttons->addWidget(m_close);
+    buttons->addWidget(m_importButton);
+    buttons->addWidget(m_closeButton);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(m_rules);
+    column->addWidget(m_optionsForm);
     column->addWidget(m_tabs, 1);
-    column->addWidget(m_skipsKnown);
+    column->addWidget(m_skipDuplicates);
     column->addWidget(m_summary);
-    column->addWidget(m_problem);
+    column->addWidget(m_error);
     column->addLayout(buttons);
 }
 
-QTreeWidget *ImportDialog::addList(const QString &name, const QStringList &columns)
+QTreeWidget *ImportDialog::addTreeTab(const QString &name, const QStringList &columns)
 {
     auto *list = new QTreeWidget;
     list->setHeaderLabels(columns);
@@ -144,158 +145,163 @@ void ImportDialog::setText(const QString &text)
     setWindowTitle(tr("Paste entries"));
 }
 
-void ImportDialog::look()
+void ImportDialog::requestPreview()
 {
-    enter(Phase::Looking);
-    m_stateOfFile = stateOf(m_path);
-    Q_EMIT importRequested({m_path, m_rules->chosen(), m_skipsKnown->isChecked(), false, m_text});
+    setState(State::Scanning);
+    m_fileStamp = fileStamp(m_path);
+    Q_EMIT importRequested(
+        {m_path, m_optionsForm->overrides(), m_skipDuplicates->isChecked(), false, m_text});
 }
 
-void ImportDialog::import()
+void ImportDialog::startImport()
 {
-    if (stateOf(m_path) != m_stateOfFile) { // other columns may stand where the rules say
-        look();
+    if (fileStamp(m_path) != m_fileStamp) { // other columns may stand where the rules say
+        requestPreview();
         return;
     }
     // What was changed just now is not looked through yet.
-    const CsvRules rules = m_phase == Phase::Ready ? m_report.rules : m_rules->chosen();
-    enter(Phase::Importing);
+    const CsvFormat format = m_state == State::Ready ? m_report.format : m_optionsForm->overrides();
+    setState(State::Importing);
     setProgress(0, 0);
-    Q_EMIT importRequested({m_path, rules, m_skipsKnown->isChecked(), true, m_text});
+    Q_EMIT importRequested({m_path, format, m_skipDuplicates->isChecked(), true, m_text});
 }
 
-void ImportDialog::setProgress(qint64 added, double done)
+void ImportDialog::setProgress(qint64 added, double fraction)
 {
     m_progress->setRange(0, progressSteps);
-    m_progress->setValue(static_cast<int>(done * progressSteps));
+    m_progress->setValue(static_cast<int>(fraction * progressSteps));
     m_summary->setText(tr("Entries added so far: %1").arg(locale().toString(added)));
 }
 
 void ImportDialog::setReport(const ImportReport &report)
 {
-    if (m_phase == Phase::Importing && !report.isWritten)
+    if (m_state == State::Importing && !report.isWritten)
         return; // it was on its way when the import began
-    const bool isRead = !report.isTable || report.rules.isComplete();
-    if (m_phase == Phase::Importing && !isRead && report.columns.isEmpty() && !report.error) {
-        look(); // it was stopped before anything was known of the file
+    const bool isFormatComplete = !report.isCsv || report.format.isComplete();
+    if (m_state == State::Importing && !isFormatComplete && report.columns.isEmpty() && !report.error) {
+        requestPreview(); // it was stopped before anything was known of the file
         return;
     }
-    if (m_phase == Phase::Importing && report.error && report.columns.isEmpty() && report.taken() == 0) {
+    if (m_state == State::Importing && report.error && report.columns.isEmpty() &&
+        report.importedCount() == 0) {
         m_report.error = report.error; // it never began: what was seen before still holds
-        enter(Phase::Ready);
+        setState(State::Ready);
         return;
     }
     m_report = report;
-    if (m_phase != Phase::Importing || !isRead)
-        m_rules->setReport(report);
-    m_rules->setVisible(report.isTable);
-    showRows();
-    enter(m_phase == Phase::Importing && isRead ? Phase::Done : Phase::Ready);
+    if (m_state != State::Importing || !isFormatComplete)
+        m_optionsForm->setReport(report);
+    m_optionsForm->setVisible(report.isCsv);
+    updatePreview();
+    setState(m_state == State::Importing && isFormatComplete ? State::Finished : State::Ready);
 }
 
-void ImportDialog::enter(Phase phase)
+void ImportDialog::setState(State state)
 {
-    m_phase = phase;
-    const bool isChoosing = phase == Phase::Looking || phase == Phase::Ready;
-    m_rules->setEnabled(isChoosing);
-    m_skipsKnown->setEnabled(isChoosing);
-    m_progress->setVisible(phase == Phase::Looking || phase == Phase::Importing);
+    m_state = state;
+    const bool isEditable = state == State::Scanning || state == State::Ready;
+    m_optionsForm->setEnabled(isEditable);
+    m_skipDuplicates->setEnabled(isEditable);
+    m_progress->setVisible(state == State::Scanning || state == State::Importing);
     m_progress->setRange(0, 0);
-    m_import->setEnabled(isChoosing && m_report.taken() > 0);
-    m_import->setVisible(phase != Phase::Done);
-    if (phase == Phase::Done)
-        m_close->setDefault(true); // Enter is not to do nothing
-    m_close->setText(phase == Phase::Importing ? tr("Stop")
-                     : phase == Phase::Done    ? tr("Cl&ose")
-                                               : tr("Cancel"));
-    m_copy->setVisible(m_report.bad > 0);
-    if (phase != Phase::Ready && phase != Phase::Done)
+    m_importButton->setEnabled(isEditable && m_report.importedCount() > 0);
+    m_importButton->setVisible(state != State::Finished);
+    if (state == State::Finished)
+        m_closeButton->setDefault(true); // Enter is not to do nothing
+    m_closeButton->setText(state == State::Importing  ? tr("Stop")
+                           : state == State::Finished ? tr("Cl&ose")
+                                                      : tr("Cancel"));
+    m_copyButton->setVisible(m_report.invalid > 0);
+    if (state != State::Ready && state != State::Finished)
         return;
-    m_summary->setText(summary());
-    if (const QString text = problem(); text.isEmpty())
-        m_problem->clear();
+    m_summary->setText(summaryText());
+    if (const QString text = errorMessage(); text.isEmpty())
+        m_error->clear();
     else
-        m_problem->show(text);
+        m_error->showError(text);
 }
 
-void ImportDialog::showRows()
+void ImportDialog::updatePreview()
 {
-    m_first->clear();
-    for (const EntryFields &fields : std::as_const(m_report.first)) {
-        auto *item = new QTreeWidgetItem(m_first, cellsOf(fields, locale()));
+    m_previewTree->clear();
+    for (const EntryFields &fields : std::as_const(m_report.preview)) {
+        auto *item = new QTreeWidgetItem(m_previewTree, previewCells(fields, locale()));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setToolTip(3, plainToolTip(fields.note));
     }
-    m_noneBad->setText(m_report.taken() + m_report.known > 0 ? tr("Every row can be read.")
-                                                             : tr("No entry can be read yet."));
-    m_bad->clear();
-    for (const BadRow &row : std::as_const(m_report.badRows))
-        new QTreeWidgetItem(m_bad, {locale().toString(row.line), whyText(row), row.text.simplified()});
-    m_tabs->setTabText(1, tr("Cannot be read: %1").arg(locale().toString(m_report.bad)));
+    m_invalidRowsPlaceholder->setText(m_report.importedCount() + m_report.duplicates > 0
+                                          ? tr("Every row can be read.")
+                                          : tr("No entry can be read yet."));
+    m_invalidRowsTree->clear();
+    for (const InvalidRow &row : std::as_const(m_report.invalidRows))
+        new QTreeWidgetItem(m_invalidRowsTree,
+                            {locale().toString(row.line), invalidRowReason(row), row.text.simplified()});
+    m_tabs->setTabText(1, tr("Cannot be read: %1").arg(locale().toString(m_report.invalid)));
 }
 
-QString ImportDialog::summary() const
+QString ImportDialog::summaryText() const
 {
-    const auto count = [this](qint64 number) { return locale().toString(number); };
+    const auto formatCount = [this](qint64 number) { return locale().toString(number); };
     const ImportReport &report = m_report;
-    if (report.isTable && !report.rules.isComplete())
+    if (report.isCsv && !report.format.isComplete())
         return {};
     QStringList sentences;
-    if (m_phase == Phase::Done)
+    if (m_state == State::Finished)
         sentences << (report.added == 1 ? tr("1 entry was added.")
-                                        : tr("%1 entries were added.").arg(count(report.added)));
+                                        : tr("%1 entries were added.").arg(formatCount(report.added)));
     else
         sentences << (report.added == 1 ? tr("1 entry can be added.")
-                                        : tr("%1 entries can be added.").arg(count(report.added)));
+                                        : tr("%1 entries can be added.").arg(formatCount(report.added)));
     if (report.changed > 0)
-        sentences << (m_phase == Phase::Done ? tr("Unsynced changes made again: %1.")
-                                             : tr("Unsynced changes that can be made again: %1."))
-                         .arg(count(report.changed));
-    if (report.known > 0)
-        sentences << (report.known == 1 ? tr("1 is here already.")
-                                        : tr("%1 are here already.").arg(count(report.known)));
-    if (report.bad > 0)
-        sentences << (report.bad == 1 ? tr("1 row cannot be read.")
-                                      : tr("%1 rows cannot be read.").arg(count(report.bad)));
+        sentences << (m_state == State::Finished ? tr("Unsynced changes made again: %1.")
+                                                 : tr("Unsynced changes that can be made again: %1."))
+                         .arg(formatCount(report.changed));
+    if (report.duplicates > 0)
+        sentences << (report.duplicates == 1
+                          ? tr("1 is here already.")
+                          : tr("%1 are here already.").arg(formatCount(report.duplicates)));
+    if (report.invalid > 0)
+        sentences << (report.invalid == 1 ? tr("1 row cannot be read.")
+                                          : tr("%1 rows cannot be read.").arg(formatCount(report.invalid)));
     return sentences.join(QLatin1Char(' '));
 }
 
 /// What went wrong, or what only the person can say.
-QString ImportDialog::problem() const
+QString ImportDialog::errorMessage() const
 {
-    const CsvRules &rules = m_report.rules;
+    const CsvFormat &format = m_report.format;
     if (m_report.error)
         return m_report.error->kind == ErrorKind::DiskFull
                    ? tr("The disk is full. Make room and import the file again: that adds the rest.")
                    : errorText(*m_report.error);
-    if (!m_report.isTable || rules.isComplete())
+    if (!m_report.isCsv || format.isComplete())
         return {};
     if (m_report.columns.isEmpty())
         return tr("There are no rows in the file.");
-    if (rules.columnOf(CsvPurpose::Value) == noColumn)
+    if (format.columnIndex(ColumnRole::Value) == noColumn)
         return tr("Choose the column with the values.");
-    if (rules.columnOf(CsvPurpose::Time) == noColumn)
+    if (format.columnIndex(ColumnRole::Time) == noColumn)
         return tr("Choose the column with the times.");
-    if (!rules.decimalPoint)
-        return tr("“%1” can be two numbers. Choose how numbers are written.").arg(m_report.doubtfulNumber);
-    return tr("“%1” can be two days. Choose how dates are written.").arg(m_report.doubtfulDate);
+    if (!format.decimalPoint)
+        return tr("“%1” can be two numbers. Choose how numbers are written.").arg(m_report.ambiguousNumber);
+    return tr("“%1” can be two days. Choose how dates are written.").arg(m_report.ambiguousDate);
 }
 
-void ImportDialog::copyBadRows() const
+void ImportDialog::copyInvalidRows() const
 {
     QString text;
-    for (const BadRow &row : m_report.badRows)
+    for (const InvalidRow &row : m_report.invalidRows)
         text += QStringLiteral("%1\t%2\t%3\n")
-                    .arg(QString::number(row.line), whyText(row), row.text.simplified());
+                    .arg(QString::number(row.line), invalidRowReason(row), row.text.simplified());
     QGuiApplication::clipboard()->setText(text);
 }
 
 /// While entries are added, that ends first, and what came of it can be read.
 void ImportDialog::reject()
 {
-    if (m_phase != Phase::Done) // else it would be an export that ends
+    if (m_state != State::Finished) // else it would be an export that ends
         Q_EMIT stopRequested();
-    if (m_phase != Phase::Importing)
+    if (m_state != State::Importing)
         QDialog::reject();
 }
 

@@ -14,9 +14,9 @@ class QTreeWidget;
 
 namespace daybook {
 
-class CsvRulesForm;
-class EmptyText;
-class MessageLine;
+class CsvOptionsForm;
+class PlaceholderLabel;
+class InlineMessage;
 
 /// A file on its way in: by which rules it is read, what its first entries will be, which rows cannot be read
 /// and why. Not modal: the window can be used while entries are added. Stays until it is closed or
@@ -32,11 +32,11 @@ public:
     void setText(const QString &text);
     /// The answer to importRequested().
     void setReport(const ImportReport &report);
-    void setProgress(qint64 added, double done);
+    void setProgress(qint64 added, double fraction);
     /// Has the file looked through by what is chosen; the answer may come late where it is large.
-    void look();
-    bool isImporting() const { return m_phase == Phase::Importing; }
-    bool isDone() const { return m_phase == Phase::Done; }
+    void requestPreview();
+    bool isImporting() const { return m_state == State::Importing; }
+    bool isFinished() const { return m_state == State::Finished; }
 
 public Q_SLOTS:
     void reject() override;
@@ -46,34 +46,34 @@ Q_SIGNALS:
     void stopRequested(); ///< what was added stays
 
 private:
-    enum class Phase { Looking, Ready, Importing, Done };
+    enum class State { Scanning, Ready, Importing, Finished };
 
-    void layOut();
-    QTreeWidget *addList(const QString &name, const QStringList &columns);
-    void import();
-    void enter(Phase phase);
-    void showRows();
-    QString summary() const;
-    QString problem() const;
-    void copyBadRows() const;
+    void setupUi();
+    QTreeWidget *addTreeTab(const QString &name, const QStringList &columns);
+    void startImport();
+    void setState(State state);
+    void updatePreview();
+    QString summaryText() const;
+    QString errorMessage() const;
+    void copyInvalidRows() const;
 
     QString m_path;
     QByteArray m_text;
-    std::pair<qint64, QDateTime> m_stateOfFile; ///< when it was looked through last
-    Phase m_phase = Phase::Looking;
+    std::pair<qint64, QDateTime> m_fileStamp; ///< when it was looked through last
+    State m_state = State::Scanning;
     ImportReport m_report;
-    CsvRulesForm *m_rules;
+    CsvOptionsForm *m_optionsForm;
     QTabWidget *m_tabs;
-    QTreeWidget *m_first;
-    QTreeWidget *m_bad;
-    EmptyText *m_noneBad;
-    QCheckBox *m_skipsKnown;
+    QTreeWidget *m_previewTree;
+    QTreeWidget *m_invalidRowsTree;
+    PlaceholderLabel *m_invalidRowsPlaceholder;
+    QCheckBox *m_skipDuplicates;
     QLabel *m_summary;
     QProgressBar *m_progress;
-    MessageLine *m_problem;
-    QPushButton *m_copy;
-    QPushButton *m_import;
-    QPushButton *m_close;
+    InlineMessage *m_error;
+    QPushButton *m_copyButton;
+    QPushButton *m_importButton;
+    QPushButton *m_closeButton;
 };
 
 } // namespace daybook

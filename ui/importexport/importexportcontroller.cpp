@@ -14,7 +14,7 @@ namespace daybook {
 
 namespace {
 
-constexpr int quickExport = 500; ///< milliseconds: needs no progress
+constexpr int exportProgressDelayMs = 500; ///< milliseconds: needs no progress
 
 /// The one local file that is dragged; empty where it is something else.
 QString draggedFile(const QDropEvent &event)
@@ -25,13 +25,13 @@ QString draggedFile(const QDropEvent &event)
 
 } // namespace
 
-FileDialogs::FileDialogs(QWidget *window) : QObject(window), m_window(window)
+ImportExportController::ImportExportController(QWidget *window) : QObject(window), m_window(window)
 {
     window->setAcceptDrops(true);
     window->installEventFilter(this);
 }
 
-bool FileDialogs::eventFilter(QObject *watched, QEvent *event)
+bool ImportExportController::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
         return QObject::eventFilter(watched, event);
@@ -41,27 +41,28 @@ bool FileDialogs::eventFilter(QObject *watched, QEvent *event)
         return QObject::eventFilter(watched, event);
     drop->acceptProposedAction();
     if (event->type() == QEvent::Drop)
-        importFrom(path);
+        importFile(path);
     return true;
 }
 
-void FileDialogs::askForImport()
+void ImportExportController::chooseImportFile()
 {
-    if (isBusy())
+    if (activateBusyDialog())
         return;
-    auto *choice = new QFileDialog(m_window, tr("Import entries"));
-    choice->setAttribute(Qt::WA_DeleteOnClose);
-    choice->setFileMode(QFileDialog::ExistingFile);
-    choice->setNameFilters({tr("Tables and JSON (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
-    choice->setDirectory(documentsFolder());
-    connect(choice, &QFileDialog::fileSelected, this, &FileDialogs::importFrom);
-    choice->open();
+    auto *dialog = new QFileDialog(m_window, tr("Import entries"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setNameFilters({tr("Tables and JSON (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
+    dialog->setDirectory(defaultFileDialogFolder());
+    connect(dialog, &QFileDialog::fileSelected, this, &ImportExportController::importFile);
+    dialog->open();
 }
 
 /// One file after the other: what is there comes to the front, unless it only tells what came of it.
-bool FileDialogs::isBusy()
+bool ImportExportController::activateBusyDialog()
 {
-    QDialog *busy = m_import && !m_import->isDone() ? static_cast<QDialog *>(m_import) : m_export;
+    QDialog *busy = m_importDialog && !m_importDialog->isFinished() ? static_cast<QDialog *>(m_importDialog)
+                                                                    : m_exportDialog;
     if (busy) {
         busy->raise();
         busy->activateWindow();
@@ -69,121 +70,122 @@ bool FileDialogs::isBusy()
     return busy != nullptr;
 }
 
-void FileDialogs::importFrom(const QString &path) { openImport(path, {}); }
+void ImportExportController::importFile(const QString &path) { openImportDialog(path, {}); }
 
-void FileDialogs::importRows(const QString &text)
+void ImportExportController::importText(const QString &text)
 {
     if (text.trimmed().isEmpty())
         Q_EMIT failed(tr("There is no text to paste."));
     else
-        openImport({}, text);
+        openImportDialog({}, text);
 }
 
-void FileDialogs::openImport(const QString &path, const QString &text)
+void ImportExportController::openImportDialog(const QString &path, const QString &text)
 {
-    if (isBusy())
+    if (activateBusyDialog())
         return;
-    endImport();
-    m_import = new ImportDialog(path, m_categories, m_window);
-    m_import->setAttribute(Qt::WA_DeleteOnClose);
+    closeImportDialog();
+    m_importDialog = new ImportDialog(path, m_categories, m_window);
+    m_importDialog->setAttribute(Qt::WA_DeleteOnClose);
     if (path.isEmpty())
-        m_import->setText(text);
-    connect(m_import, &ImportDialog::importRequested, this, &FileDialogs::importRequested);
-    connect(m_import, &ImportDialog::stopRequested, this, &FileDialogs::stopRequested);
-    m_import->show();
-    m_import->look();
+        m_importDialog->setText(text);
+    connect(m_importDialog, &ImportDialog::importRequested, this, &ImportExportController::importRequested);
+    connect(m_importDialog, &ImportDialog::stopRequested, this, &ImportExportController::stopRequested);
+    m_importDialog->show();
+    m_importDialog->requestPreview();
 }
 
-void FileDialogs::askForExport(const QString &username)
+void ImportExportController::chooseExportFile(const QString &username)
 {
-    if (isBusy())
+    if (activateBusyDialog())
         return;
     const QString name =
         username.isEmpty() ? QStringLiteral("daybook") : QStringLiteral("daybook-") + username;
-    askForNewFile(m_window, tr("Export entries"), {tr("Table (*.csv)"), tr("JSON (*.json)")}, name,
-                  [this](const QString &path) {
-                      m_export = new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, m_window);
-                      m_export->setWindowTitle(tr("Export entries"));
-                      m_export->setMinimumDuration(quickExport);
-                      m_export->setValue(0); // it counts from here
-                      connect(m_export, &QProgressDialog::canceled, this, &FileDialogs::stopRequested);
-                      Q_EMIT exportRequested(path);
-                  });
+    openSaveFileDialog(m_window, tr("Export entries"), {tr("Table (*.csv)"), tr("JSON (*.json)")}, name,
+                       [this](const QString &path) {
+                           m_exportDialog = new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, m_window);
+                           m_exportDialog->setWindowTitle(tr("Export entries"));
+                           m_exportDialog->setMinimumDuration(exportProgressDelayMs);
+                           m_exportDialog->setValue(0); // it counts from here
+                           connect(m_exportDialog, &QProgressDialog::canceled, this,
+                                   &ImportExportController::stopRequested);
+                           Q_EMIT exportRequested(path);
+                       });
 }
 
-QString FileDialogs::leftHalfDone() const
+QString ImportExportController::pendingWorkWarning() const
 {
-    if (m_import && m_import->isImporting())
+    if (m_importDialog && m_importDialog->isImporting())
         return tr(
             "Entries are still being imported. Those added so far stay, and importing the same file again "
             "adds the rest.");
-    return m_export ? tr("Entries are still being exported. The file is written only when that ends.")
-                    : QString();
+    return m_exportDialog ? tr("Entries are still being exported. The file is written only when that ends.")
+                          : QString();
 }
 
-void FileDialogs::dismiss()
+void ImportExportController::closeDialogs()
 {
-    dismissChoosers(*m_window);
-    endExport();
-    endImport();
+    closeFileDialogs(*m_window);
+    closeExportDialog();
+    closeImportDialog();
 }
 
-void FileDialogs::endImport()
+void ImportExportController::closeImportDialog()
 {
-    if (!m_import)
+    if (!m_importDialog)
         return;
-    m_import->disconnect(this);
-    m_import->hide();
-    m_import->deleteLater();
-    m_import.clear();
-    tellIfIdle();
+    m_importDialog->disconnect(this);
+    m_importDialog->hide();
+    m_importDialog->deleteLater();
+    m_importDialog.clear();
+    emitIdleIfDone();
 }
 
-void FileDialogs::endExport()
+void ImportExportController::closeExportDialog()
 {
-    if (!m_export)
+    if (!m_exportDialog)
         return;
-    m_export->disconnect(this);
-    m_export->deleteLater();
-    m_export.clear();
-    tellIfIdle();
+    m_exportDialog->disconnect(this);
+    m_exportDialog->deleteLater();
+    m_exportDialog.clear();
+    emitIdleIfDone();
 }
 
-void FileDialogs::tellIfIdle()
+void ImportExportController::emitIdleIfDone()
 {
-    if (leftHalfDone().isEmpty())
+    if (pendingWorkWarning().isEmpty())
         Q_EMIT idle();
 }
 
-void FileDialogs::setImportProgress(qint64 added, double done)
+void ImportExportController::setImportProgress(qint64 added, double fraction)
 {
-    if (m_import)
-        m_import->setProgress(added, done);
+    if (m_importDialog)
+        m_importDialog->setProgress(added, fraction);
 }
 
-void FileDialogs::setImportReport(const ImportReport &report)
+void ImportExportController::setImportReport(const ImportReport &report)
 {
-    if (m_import)
-        m_import->setReport(report);
-    tellIfIdle();
+    if (m_importDialog)
+        m_importDialog->setReport(report);
+    emitIdleIfDone();
 }
 
-void FileDialogs::setExportProgress(qint64 count)
+void ImportExportController::setExportProgress(qint64 count)
 {
-    if (m_export)
-        m_export->setLabelText(tr("Entries written so far: %1").arg(QLocale().toString(count)));
+    if (m_exportDialog)
+        m_exportDialog->setLabelText(tr("Entries written so far: %1").arg(QLocale().toString(count)));
 }
 
-void FileDialogs::exported(qint64 count, const QString &path)
+void ImportExportController::handleExportFinished(qint64 count, const QString &path)
 {
-    endExport();
-    Q_EMIT done(count == 1 ? tr("1 entry was exported to %1.").arg(path)
-                           : tr("%1 entries were exported to %2.").arg(QLocale().toString(count), path));
+    closeExportDialog();
+    Q_EMIT succeeded(count == 1 ? tr("1 entry was exported to %1.").arg(path)
+                                : tr("%1 entries were exported to %2.").arg(QLocale().toString(count), path));
 }
 
-void FileDialogs::exportFailed(const Error &error)
+void ImportExportController::handleExportFailed(const Error &error)
 {
-    endExport();
+    closeExportDialog();
     if (error.kind != ErrorKind::Stale) // somebody stopped it
         Q_EMIT failed(errorText(error));
 }

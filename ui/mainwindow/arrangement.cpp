@@ -15,52 +15,52 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView placeKey("place");
-constexpr QLatin1StringView whyKey("why");
+constexpr QLatin1StringView geometryKey("place");
+constexpr QLatin1StringView detailsVisibleKey("why");
 constexpr QLatin1StringView columnsKey("columns");
-constexpr QLatin1StringView keepsRunningKey("keeps-running");
-constexpr QLatin1StringView notifiesKey("notifies");
+constexpr QLatin1StringView keepRunningKey("keeps-running");
+constexpr QLatin1StringView notificationsKey("notifies");
 
 /// The screen may have become smaller, or another one.
-void bringToScreen(QWidget &window)
+void fitToScreen(QWidget &window)
 {
     const QRect screen = window.screen()->availableGeometry();
     if (window.isMaximized() || window.isFullScreen() || screen.contains(window.geometry()))
         return;
-    QRect place(window.geometry().topLeft(), window.size().boundedTo(screen.size()));
-    place.moveRight(std::min(place.right(), screen.right()));
-    place.moveBottom(std::min(place.bottom(), screen.bottom()));
-    place.moveLeft(std::max(place.left(), screen.left()));
-    place.moveTop(std::max(place.top(), screen.top()));
-    window.setGeometry(place);
+    QRect geometry(window.geometry().topLeft(), window.size().boundedTo(screen.size()));
+    geometry.moveRight(std::min(geometry.right(), screen.right()));
+    geometry.moveBottom(std::min(geometry.bottom(), screen.bottom()));
+    geometry.moveLeft(std::max(geometry.left(), screen.left()));
+    geometry.moveTop(std::max(geometry.top(), screen.top()));
+    window.setGeometry(geometry);
 }
 
 } // namespace
 
-QVariantMap arrangementOf(const WindowParts &parts)
+QVariantMap saveWindowState(const WindowParts &parts)
 {
-    QVariantMap arrangement = parts.browser->shares();
-    arrangement[placeKey] = parts.window->saveGeometry();
-    arrangement[columnsKey] = parts.browser->table().columns().arrangement();
-    arrangement[keepsRunningKey] = parts.actions.keepRunning->isChecked();
-    arrangement[notifiesKey] = parts.actions.notify->isChecked();
-    if (parts.isWhyChosen)
-        arrangement[whyKey] = parts.actions.why->isChecked();
-    return arrangement;
+    QVariantMap state = parts.browser->splitterState();
+    state[geometryKey] = parts.window->saveGeometry();
+    state[columnsKey] = parts.browser->table().columnLayout().saveState();
+    state[keepRunningKey] = parts.actions.keepRunning->isChecked();
+    state[notificationsKey] = parts.actions.notifications->isChecked();
+    if (parts.hasDetailsPreference)
+        state[detailsVisibleKey] = parts.actions.syncDetails->isChecked();
+    return state;
 }
 
-void arrange(WindowParts &parts, const QVariantMap &arrangement)
+void restoreWindowState(WindowParts &parts, const QVariantMap &state)
 {
-    parts.window->restoreGeometry(arrangement.value(placeKey).toByteArray());
-    bringToScreen(*parts.window);
-    if (arrangement.contains(whyKey)) {
-        parts.isWhyChosen = true;
-        parts.actions.why->setChecked(arrangement.value(whyKey).toBool());
+    parts.window->restoreGeometry(state.value(geometryKey).toByteArray());
+    fitToScreen(*parts.window);
+    if (state.contains(detailsVisibleKey)) {
+        parts.hasDetailsPreference = true;
+        parts.actions.syncDetails->setChecked(state.value(detailsVisibleKey).toBool());
     }
-    parts.browser->setShares(arrangement);
-    parts.browser->table().columns().setArrangement(arrangement.value(columnsKey).toStringList());
-    parts.actions.keepRunning->setChecked(arrangement.value(keepsRunningKey, false).toBool());
-    parts.actions.notify->setChecked(arrangement.value(notifiesKey, true).toBool());
+    parts.browser->restoreSplitterState(state);
+    parts.browser->table().columnLayout().restoreState(state.value(columnsKey).toStringList());
+    parts.actions.keepRunning->setChecked(state.value(keepRunningKey, false).toBool());
+    parts.actions.notifications->setChecked(state.value(notificationsKey, true).toBool());
 }
 
 } // namespace daybook

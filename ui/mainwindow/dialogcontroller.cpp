@@ -16,11 +16,11 @@ namespace {
 
 /// Takes a dialog away that may itself be in the middle of the signal that asked for it.
 template<typename Dialog>
-void dismiss(QPointer<Dialog> &dialog, const QObject *listener)
+void dismissDialog(QPointer<Dialog> &dialog, const QObject *receiver)
 {
     if (!dialog)
         return;
-    dialog->disconnect(listener); // and not from Qt, whose screen readers have to hear when it is gone
+    dialog->disconnect(receiver); // and not from Qt, whose screen readers have to hear when it is gone
     dialog->hide();
     dialog->deleteLater();
     dialog.clear();
@@ -28,79 +28,79 @@ void dismiss(QPointer<Dialog> &dialog, const QObject *listener)
 
 } // namespace
 
-WindowDialogs::WindowDialogs(QWidget *window) : QObject(window), m_window(window) {}
+DialogController::DialogController(QWidget *window) : QObject(window), m_window(window) {}
 
-EntryEditor *WindowDialogs::editor() const { return m_editor; }
+EntryEditDialog *DialogController::editor() const { return m_editor; }
 
-ConflictDialog *WindowDialogs::conflict() const { return m_conflict; }
+ConflictDialog *DialogController::conflictDialog() const { return m_conflictDialog; }
 
-SignInDialog *WindowDialogs::signIn() const { return m_signIn; }
+SignInDialog *DialogController::signInDialog() const { return m_signInDialog; }
 
-SignOutDialog *WindowDialogs::signOut() const { return m_signOut; }
+SignOutDialog *DialogController::signOutDialog() const { return m_signOutDialog; }
 
-void WindowDialogs::openEditor(const Entry &entry, const QStringList &categories, const Clock &clock)
+void DialogController::openEditor(const Entry &entry, const QStringList &categories, const Clock &clock)
 {
     if (m_editor)
         return;
-    m_editor = new EntryEditor(entry, categories, clock, m_window);
+    m_editor = new EntryEditDialog(entry, categories, clock, m_window);
     m_editor->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_editor, &EntryEditor::saveRequested, this, &WindowDialogs::editEntryRequested);
+    connect(m_editor, &EntryEditDialog::saveRequested, this, &DialogController::editEntryRequested);
     m_editor->open();
 }
 
-void WindowDialogs::openConflict(const EntryConflict &conflict)
+void DialogController::openConflict(const EntryConflict &conflict)
 {
-    if (m_conflict)
+    if (m_conflictDialog)
         return;
-    m_conflict = new ConflictDialog(conflict, m_window);
-    m_conflict->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_conflict, &ConflictDialog::decisionRequested, this, &WindowDialogs::decisionRequested);
-    m_conflict->open();
+    m_conflictDialog = new ConflictDialog(conflict, m_window);
+    m_conflictDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_conflictDialog, &ConflictDialog::resolveRequested, this, &DialogController::resolveRequested);
+    m_conflictDialog->open();
 }
 
-void WindowDialogs::openSignIn(const Account &known, bool leavesEntries)
+void DialogController::openSignIn(const Account &account, bool hasLocalEntries)
 {
-    if (m_signIn)
+    if (m_signInDialog)
         return;
-    m_signIn = new SignInDialog(known, leavesEntries, m_window);
-    m_signIn->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_signIn, &SignInDialog::signInRequested, this, &WindowDialogs::signInRequested);
-    connect(m_signIn, &SignInDialog::signUpRequested, this, &WindowDialogs::signUpRequested);
-    connect(m_signIn, &QDialog::rejected, this, &WindowDialogs::signInCancelled);
-    Q_EMIT keptWorkRequested();
-    m_signIn->open();
+    m_signInDialog = new SignInDialog(account, hasLocalEntries, m_window);
+    m_signInDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_signInDialog, &SignInDialog::signInRequested, this, &DialogController::signInRequested);
+    connect(m_signInDialog, &SignInDialog::signUpRequested, this, &DialogController::signUpRequested);
+    connect(m_signInDialog, &QDialog::rejected, this, &DialogController::signInCancelled);
+    Q_EMIT unsyncedAccountsRequested();
+    m_signInDialog->open();
 }
 
-void WindowDialogs::openQuestion(QMessageBox *question)
+void DialogController::openMessageBox(QMessageBox *box)
 {
-    dismiss(m_question, this);
-    m_question = question;
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    disableRichText(*question);
-    question->open();
+    dismissDialog(m_messageBox, this);
+    m_messageBox = box;
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    disableRichText(*box);
+    box->open();
 }
 
-QDialog *WindowDialogs::confirm(const QString &question, const QString &details, const QString &yes,
-                                const std::function<void()> &then)
+QDialog *DialogController::confirm(const QString &question, const QString &details, const QString &acceptText,
+                                   const std::function<void()> &onAccepted)
 {
     // In one text: that for details is wrapped where there is room.
     const QString text = details.isEmpty() ? question : question + QStringLiteral("\n\n") + details;
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    connect(box->addButton(yes, QMessageBox::AcceptRole), &QPushButton::clicked, this, then);
+    connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, this, onAccepted);
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
-    openQuestion(box);
+    openMessageBox(box);
     return box;
 }
 
-void WindowDialogs::askAboutCertificate(const ServerCertificate &certificate)
+void DialogController::askAboutCertificate(const ServerCertificate &certificate)
 {
     const QString fingerprint = QString::fromLatin1(certificate.fingerprint.toHex(':').toUpper());
-    const QString what =
+    const QString text =
         certificate.hasChanged
             ? tr("%1 shows another certificate than the one you trusted.").arg(certificate.server)
             : tr("This system does not trust the certificate of %1.").arg(certificate.server);
-    auto *box = new QMessageBox(QMessageBox::Warning, m_window->windowTitle(), what, {},
-                                m_signIn ? static_cast<QWidget *>(m_signIn) : m_window);
+    auto *box = new QMessageBox(QMessageBox::Warning, m_window->windowTitle(), text, {},
+                                m_signInDialog ? static_cast<QWidget *>(m_signInDialog) : m_window);
     box->setInformativeText(
         tr("Somebody on the way may pretend to be the server, so nothing was sent. Trust it only if whoever "
            "runs the server tells you the same fingerprint (SHA-256):\n\n%1")
@@ -109,26 +109,27 @@ void WindowDialogs::askAboutCertificate(const ServerCertificate &certificate)
     connect(box->addButton(tr("Trust this certificate"), QMessageBox::AcceptRole), &QPushButton::clicked,
             this, [this, certificate] {
                 Q_EMIT trustRequested(certificate);
-                if (m_signIn)
-                    m_signIn->submit();
+                if (m_signInDialog)
+                    m_signInDialog->submit();
             });
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
-    openQuestion(box);
+    openMessageBox(box);
 }
 
-void WindowDialogs::openSignOut(const WindowFacts &facts)
+void DialogController::openSignOut(const ViewState &viewState)
 {
-    if (m_signOut)
+    if (m_signOutDialog)
         return;
-    m_signOut = new SignOutDialog(facts, m_window);
-    m_signOut->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_signOut, &SignOutDialog::syncRequested, this, &WindowDialogs::syncNowRequested);
-    connect(m_signOut, &SignOutDialog::keepRequested, this, &WindowDialogs::signOutRequested);
-    connect(m_signOut, &SignOutDialog::removeRequested, this, &WindowDialogs::removeUnsyncedRequested);
-    m_signOut->open();
+    m_signOutDialog = new SignOutDialog(viewState, m_window);
+    m_signOutDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_signOutDialog, &SignOutDialog::syncRequested, this, &DialogController::syncNowRequested);
+    connect(m_signOutDialog, &SignOutDialog::signOutRequested, this, &DialogController::signOutRequested);
+    connect(m_signOutDialog, &SignOutDialog::discardRequested, this,
+            &DialogController::discardUnsyncedRequested);
+    m_signOutDialog->open();
 }
 
-void WindowDialogs::askAboutLocalEntries(const Account &account, qint64 count, bool isWished)
+void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated)
 {
     const QString text = count == 1
                              ? tr("1 entry here belongs to no account.")
@@ -141,32 +142,32 @@ void WindowDialogs::askAboutLocalEntries(const Account &account, qint64 count, b
                          "computer, and the menu Account can move them later."))
             .arg(account.username));
     // Unasked it comes up while somebody may be typing: no letter decides, and Enter only puts it off.
-    auto *move = box->addButton(tr("Move into the account"), QMessageBox::AcceptRole);
-    auto *keep = box->addButton(tr("Keep apart"), QMessageBox::DestructiveRole);
-    auto *later = box->addButton(tr("Decide later"), QMessageBox::RejectRole);
-    connect(move, &QPushButton::clicked, this, &WindowDialogs::adoptLocalEntriesRequested);
-    connect(keep, &QPushButton::clicked, this, &WindowDialogs::keepLocalEntriesApartRequested);
-    box->setDefaultButton(isWished ? move : later);
-    box->setEscapeButton(later);
+    auto *moveButton = box->addButton(tr("Move into the account"), QMessageBox::AcceptRole);
+    auto *keepButton = box->addButton(tr("Keep apart"), QMessageBox::DestructiveRole);
+    auto *laterButton = box->addButton(tr("Decide later"), QMessageBox::RejectRole);
+    connect(moveButton, &QPushButton::clicked, this, &DialogController::moveLocalEntriesRequested);
+    connect(keepButton, &QPushButton::clicked, this, &DialogController::keepLocalEntriesRequested);
+    box->setDefaultButton(isUserInitiated ? moveButton : laterButton);
+    box->setEscapeButton(laterButton);
     box->setObjectName(QStringLiteral("localEntriesMessageBox"));
-    openQuestion(box);
+    openMessageBox(box);
 }
 
-void WindowDialogs::tell(const QString &title, const QString &text)
+void DialogController::showInformation(const QString &title, const QString &text)
 {
     auto *box =
         new QMessageBox(QMessageBox::NoIcon, m_window->windowTitle(), title, QMessageBox::Ok, m_window);
     box->setInformativeText(text);
-    box->setIconPixmap(programIcon().pixmap(64));
-    openQuestion(box);
+    box->setIconPixmap(applicationIcon().pixmap(64));
+    openMessageBox(box);
 }
 
-void WindowDialogs::dismissAll()
+void DialogController::dismissAll()
 {
-    dismiss(m_editor, this);
-    dismiss(m_conflict, this);
-    dismiss(m_question, this);
-    dismiss(m_signOut, this);
+    dismissDialog(m_editor, this);
+    dismissDialog(m_conflictDialog, this);
+    dismissDialog(m_messageBox, this);
+    dismissDialog(m_signOutDialog, this);
 }
 
 } // namespace daybook

@@ -29,13 +29,13 @@
 
 namespace daybook {
 
-using Asked = WindowParts::Asked;
+using PendingRequest = WindowParts::PendingRequest;
 
 MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     : QMainWindow(parent),
       m_parts(std::make_unique<WindowParts>(this, clock))
 {
-    setFacts({});
+    setViewState({});
 }
 
 MainWindow::~MainWindow() = default;
@@ -43,41 +43,41 @@ MainWindow::~MainWindow() = default;
 void MainWindow::setEntryModel(EntryTableModel *model)
 {
     m_parts->dialogs->dismissAll();
-    m_parts->files->dismiss();
+    m_parts->importExport->closeDialogs();
     m_parts->message->clear();
-    if (!m_parts->known.account.isLocalOnly())
+    if (!m_parts->viewState.account.isLocalOnly())
         m_parts->quickEntry->clear(); // it was typed for that account
     if (m_parts->lab)
         m_parts->lab->clearLog();
     if (m_parts->diagnostics)
-        m_parts->diagnostics->setFigures({});
+        m_parts->diagnostics->setMetrics({});
     m_parts->browser->setEntryModel(model);
 }
 
-void MainWindow::setFacts(const WindowFacts &facts)
+void MainWindow::setViewState(const ViewState &viewState)
 {
-    using Connection = WindowFacts::Connection;
-    const WindowFacts before = std::exchange(m_parts->known, facts);
-    if (before.connection == Connection::Paused && facts.connection != Connection::Paused &&
-        m_parts->message->text() == m_parts->syncFailure)
+    using Connection = ViewState::Connection;
+    const ViewState previous = std::exchange(m_parts->viewState, viewState);
+    if (previous.connection == Connection::Paused && viewState.connection != Connection::Paused &&
+        m_parts->message->text() == m_parts->syncErrorText)
         m_parts->message->clear();
-    m_parts->actions.adapt(facts);
-    m_parts->browser->setFacts(facts);
-    m_parts->signInBanner->setVisible(facts.connection == Connection::SignInAgain);
-    m_parts->faultMark->setFaults(facts.faults);
-    m_parts->facts->setFacts(facts);
-    m_parts->tray->setFacts(facts);
-    m_parts->notices->setFacts(facts);
-    m_parts->tellLab();
-    m_parts->withdrawLeaveQuestion();
-    if (SignOutDialog *dialog = m_parts->dialogs->signOut())
-        dialog->setFacts(facts);
+    m_parts->actions.updateForState(viewState);
+    m_parts->browser->setViewState(viewState);
+    m_parts->signInBanner->setVisible(viewState.connection == Connection::SignInAgain);
+    m_parts->faultBanner->setFaults(viewState.faults);
+    m_parts->statusBar->setViewState(viewState);
+    m_parts->tray->setViewState(viewState);
+    m_parts->notifications->setViewState(viewState);
+    m_parts->updateNetworkLab();
+    m_parts->dismissOutdatedConfirmation();
+    if (SignOutDialog *dialog = m_parts->dialogs->signOutDialog())
+        dialog->setViewState(viewState);
 }
 
 void MainWindow::setCategories(const QStringList &categories)
 {
-    m_parts->commands->setCategories(categories);
-    m_parts->files->setCategories(categories);
+    m_parts->entryActions->setCategories(categories);
+    m_parts->importExport->setCategories(categories);
     m_parts->quickEntry->setCategories(categories);
     m_parts->browser->setCategories(categories);
 }
@@ -86,60 +86,64 @@ void MainWindow::setDetails(const std::optional<EntryDetails> &details)
 {
     m_parts->browser->setDetails(details);
     // What ends a conflict while it is being decided is the decision.
-    if (ConflictDialog *dialog = m_parts->dialogs->conflict(); dialog && m_parts->asked != Asked::Decide)
+    if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog();
+        dialog && m_parts->pendingRequest != PendingRequest::Resolve)
         dialog->setConflict(m_parts->browser->conflict());
 }
 
-void MainWindow::setChart(bool isShown, TrendSpan span)
+void MainWindow::setChart(bool visible, TrendSpan span)
 {
-    m_parts->browser->trend().setSpan(span);
-    m_parts->actions.chart->setChecked(isShown);
+    m_parts->browser->trendPanel().setSpan(span);
+    m_parts->actions.chart->setChecked(visible);
 }
 
 void MainWindow::setTrend(const TrendRange &range, const Trend &trend)
 {
-    m_parts->browser->trend().setTrend(range, trend);
+    m_parts->browser->trendPanel().setTrend(range, trend);
 }
 
-void MainWindow::setTheme(Theme theme) { m_parts->actions.ofTheme(theme)->setChecked(true); }
+void MainWindow::setTheme(Theme theme) { m_parts->actions.themeAction(theme)->setChecked(true); }
 
-void MainWindow::setLanguage(Language language) { m_parts->actions.ofLanguage(language)->setChecked(true); }
-
-bool MainWindow::isSigningOut() const { return m_parts->dialogs->signOut() != nullptr; }
-
-void MainWindow::setKeptWork(const QList<KeptWork> &kept)
+void MainWindow::setLanguage(Language language)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signIn())
-        dialog->setKeptWork(kept);
+    m_parts->actions.languageAction(language)->setChecked(true);
 }
 
-void MainWindow::setLatestAccount(const Account &latest)
+bool MainWindow::isSigningOut() const { return m_parts->dialogs->signOutDialog() != nullptr; }
+
+void MainWindow::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &accounts)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signIn())
-        dialog->setLatestAccount(latest);
+    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+        dialog->setUnsyncedAccounts(accounts);
+}
+
+void MainWindow::setLastAccount(const Account &account)
+{
+    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+        dialog->setLastAccount(account);
 }
 
 void MainWindow::askAboutLocalEntries(qint64 count)
 {
-    m_parts->dialogs->askAboutLocalEntries(m_parts->known.account, count, false);
+    m_parts->dialogs->askAboutLocalEntries(m_parts->viewState.account, count, false);
 }
 
-void MainWindow::tellOfEarlierAccount(const KeptWork &work)
+void MainWindow::showOrphanedAccountWarning(const UnsyncedAccountSummary &summary)
 {
-    m_parts->message->show(
-        (work.entries == 1
+    m_parts->message->showError(
+        (summary.unsyncedCount == 1
              ? tr("1 entry waits here for an earlier account %1, which the server does not have any more.")
-                   .arg(work.account.username)
+                   .arg(summary.account.username)
              : tr("%1 entries wait here for an earlier account %2, which the server does not have any more.")
-                   .arg(locale().toString(work.entries), work.account.username)) +
+                   .arg(locale().toString(summary.unsyncedCount), summary.account.username)) +
         QLatin1Char(' ') + tr("Switch account, in the menu Account, tells how to get at them."));
 }
 
-QVariantMap MainWindow::arrangement() const { return arrangementOf(*m_parts); }
+QVariantMap MainWindow::saveUiState() const { return saveWindowState(*m_parts); }
 
-void MainWindow::setArrangement(const QVariantMap &arrangement) { arrange(*m_parts, arrangement); }
+void MainWindow::restoreUiState(const QVariantMap &state) { restoreWindowState(*m_parts, state); }
 
-void MainWindow::bringUp()
+void MainWindow::showAndActivate()
 {
     setWindowState(windowState() & ~Qt::WindowMinimized);
     show();
@@ -149,17 +153,18 @@ void MainWindow::bringUp()
 
 void MainWindow::quit()
 {
-    Q_EMIT arranged();
+    Q_EMIT uiStateChanged();
     Q_EMIT closed();
 }
 
-NetworkLab &MainWindow::networkLab()
+NetworkLabDialog &MainWindow::networkLab()
 {
     if (!m_parts->lab) {
-        m_parts->lab = new NetworkLab(m_parts->clock, this);
-        connect(m_parts->lab, &NetworkLab::faultsRequested, this, &MainWindow::faultsRequested);
-        connect(m_parts->lab, &NetworkLab::workOfflineRequested, this, &MainWindow::workOfflineRequested);
-        m_parts->tellLab();
+        m_parts->lab = new NetworkLabDialog(m_parts->clock, this);
+        connect(m_parts->lab, &NetworkLabDialog::faultsRequested, this, &MainWindow::faultsRequested);
+        connect(m_parts->lab, &NetworkLabDialog::workOfflineRequested, this,
+                &MainWindow::workOfflineRequested);
+        m_parts->updateNetworkLab();
     }
     return *m_parts->lab;
 }
@@ -171,58 +176,59 @@ DiagnosticsDialog &MainWindow::diagnostics()
     return *m_parts->diagnostics;
 }
 
-FileDialogs &MainWindow::files() { return *m_parts->files; }
+ImportExportController &MainWindow::importExport() { return *m_parts->importExport; }
 
 void MainWindow::entryAdded(const ClientEntryId &id)
 {
-    m_parts->asked = Asked::Nothing;
+    m_parts->pendingRequest = PendingRequest::None;
     m_parts->message->clear();
-    if (!m_parts->browser->showAdded(id))
-        m_parts->message->showDone(tr("Saved. The search or a filter hides it from the list."));
+    if (!m_parts->browser->revealAddedEntry(id))
+        m_parts->message->showSuccess(tr("Saved. The search or a filter hides it from the list."));
     m_parts->quickEntry->clear();
 }
 
 void MainWindow::entryEdited(const ClientEntryId &id)
 {
-    m_parts->asked = Asked::Nothing;
+    m_parts->pendingRequest = PendingRequest::None;
     m_parts->message->clear();
-    if (EntryEditor *editor = m_parts->dialogs->editor(); editor && editor->entryId() == id)
+    if (EntryEditDialog *editor = m_parts->dialogs->editor(); editor && editor->entryId() == id)
         editor->accept();
 }
 
-void MainWindow::conflictDecided(const ClientEntryId &id)
+void MainWindow::conflictResolved(const ClientEntryId &id)
 {
-    m_parts->asked = Asked::Nothing;
+    m_parts->pendingRequest = PendingRequest::None;
     m_parts->message->clear();
-    if (ConflictDialog *dialog = m_parts->dialogs->conflict(); dialog && dialog->entryId() == id)
+    if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog(); dialog && dialog->entryId() == id)
         dialog->accept();
 }
 
 void MainWindow::requestFailed(const Error &error)
 {
-    const Asked asked = std::exchange(m_parts->asked, Asked::Nothing);
-    if (EntryEditor *editor = m_parts->dialogs->editor(); asked == Asked::Edit && editor)
+    const PendingRequest request = std::exchange(m_parts->pendingRequest, PendingRequest::None);
+    if (EntryEditDialog *editor = m_parts->dialogs->editor(); request == PendingRequest::Edit && editor)
         editor->showError(errorText(error));
-    else if (ConflictDialog *dialog = m_parts->dialogs->conflict(); asked == Asked::Decide && dialog)
+    else if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog();
+             request == PendingRequest::Resolve && dialog)
         dialog->showError(errorText(error));
-    else if (asked == Asked::Add)
+    else if (request == PendingRequest::Add)
         m_parts->quickEntry->showError(errorText(error));
     else
-        m_parts->message->show(errorText(error));
+        m_parts->message->showError(errorText(error));
 }
 
 void MainWindow::syncFailed(const Error &error)
 {
-    m_parts->syncFailure = serviceErrorText(error);
-    m_parts->message->show(m_parts->syncFailure);
+    m_parts->syncErrorText = serviceErrorText(error);
+    m_parts->message->showError(m_parts->syncErrorText);
 }
 
 void MainWindow::signInFailed(const Error &error)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signIn())
+    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
         dialog->showError(errorText(error));
     else
-        m_parts->message->show(errorText(error));
+        m_parts->message->showError(errorText(error));
 }
 
 void MainWindow::askAboutCertificate(const ServerCertificate &certificate)
@@ -233,34 +239,37 @@ void MainWindow::askAboutCertificate(const ServerCertificate &certificate)
 void MainWindow::signedIn()
 {
     m_parts->message->clear();
-    if (SignInDialog *dialog = m_parts->dialogs->signIn())
+    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
         dialog->accept();
 }
 
 void MainWindow::signOutFailed(const Error &error)
 {
-    if (SignOutDialog *dialog = m_parts->dialogs->signOut())
+    if (SignOutDialog *dialog = m_parts->dialogs->signOutDialog())
         dialog->showError(errorText(error));
     else
-        m_parts->message->show(errorText(error));
+        m_parts->message->showError(errorText(error));
 }
 
 void MainWindow::showTokenRemovalWarning()
 {
-    m_parts->message->append(tr("The previous session could not be removed from this computer. Check that "
-                                "the keychain is unlocked, then restart Daybook to try again."));
+    m_parts->message->appendError(
+        tr("The previous session could not be removed from this computer. Check that "
+           "the keychain is unlocked, then restart Daybook to try again."));
 }
 
 void MainWindow::showRevocationWarning()
 {
-    m_parts->message->append(tr("The server did not confirm the sign-out, so the previous session may still "
-                                "be valid. To end it, ask the server administrator to reset the password."));
+    m_parts->message->appendError(
+        tr("The server did not confirm the sign-out, so the previous session may still "
+           "be valid. To end it, ask the server administrator to reset the password."));
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_parts->actions.keepRunning->isChecked() && m_parts->tray->isThere() && !m_parts->isSessionEnding) {
-        Q_EMIT arranged();
+    if (m_parts->actions.keepRunning->isChecked() && m_parts->tray->isVisible() &&
+        !m_parts->isSessionEnding) {
+        Q_EMIT uiStateChanged();
         event->ignore();
         hide();
     } else {
@@ -271,18 +280,18 @@ void MainWindow::closeEvent(QCloseEvent *event)
 void MainWindow::resizeEvent(QResizeEvent *event)
 {
     QMainWindow::resizeEvent(event);
-    m_parts->adaptToWidth();
+    m_parts->updateForWidth();
 }
 
 /// Undo and redo are a field's own as long as it has something to undo or redo, and the window's otherwise.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
-    const auto *line = qobject_cast<QLineEdit *>(watched);
-    if (!line || event->type() != QEvent::ShortcutOverride)
+    const auto *lineEdit = qobject_cast<QLineEdit *>(watched);
+    if (!lineEdit || event->type() != QEvent::ShortcutOverride)
         return QMainWindow::eventFilter(watched, event);
-    const auto *key = static_cast<QKeyEvent *>(event);
-    const bool isForWindow = (key->matches(QKeySequence::Undo) && !line->isUndoAvailable()) ||
-                             (key->matches(QKeySequence::Redo) && !line->isRedoAvailable());
+    const auto *keyEvent = static_cast<QKeyEvent *>(event);
+    const bool isForWindow = (keyEvent->matches(QKeySequence::Undo) && !lineEdit->isUndoAvailable()) ||
+                             (keyEvent->matches(QKeySequence::Redo) && !lineEdit->isRedoAvailable());
     if (isForWindow)
         event->ignore();
     return isForWindow || QMainWindow::eventFilter(watched, event);

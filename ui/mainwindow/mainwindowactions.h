@@ -16,20 +16,20 @@ class QToolBar;
 namespace daybook {
 
 /// Everything that can be done in the main window, with its menus and its tool bar. Owned by the window.
-struct WindowActions
+struct MainWindowActions
 {
-    explicit WindowActions(QMainWindow *window);
+    explicit MainWindowActions(QMainWindow *window);
     /// Enables and shows what makes sense with this account.
-    void adapt(const WindowFacts &facts);
+    void updateForState(const ViewState &viewState);
     /// Enables what makes sense with so many selected entries; where it is one that was explained, with what
     /// can be done about it.
-    void adaptToSelection(int count, const std::optional<EntryChoices> &choices);
+    void updateForSelection(int count, const std::optional<AvailableActions> &available);
     /// The tool bar with words as long as there is room for them.
-    void adaptToWidth(int width);
+    void updateForWidth(int width);
 
-    QAction *ofFilter(EntryFilter::Sync sync) const { return filters[static_cast<size_t>(sync)]; }
-    QAction *ofTheme(Theme theme) const { return themes[static_cast<size_t>(theme)]; }
-    QAction *ofLanguage(Language language) const { return languages[static_cast<size_t>(language)]; }
+    QAction *filterAction(EntryFilter::Sync sync) const { return filters[static_cast<size_t>(sync)]; }
+    QAction *themeAction(Theme theme) const { return themes[static_cast<size_t>(theme)]; }
+    QAction *languageAction(Language language) const { return languages[static_cast<size_t>(language)]; }
 
     QAction *newEntry;
     QAction *importEntries;
@@ -44,23 +44,23 @@ struct WindowActions
     QAction *edit;
     QAction *remove;
     QAction *undoDeletion;
-    QAction *decide;
+    QAction *resolveConflict;
     QAction *retry;
     QAction *sendAsNew;
     QAction *discard;
     QAction *copyDetails;
-    QAction *why;
+    QAction *syncDetails;
     QAction *chart;
-    QMenu *columns;
+    QMenu *columnsMenu;
     QAction *syncNow;
     QAction *workOffline;
-    QAction *notify;
+    QAction *notifications;
     QAction *networkLab;
     QAction *diagnostics;
     QAction *signIn;
     QAction *signOut;
     QAction *switchAccount;
-    QAction *adoptEntries;
+    QAction *moveLocalEntries;
     QAction *certificate;
     QAction *about;
     std::array<QAction *, 4> filters; ///< the chips
@@ -72,12 +72,12 @@ private:
     void addMenus(QMainWindow *window) const;
     void addToolBar(QMainWindow *window);
 
-    QToolBar *m_bar = nullptr;
+    QToolBar *m_toolBar = nullptr;
 };
 
 /// Returns the menu text for undoing a change of this \p kind, or the generic text if \p kind is empty.
-QString undoText(const std::optional<IntentKind> &kind);
+QString undoText(const std::optional<MutationKind> &kind);
 /// Returns the menu text for redoing a change of this \p kind, or the generic text if \p kind is empty.
-QString redoText(const std::optional<IntentKind> &kind);
+QString redoText(const std::optional<MutationKind> &kind);
 
 } // namespace daybook

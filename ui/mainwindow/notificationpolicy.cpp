@@ -7,65 +7,66 @@ namespace daybook {
 
 namespace {
 
-bool isThere(Notice notice, const WindowFacts &facts)
+bool hasNotificationCause(Notification notification, const ViewState &viewState)
 {
-    switch (notice) {
-    case Notice::SignInAgain: return facts.connection == WindowFacts::Connection::SignInAgain;
-    case Notice::NeedsAttention: return facts.queue.needAttention() > 0;
-    case Notice::Conflict: break;
+    switch (notification) {
+    case Notification::SignInAgain: return viewState.connection == ViewState::Connection::SignInAgain;
+    case Notification::NeedsAttention: return viewState.queue.needAttention() > 0;
+    case Notification::Conflict: break;
     }
-    return facts.queue.conflict > 0;
+    return viewState.queue.conflict > 0;
 }
 
-QString textOf(Notice notice)
+QString notificationText(Notification notification)
 {
-    switch (notice) {
-    case Notice::SignInAgain: return Notices::tr("Sign in again to have your entries synced.");
-    case Notice::NeedsAttention:
-        return Notices::tr("The server refused a change. The entry says what to do.");
-    case Notice::Conflict: break;
+    switch (notification) {
+    case Notification::SignInAgain:
+        return NotificationPolicy::tr("Sign in again to have your entries synced.");
+    case Notification::NeedsAttention:
+        return NotificationPolicy::tr("The server refused a change. The entry says what to do.");
+    case Notification::Conflict: break;
     }
-    return Notices::tr("An entry was changed here and elsewhere. Decide what stays.");
+    return NotificationPolicy::tr("An entry was changed here and elsewhere. Decide what stays.");
 }
 
 } // namespace
 
-Notices::Notices(QObject *parent) : QObject(parent)
+NotificationPolicy::NotificationPolicy(QObject *parent) : QObject(parent)
 {
-    connect(qGuiApp, &QGuiApplication::focusWindowChanged, this, [this](const QWindow *looked) {
-        if (looked)
+    connect(qGuiApp, &QGuiApplication::focusWindowChanged, this, [this](const QWindow *window) {
+        if (window)
             withdrawAll();
     });
 }
 
 /// Whose account it is is known from the window: what is there then was not to be told from afar.
-void Notices::setFacts(const WindowFacts &facts)
+void NotificationPolicy::setViewState(const ViewState &viewState)
 {
-    const bool isSeen = QApplication::activeWindow() || facts.account.id != m_account;
-    m_account = facts.account.id;
-    for (size_t i = 0; i < noticeCount; ++i) {
-        const auto notice = static_cast<Notice>(i);
-        const bool wasThere = std::exchange(m_isThere[i], isThere(notice, facts));
-        const bool isNews = m_isThere[i] && !wasThere && !isSeen && m_isEnabled;
-        if (isNews || (m_isTold[i] && !m_isThere[i])) {
-            m_isTold[i] = isNews;
-            Q_EMIT noticeChanged(notice, isNews ? textOf(notice) : QString());
+    const bool isSuppressed = QApplication::activeWindow() || viewState.account.id != m_accountId;
+    m_accountId = viewState.account.id;
+    for (size_t i = 0; i < notificationCount; ++i) {
+        const auto notification = static_cast<Notification>(i);
+        const bool hadCause = std::exchange(m_hasCause[i], hasNotificationCause(notification, viewState));
+        const bool shouldShow = m_hasCause[i] && !hadCause && !isSuppressed && m_isEnabled;
+        if (shouldShow || (m_isShown[i] && !m_hasCause[i])) {
+            m_isShown[i] = shouldShow;
+            Q_EMIT notificationChanged(notification, shouldShow ? notificationText(notification) : QString());
         }
     }
 }
 
-void Notices::setEnabled(bool enabled)
+void NotificationPolicy::setEnabled(bool enabled)
 {
     m_isEnabled = enabled;
     if (!enabled)
         withdrawAll();
 }
 
-void Notices::withdrawAll()
+void NotificationPolicy::withdrawAll()
 {
-    for (size_t i = 0; i < noticeCount; ++i)
-        if (std::exchange(m_isTold[i], false))
-            Q_EMIT noticeChanged(static_cast<Notice>(i), {});
+    for (size_t i = 0; i < notificationCount; ++i)
+        if (std::exchange(m_isShown[i], false))
+            Q_EMIT notificationChanged(static_cast<Notification>(i), {});
 }
 
 } // namespace daybook

@@ -9,29 +9,29 @@
 namespace daybook {
 
 /// What the person is told while they do not look at the program.
-enum class Notice { SignInAgain, NeedsAttention, Conflict };
-constexpr size_t noticeCount = 3;
+enum class Notification { SignInAgain, NeedsAttention, Conflict };
+constexpr size_t notificationCount = 3;
 
 /// Decides what that is: each cause once, as long as it lasts, and nothing that was to be seen in the window.
-class Notices final : public QObject
+class NotificationPolicy final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit Notices(QObject *parent = nullptr);
+    explicit NotificationPolicy(QObject *parent = nullptr);
 
-    void setFacts(const WindowFacts &facts);
+    void setViewState(const ViewState &viewState);
     void setEnabled(bool enabled);
 
 Q_SIGNALS:
-    void noticeChanged(daybook::Notice notice, const QString &text); ///< empty: it is to go
+    void notificationChanged(daybook::Notification notification, const QString &text); ///< empty: it is to go
 
 private:
     void withdrawAll();
 
-    AccountId m_account;
-    std::array<bool, noticeCount> m_isThere{}; ///< the cause
-    std::array<bool, noticeCount> m_isTold{};
+    AccountId m_accountId;
+    std::array<bool, notificationCount> m_hasCause{}; ///< the cause
+    std::array<bool, notificationCount> m_isShown{};
     bool m_isEnabled = true;
 };
 

@@ -18,54 +18,55 @@ using namespace std::chrono_literals;
 
 namespace {
 
-QString connectionText(WindowFacts::Connection connection)
+QString connectionText(ViewState::Connection connection)
 {
     switch (connection) {
-    case WindowFacts::Connection::Online: return FactsBar::tr("Online");
-    case WindowFacts::Connection::Offline: return FactsBar::tr("Offline");
-    case WindowFacts::Connection::ServerNotResponding: return FactsBar::tr("Server not responding");
-    case WindowFacts::Connection::SignInAgain: return FactsBar::tr("Sign in again");
-    case WindowFacts::Connection::Paused: return FactsBar::tr("Paused");
-    case WindowFacts::Connection::WorkingOffline: return FactsBar::tr("Working offline");
-    case WindowFacts::Connection::Unknown: // nothing had to be sent yet
-    case WindowFacts::Connection::NoAccount: break;
+    case ViewState::Connection::Online: return SyncStatusBar::tr("Online");
+    case ViewState::Connection::Offline: return SyncStatusBar::tr("Offline");
+    case ViewState::Connection::ServerNotResponding: return SyncStatusBar::tr("Server not responding");
+    case ViewState::Connection::SignInAgain: return SyncStatusBar::tr("Sign in again");
+    case ViewState::Connection::Paused: return SyncStatusBar::tr("Paused");
+    case ViewState::Connection::WorkingOffline: return SyncStatusBar::tr("Working offline");
+    case ViewState::Connection::Unknown: // nothing had to be sent yet
+    case ViewState::Connection::NoAccount: break;
     }
     return {};
 }
 
-QString sentenceOf(QString clause, const QString &whatToDo)
+QString toSentence(QString clause, const QString &advice)
 {
     clause.replace(0, 1, clause.left(1).toUpper());
-    return whatToDo.isEmpty() ? clause + QLatin1Char('.') : clause + QStringLiteral(". ") + whatToDo;
+    return advice.isEmpty() ? clause + QLatin1Char('.') : clause + QStringLiteral(". ") + advice;
 }
 
-QString connectionText(const WindowFacts &facts)
+QString connectionText(const ViewState &viewState)
 {
-    return facts.untrusted ? FactsBar::tr("Certificate not trusted") : connectionText(facts.connection);
+    return viewState.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
+                                          : connectionText(viewState.connection);
 }
 
 /// What stands behind the words for the connection; empty while there is nothing to add to them.
-QString connectionHint(const WindowFacts &facts)
+QString connectionToolTip(const ViewState &viewState)
 {
-    if (const SendingHold hold = holdOf(facts); !hold.reason.isEmpty())
-        return sentenceOf(hold.reason, hold.whatToDo);
-    if (facts.problem.isEmpty())
+    if (const SyncBlocker blocker = syncBlockerFor(viewState); !blocker.reason.isEmpty())
+        return toSentence(blocker.reason, blocker.advice);
+    if (viewState.lastErrorCode.isEmpty())
         return {};
-    const ProblemText problem = problemText(facts.problem);
-    return sentenceOf(problem.what, problem.whatToDo);
+    const ProblemText description = problemText(viewState.lastErrorCode);
+    return toSentence(description.reason, description.advice);
 }
 
 /// Counts pending operations. One entry can have several.
-QString waitingText(const QueueSummary &queue, Instant now)
+QString pendingText(const QueueSummary &queue, Instant now)
 {
-    const qint64 count = queue.waiting();
+    const qint64 count = queue.queued();
     if (count == 0)
         return {};
-    const QString text = count == 1 ? FactsBar::tr("1 change waits")
-                                    : FactsBar::tr("%1 changes wait").arg(QLocale().toString(count));
-    const bool isLong = queue.oldestWaitingAt && now - *queue.oldestWaitingAt >= 1min; // seconds would lag
-    return isLong ? FactsBar::tr("%1, oldest %2").arg(text, durationText(now - *queue.oldestWaitingAt))
-                  : text;
+    const QString text = count == 1 ? SyncStatusBar::tr("1 change waits")
+                                    : SyncStatusBar::tr("%1 changes wait").arg(QLocale().toString(count));
+    const bool showsAge = queue.oldestQueuedAt && now - *queue.oldestQueuedAt >= 1min; // seconds would lag
+    return showsAge ? SyncStatusBar::tr("%1, oldest %2").arg(text, durationText(now - *queue.oldestQueuedAt))
+                    : text;
 }
 
 /// Counts as the chips above the list do.
@@ -73,40 +74,42 @@ QString attentionText(const EntryCounts &entries)
 {
     QStringList texts;
     if (entries.needAttention > 0)
-        texts << FactsBar::tr("Attention: %1").arg(QLocale().toString(entries.needAttention));
+        texts << SyncStatusBar::tr("Attention: %1").arg(QLocale().toString(entries.needAttention));
     if (entries.conflicts > 0)
-        texts << FactsBar::tr("Conflicts: %1").arg(QLocale().toString(entries.conflicts));
+        texts << SyncStatusBar::tr("Conflicts: %1").arg(QLocale().toString(entries.conflicts));
     return texts.join(QLatin1String(", "));
 }
 
-QString attentionHint(const QueueSummary &queue, const EntryCounts &entries)
+QString attentionToolTip(const QueueSummary &queue, const EntryCounts &entries)
 {
     const QLocale locale;
     QStringList sentences;
     if (queue.permanentFailed > 0)
-        sentences << FactsBar::tr("Refused by the server: %1.").arg(locale.toString(queue.permanentFailed));
+        sentences
+            << SyncStatusBar::tr("Refused by the server: %1.").arg(locale.toString(queue.permanentFailed));
     if (queue.conflict > 0)
-        sentences << FactsBar::tr("In conflict: %1.").arg(locale.toString(queue.conflict));
+        sentences << SyncStatusBar::tr("In conflict: %1.").arg(locale.toString(queue.conflict));
     if (queue.quarantined > 0)
-        sentences << FactsBar::tr("Made by a newer version: %1.").arg(locale.toString(queue.quarantined));
+        sentences
+            << SyncStatusBar::tr("Made by a newer version: %1.").arg(locale.toString(queue.quarantined));
     if (const qint64 failing = entries.needAttention - queue.needAttention(); failing > 0)
-        sentences << FactsBar::tr("Tried for a day or longer: %1.").arg(locale.toString(failing));
-    sentences << FactsBar::tr("Their entries say what to do.");
+        sentences << SyncStatusBar::tr("Tried for a day or longer: %1.").arg(locale.toString(failing));
+    sentences << SyncStatusBar::tr("Their entries say what to do.");
     return sentences.join(QLatin1Char(' '));
 }
 
 /// What nobody is to miss because they look, or listen, elsewhere.
-QStringList newsBetween(const WindowFacts &before, const WindowFacts &now)
+QStringList announcementsFor(const ViewState &previous, const ViewState &current)
 {
-    using Connection = WindowFacts::Connection;
-    QStringList news;
-    if (now.connection == Connection::SignInAgain && before.connection != Connection::SignInAgain)
-        news << connectionText(now);
-    if (now.untrusted && !before.untrusted)
-        news << connectionText(now);
-    if (now.account.isLocalOnly() && !before.account.isLocalOnly())
-        news << accountText(now.account);
-    return news;
+    using Connection = ViewState::Connection;
+    QStringList announcements;
+    if (current.connection == Connection::SignInAgain && previous.connection != Connection::SignInAgain)
+        announcements << connectionText(current);
+    if (current.untrustedCertificate && !previous.untrustedCertificate)
+        announcements << connectionText(current);
+    if (current.account.isLocalOnly() && !previous.account.isLocalOnly())
+        announcements << accountText(current.account);
+    return announcements;
 }
 
 } // namespace
@@ -114,54 +117,55 @@ QStringList newsBetween(const WindowFacts &before, const WindowFacts &now)
 QString accountText(const Account &account)
 {
     if (account.isLocalOnly())
-        return FactsBar::tr("On this computer only");
-    return FactsBar::tr("%1 at %2").arg(account.username, QUrl(account.serverOrigin).authority());
+        return SyncStatusBar::tr("On this computer only");
+    return SyncStatusBar::tr("%1 at %2").arg(account.username, QUrl(account.serverOrigin).authority());
 }
 
-QString stateText(const WindowFacts &facts)
+QString statusSummary(const ViewState &viewState)
 {
-    if (facts.account.isLocalOnly())
-        return accountText(facts.account);
-    QueueSummary queue = facts.queue;
-    queue.oldestWaitingAt.reset(); // nobody tells when that has become older
+    if (viewState.account.isLocalOnly())
+        return accountText(viewState.account);
+    QueueSummary queue = viewState.queue;
+    queue.oldestQueuedAt.reset(); // nobody tells when that has become older
     QStringList lines;
-    for (const QString &line : {connectionText(facts), attentionText(facts.entries), waitingText(queue, {})})
+    for (const QString &line :
+         {connectionText(viewState), attentionText(viewState.entryCounts), pendingText(queue, {})})
         if (!line.isEmpty())
             lines << line;
-    if (queue.unfinished() == 0 && facts.isQueueKnown)
-        lines << FactsBar::tr("Everything is synced");
+    if (queue.unfinished() == 0 && viewState.isQueueKnown)
+        lines << SyncStatusBar::tr("Everything is synced");
     return lines.join(QLatin1Char('\n'));
 }
 
-FactsBar::FactsBar(const Clock &clock, QWidget *parent)
+SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
-      m_ticks(new QTimer(this))
+      m_refreshTimer(new QTimer(this))
 {
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(4, 0, 4, 0);
-    row->setSpacing(fontMetrics().averageCharWidth() * 3 / 2);
+    auto *rowLayout = new QHBoxLayout(this);
+    rowLayout->setContentsMargins(4, 0, 4, 0);
+    rowLayout->setSpacing(fontMetrics().averageCharWidth() * 3 / 2);
     // What is no number of its own gives way when there is little room.
-    m_account = addFact(tr("Account"), new ElidedLabel);
-    m_connection = addFact(tr("Connection"), new QLabel);
-    m_busy = addFact(tr("Activity"), new QLabel);
-    m_queue = addFact(tr("Not synced yet"), new QLabel);
-    m_attention = addFact(tr("Needs attention"), new QLabel);
-    m_nextAttempt = addFact(tr("Next try"), new QLabel);
-    row->addStretch(1);
-    m_lastSynced = addFact(tr("Last synced"), new ElidedLabel);
-    m_account->setObjectName(QStringLiteral("accountLabel"));
-    m_connection->setObjectName(QStringLiteral("connectionLabel"));
-    m_busy->setObjectName(QStringLiteral("activityLabel"));
-    m_queue->setObjectName(QStringLiteral("queueLabel"));
-    m_attention->setObjectName(QStringLiteral("attentionLabel"));
-    m_nextAttempt->setObjectName(QStringLiteral("nextAttemptLabel"));
-    m_lastSynced->setObjectName(QStringLiteral("lastSyncedLabel"));
-    connect(m_ticks, &QTimer::timeout, this, &FactsBar::refresh);
-    connect(new DateWatch(clock, this), &DateWatch::dateChanged, this, &FactsBar::refresh);
+    m_accountLabel = addLabel(tr("Account"), new ElidedLabel);
+    m_connectionLabel = addLabel(tr("Connection"), new QLabel);
+    m_activityLabel = addLabel(tr("Activity"), new QLabel);
+    m_queueLabel = addLabel(tr("Not synced yet"), new QLabel);
+    m_attentionLabel = addLabel(tr("Needs attention"), new QLabel);
+    m_nextAttemptLabel = addLabel(tr("Next try"), new QLabel);
+    rowLayout->addStretch(1);
+    m_lastSyncedLabel = addLabel(tr("Last synced"), new ElidedLabel);
+    m_accountLabel->setObjectName(QStringLiteral("accountLabel"));
+    m_connectionLabel->setObjectName(QStringLiteral("connectionLabel"));
+    m_activityLabel->setObjectName(QStringLiteral("activityLabel"));
+    m_queueLabel->setObjectName(QStringLiteral("queueLabel"));
+    m_attentionLabel->setObjectName(QStringLiteral("attentionLabel"));
+    m_nextAttemptLabel->setObjectName(QStringLiteral("nextAttemptLabel"));
+    m_lastSyncedLabel->setObjectName(QStringLiteral("lastSyncedLabel"));
+    connect(m_refreshTimer, &QTimer::timeout, this, &SyncStatusBar::refresh);
+    connect(new DateWatcher(clock, this), &DateWatcher::dateChanged, this, &SyncStatusBar::refresh);
 }
 
-QLabel *FactsBar::addFact(const QString &name, QLabel *label)
+QLabel *SyncStatusBar::addLabel(const QString &name, QLabel *label)
 {
     label->setTextFormat(Qt::PlainText);
     label->setProperty("fact", name);
@@ -169,7 +173,7 @@ QLabel *FactsBar::addFact(const QString &name, QLabel *label)
     return label;
 }
 
-void FactsBar::set(QLabel *label, const QString &text, const QString &toolTip)
+void SyncStatusBar::updateLabel(QLabel *label, const QString &text, const QString &toolTip)
 {
     label->setVisible(!text.isEmpty());
     if (label->text() != text) {
@@ -179,51 +183,56 @@ void FactsBar::set(QLabel *label, const QString &text, const QString &toolTip)
     label->setToolTip(plainToolTip(toolTip.isEmpty() ? text : toolTip));
 }
 
-void FactsBar::setFacts(const WindowFacts &facts)
+void SyncStatusBar::setViewState(const ViewState &viewState)
 {
-    const WindowFacts before = std::exchange(m_facts, facts);
+    const ViewState previous = std::exchange(m_viewState, viewState);
     refresh();
-    QStringList news = newsBetween(before, facts);
-    const qint64 attention = facts.queue.needAttention() + facts.queue.conflict;
-    const bool isMore = attention > m_toldAttention;
-    const bool isTold =
-        isMore && (m_toldAttention == 0 || !facts.busy); // the first, and not each of thousands
-    if (isTold)
-        news.prepend(attentionText(facts.entries));
-    if (isTold || !isMore)
-        m_toldAttention = attention;
-    if (!news.isEmpty())
-        announce(this, news.join(QLatin1Char('\n')));
+    QStringList announcements = announcementsFor(previous, viewState);
+    const qint64 failureCount = viewState.queue.needAttention() + viewState.queue.conflict;
+    const bool hasIncreased = failureCount > m_announcedFailureCount;
+    const bool shouldAnnounce = hasIncreased && (m_announcedFailureCount == 0 ||
+                                                 !viewState.isBusy); // the first, and not each of thousands
+    if (shouldAnnounce)
+        announcements.prepend(attentionText(viewState.entryCounts));
+    if (shouldAnnounce || !hasIncreased)
+        m_announcedFailureCount = failureCount;
+    if (!announcements.isEmpty())
+        announce(this, announcements.join(QLatin1Char('\n')));
 }
 
-void FactsBar::refresh()
+void SyncStatusBar::refresh()
 {
     const Instant now = m_clock.now();
-    const QueueSummary &queue = m_facts.queue;
-    set(m_account, accountText(m_facts.account), m_facts.account.displayName);
-    set(m_connection, connectionText(m_facts), connectionHint(m_facts));
-    set(m_busy, m_facts.received > 0 ? tr("Received so far: %1").arg(locale().toString(m_facts.received))
-                : m_facts.busy       ? tr("Syncing…")
+    const QueueSummary &queue = m_viewState.queue;
+    updateLabel(m_accountLabel, accountText(m_viewState.account), m_viewState.account.displayName);
+    updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
+    updateLabel(m_activityLabel,
+                m_viewState.receivedCount > 0
+                    ? tr("Received so far: %1").arg(locale().toString(m_viewState.receivedCount))
+                : m_viewState.isBusy ? tr("Syncing…")
                                      : QString());
 
-    set(m_queue, waitingText(queue, now));
+    updateLabel(m_queueLabel, pendingText(queue, now));
 
-    set(m_attention, attentionText(m_facts.entries), attentionHint(queue, m_facts.entries));
+    updateLabel(m_attentionLabel, attentionText(m_viewState.entryCounts),
+                attentionToolTip(queue, m_viewState.entryCounts));
 
-    const bool waitsForTime = !m_facts.busy && m_facts.nextAttemptAt && *m_facts.nextAttemptAt > now;
-    QString next;
-    if (waitsForTime && *m_facts.nextAttemptAt - now < 60s)
-        next = tr("next try in %1").arg(durationText(*m_facts.nextAttemptAt - now + 999ms));
-    else if (waitsForTime)
-        next = tr("next try %1").arg(momentText(*m_facts.nextAttemptAt, now));
-    set(m_nextAttempt, next);
-    set(m_lastSynced,
-        m_facts.lastSyncedAt ? tr("last synced %1").arg(momentText(*m_facts.lastSyncedAt, now)) : QString());
+    const bool hasCountdown =
+        !m_viewState.isBusy && m_viewState.nextAttemptAt && *m_viewState.nextAttemptAt > now;
+    QString nextAttemptText;
+    if (hasCountdown && *m_viewState.nextAttemptAt - now < 60s)
+        nextAttemptText = tr("next try in %1").arg(durationText(*m_viewState.nextAttemptAt - now + 999ms));
+    else if (hasCountdown)
+        nextAttemptText = tr("next try %1").arg(timeText(*m_viewState.nextAttemptAt, now));
+    updateLabel(m_nextAttemptLabel, nextAttemptText);
+    updateLabel(m_lastSyncedLabel, m_viewState.lastSyncedAt
+                                       ? tr("last synced %1").arg(timeText(*m_viewState.lastSyncedAt, now))
+                                       : QString());
 
-    if (waitsForTime || queue.waiting() > 0)
-        m_ticks->start(waitsForTime ? 1s : 10s);
+    if (hasCountdown || queue.queued() > 0)
+        m_refreshTimer->start(hasCountdown ? 1s : 10s);
     else
-        m_ticks->stop();
+        m_refreshTimer->stop();
 }
 
 } // namespace daybook

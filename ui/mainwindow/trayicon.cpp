@@ -12,49 +12,50 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView waitingMark("waiting");
+constexpr QLatin1StringView pendingEmblem("waiting");
 
 /// What the program's icon bears in its corner, the most urgent of all.
-QLatin1StringView markOf(const WindowFacts &facts)
+QLatin1StringView emblemFor(const ViewState &viewState)
 {
-    if (facts.connection == WindowFacts::Connection::SignInAgain || facts.untrusted)
+    if (viewState.connection == ViewState::Connection::SignInAgain || viewState.untrustedCertificate)
         return QLatin1StringView("sign-in");
-    if (facts.entries.needAttention + facts.entries.conflicts > 0)
+    if (viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
         return QLatin1StringView("needs-attention");
-    return facts.queue.waiting() > 0 ? waitingMark : QLatin1StringView();
+    return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();
 }
 
 /// On a disc of its own, since nobody knows what colour the tray has.
-QIcon iconWith(QLatin1StringView mark)
+QIcon iconWithEmblem(QLatin1StringView emblem)
 {
-    if (mark.isEmpty())
-        return programIcon();
-    const QIcon sign = glyph(mark, mark == waitingMark ? Tone::Information : Tone::Alarm);
+    if (emblem.isEmpty())
+        return applicationIcon();
+    const QIcon emblemIcon =
+        themedIcon(emblem, emblem == pendingEmblem ? Severity::Information : Severity::Error);
     QIcon icon;
     for (const int size : {16, 22, 32, 48, 64}) {
-        QPixmap picture = programIcon().pixmap(size, size);
+        QPixmap pixmap = applicationIcon().pixmap(size, size);
         const QRect corner(size * 3 / 8, size * 3 / 8, size * 5 / 8, size * 5 / 8);
-        QPainter painter(&picture);
+        QPainter painter(&pixmap);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
         painter.setBrush(QGuiApplication::palette().window());
         painter.drawEllipse(corner);
-        sign.paint(&painter, corner.adjusted(1, 1, -1, -1));
+        emblemIcon.paint(&painter, corner.adjusted(1, 1, -1, -1));
         painter.end();
-        icon.addPixmap(picture);
+        icon.addPixmap(pixmap);
     }
     return icon;
 }
 
 } // namespace
 
-TrayIcon::TrayIcon(const WindowActions &actions, QObject *parent)
+TrayIcon::TrayIcon(const MainWindowActions &actions, QObject *parent)
     : QObject(parent),
       m_actions(actions),
-      m_icon(programIcon())
+      m_icon(applicationIcon())
 {
-    QAction *open = m_menu.addAction(tr("&Open Daybook"), this, &TrayIcon::openRequested);
-    m_menu.setDefaultAction(open);
+    QAction *openAction = m_menu.addAction(tr("&Open Daybook"), this, &TrayIcon::openRequested);
+    m_menu.setDefaultAction(openAction);
     m_menu.addSeparator();
     m_menu.addActions({actions.syncNow, actions.workOffline});
     m_menu.addSeparator();
@@ -67,17 +68,17 @@ TrayIcon::TrayIcon(const WindowActions &actions, QObject *parent)
 }
 
 /// A tray may come later than the program, and go.
-void TrayIcon::setFacts(const WindowFacts &facts)
+void TrayIcon::setViewState(const ViewState &viewState)
 {
-    m_icon.setToolTip(tr("Daybook") + QLatin1Char('\n') + stateText(facts));
-    if (const QLatin1StringView mark = markOf(facts); m_mark != mark) {
-        m_mark = mark;
-        m_icon.setIcon(iconWith(m_mark));
+    m_icon.setToolTip(tr("Daybook") + QLatin1Char('\n') + statusSummary(viewState));
+    if (const QLatin1StringView emblem = emblemFor(viewState); m_emblem != emblem) {
+        m_emblem = emblem;
+        m_icon.setIcon(iconWithEmblem(m_emblem));
     }
-    const bool isTrayThere = QSystemTrayIcon::isSystemTrayAvailable();
-    if (m_icon.isVisible() != isTrayThere)
-        m_icon.setVisible(isTrayThere);
-    m_actions.keepRunning->setVisible(isTrayThere);
+    const bool isTrayAvailable = QSystemTrayIcon::isSystemTrayAvailable();
+    if (m_icon.isVisible() != isTrayAvailable)
+        m_icon.setVisible(isTrayAvailable);
+    m_actions.keepRunning->setVisible(isTrayAvailable);
 }
 
 } // namespace daybook

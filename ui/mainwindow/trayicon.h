@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-struct WindowActions;
+struct MainWindowActions;
 
 /// The program in the system's tray, where there is one: what became of the entries, as a picture and in
 /// words.
@@ -17,20 +17,20 @@ class TrayIcon final : public QObject
 
 public:
     /// \p actions: what its menu offers; they must outlive it.
-    explicit TrayIcon(const WindowActions &actions, QObject *parent = nullptr);
+    explicit TrayIcon(const MainWindowActions &actions, QObject *parent = nullptr);
 
-    void setFacts(const WindowFacts &facts);
-    QString text() const { return m_icon.toolTip(); }
-    bool isThere() const { return m_icon.isVisible(); }
+    void setViewState(const ViewState &viewState);
+    QString toolTip() const { return m_icon.toolTip(); }
+    bool isVisible() const { return m_icon.isVisible(); }
 
 Q_SIGNALS:
     void openRequested();
 
 private:
-    const WindowActions &m_actions;
+    const MainWindowActions &m_actions;
     QMenu m_menu;
     QSystemTrayIcon m_icon;
-    QLatin1StringView m_mark; ///< what the picture says
+    QLatin1StringView m_emblem; ///< what the picture says
 };
 
 } // namespace daybook

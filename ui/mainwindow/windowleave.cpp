@@ -10,69 +10,72 @@
 
 namespace daybook {
 
-bool WindowParts::leave(const QString &question, const QString &yes, const std::function<void()> &then,
-                        bool losesTyped)
+bool WindowParts::confirmLeave(const QString &question, const QString &acceptText,
+                               const std::function<void()> &onAccepted, bool discardsInput)
 {
-    const QString left = isSessionEnding ? QString() : leftHalfDone(losesTyped);
-    if (left.isEmpty()) {
-        then();
+    const QString warning = isSessionEnding ? QString() : pendingWorkWarning(discardsInput);
+    if (warning.isEmpty()) {
+        onAccepted();
         return true;
     }
-    window->bringUp();
-    leaveQuestion = dialogs->confirm(question, left, yes, then);
-    isLeftOtherwise = [this, left, losesTyped] { return leftHalfDone(losesTyped) != left; };
+    window->showAndActivate();
+    leaveConfirmation = dialogs->confirm(question, warning, acceptText, onAccepted);
+    isWarningOutdated = [this, warning, discardsInput] {
+        return pendingWorkWarning(discardsInput) != warning;
+    };
     return false;
 }
 
-QString WindowParts::leftHalfDone(bool losesTyped) const
+QString WindowParts::pendingWorkWarning(bool discardsInput) const
 {
-    QStringList left;
-    if (known.isChangingMany)
-        left << MainWindow::tr(
+    QStringList warnings;
+    if (viewState.isBulkEditRunning)
+        warnings << MainWindow::tr(
             "Many entries are still being changed. Those not reached yet stay as they are.");
-    left << files->leftHalfDone();
-    if (losesTyped && (quickEntry->isBegun() || (dialogs->editor() && dialogs->editor()->isBegun())))
-        left << MainWindow::tr("What you have typed is not saved yet.");
-    left.removeAll(QString());
-    return left.join(QLatin1Char(' '));
+    warnings << importExport->pendingWorkWarning();
+    if (discardsInput &&
+        (quickEntry->hasUnsavedChanges() || (dialogs->editor() && dialogs->editor()->hasUnsavedChanges())))
+        warnings << MainWindow::tr("What you have typed is not saved yet.");
+    warnings.removeAll(QString());
+    return warnings.join(QLatin1Char(' '));
 }
 
-void WindowParts::withdrawLeaveQuestion()
+void WindowParts::dismissOutdatedConfirmation()
 {
-    if (leaveQuestion && isLeftOtherwise())
-        leaveQuestion->reject();
+    if (leaveConfirmation && isWarningOutdated())
+        leaveConfirmation->reject();
 }
 
 bool WindowParts::quit()
 {
-    return leave(MainWindow::tr("Quit now?"), MainWindow::tr("&Quit"), [this] { window->quit(); });
+    return confirmLeave(MainWindow::tr("Quit now?"), MainWindow::tr("&Quit"), [this] { window->quit(); });
 }
 
 void WindowParts::signIn(const Account &account)
 {
-    const bool isFirst = known.account.isLocalOnly();
-    const auto open = [this, account, isFirst] {
+    const bool isLocalOnly = viewState.account.isLocalOnly();
+    const auto open = [this, account, isLocalOnly] {
         const bool hasEntries = browser->table().model()->rowCount() > 0;
-        dialogs->openSignIn(account, isFirst && hasEntries);
+        dialogs->openSignIn(account, isLocalOnly && hasEntries);
     };
-    leave(MainWindow::tr("Sign in now?"), MainWindow::tr("Sign &in"), open,
-          !isFirst); // it may be another one
+    confirmLeave(MainWindow::tr("Sign in now?"), MainWindow::tr("Sign &in"), open,
+                 !isLocalOnly); // it may be another one
 }
 
 /// What can still be sent is, as long as the person decides.
 void WindowParts::signOut()
 {
-    leave(MainWindow::tr("Sign out now?"), MainWindow::tr("Sign &out"), [this] {
-        Q_EMIT window->factsRequested();
-        if (!known.isQueueKnown) {
-            message->show(
+    confirmLeave(MainWindow::tr("Sign out now?"), MainWindow::tr("Sign &out"), [this] {
+        Q_EMIT window->viewStateRequested();
+        if (!viewState.isQueueKnown) {
+            message->showError(
                 MainWindow::tr("It cannot be read whether everything is synced, so you stay signed in. "
                                "Diagnostics, in the menu Sync, can check the data file."));
             return;
         }
-        if (known.queue.unfinished() == 0) {
+        if (viewState.queue.unfinished() == 0) {
             const auto requestSignOut = [this] { Q_EMIT window->signOutRequested(); };
-            if (known.connection == WindowFacts::Connection::Online)
+            if (viewState.connection == ViewState::Connection::Online)
                 requestSignOut();
             else
                 dialogs->confirm(MainWindow::tr("Sign out now?"),
@@ -81,8 +84,8 @@ void WindowParts::signOut()
                                  MainWindow::tr("Sign &out"), requestSignOut);
             return;
         }
-        dialogs->openSignOut(known);
-        Q_EMIT window->factsRequested(); // with what is counted only now
+        dialogs->openSignOut(viewState);
+        Q_EMIT window->viewStateRequested(); // with what is counted only now
         Q_EMIT window->syncNowRequested();
     });
 }

@@ -39,9 +39,9 @@ namespace daybook {
 namespace {
 
 /// A window of this width has room for the Why? panel beside the list.
-constexpr int wideWindow = 900;
+constexpr int minWidthForDetails = 900;
 
-void bringUp(QDialog &dialog)
+void showAndActivateDialog(QDialog &dialog)
 {
     dialog.show();
     dialog.raise();
@@ -54,31 +54,31 @@ WindowParts::WindowParts(MainWindow *w, const Clock &c)
     : window(w),
       clock(c),
       actions(w),
-      dialogs(new WindowDialogs(w)),
-      files(new FileDialogs(w)),
-      quickEntry(new QuickEntry(c)),
+      dialogs(new DialogController(w)),
+      importExport(new ImportExportController(w)),
+      quickEntry(new QuickEntryBar(c)),
       signInBanner(createSignInBanner()),
-      faultMark(new FaultMark),
-      message(makeMessage()),
+      faultBanner(new FaultBanner),
+      message(createInlineMessage()),
       browser(new EntryBrowser(c)),
-      commands(new EntryCommands(actions, *browser, *dialogs, c, w)),
-      facts(new FactsBar(c)),
+      entryActions(new EntryActions(actions, *browser, *dialogs, c, w)),
+      statusBar(new SyncStatusBar(c)),
       tray(new TrayIcon(actions, w)),
-      notices(new Notices(w))
+      notifications(new NotificationPolicy(w))
 {
-    layOut();
+    setupUi();
     connectActions();
     connectViewActions();
     connectWidgets();
-    connectDesktop();
-    connectCommands();
+    connectDesktopIntegration();
+    connectEntryActions();
     connectDialogs();
-    adaptToWidth();
+    updateForWidth();
 }
 
 Banner *WindowParts::createSignInBanner() const
 {
-    QLabel *label = wrappingLabel();
+    QLabel *label = createWrappingLabel();
     label->setText(MainWindow::tr(
         "Your session has ended. Changes are saved on this computer and will be synced after you sign in."));
     auto *button = new QPushButton(MainWindow::tr("Sign In…"));
@@ -90,48 +90,49 @@ Banner *WindowParts::createSignInBanner() const
 }
 
 /// Before anybody else hears of an action, who may have something to say about it.
-MessageLine *WindowParts::makeMessage()
+InlineMessage *WindowParts::createInlineMessage()
 {
     for (const QAction *action : window->findChildren<QAction *>())
-        QObject::connect(action, &QAction::triggered, window, [this] { forgetMessage(); });
-    return new MessageLine(MessageLine::Closing::ByPerson);
+        QObject::connect(action, &QAction::triggered, window, [this] { clearTransientMessage(); });
+    return new InlineMessage(InlineMessage::CloseMode::CloseButton);
 }
 
 /// It is about what was done last. Why nothing is synced stays for as long as that is so.
-void WindowParts::forgetMessage()
+void WindowParts::clearTransientMessage()
 {
-    if (message->text() != syncFailure)
+    if (message->text() != syncErrorText)
         message->clear();
 }
 
-void WindowParts::layOut()
+void WindowParts::setupUi()
 {
     window->setWindowTitle(MainWindow::tr("Daybook"));
-    window->setWindowIcon(programIcon());
+    window->setWindowIcon(applicationIcon());
     window->setContextMenuPolicy(Qt::NoContextMenu); // the tool bar is not to be lost by a slip
-    auto *middle = new QWidget;
-    auto *column = new QVBoxLayout(middle);
-    column->addWidget(quickEntry);
-    column->addWidget(signInBanner);
-    column->addWidget(faultMark);
-    column->addWidget(message);
-    column->addWidget(browser, 1);
-    window->setCentralWidget(middle);
-    window->statusBar()->addWidget(facts, 1);
-    const int titleBar = window->style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    window->resize(QSize(960, 640).boundedTo(window->screen()->availableSize() - QSize(0, titleBar)));
+    auto *central = new QWidget;
+    auto *centralLayout = new QVBoxLayout(central);
+    centralLayout->addWidget(quickEntry);
+    centralLayout->addWidget(signInBanner);
+    centralLayout->addWidget(faultBanner);
+    centralLayout->addWidget(message);
+    centralLayout->addWidget(browser, 1);
+    window->setCentralWidget(central);
+    window->statusBar()->addWidget(statusBar, 1);
+    const int titleBarHeight = window->style()->pixelMetric(QStyle::PM_TitleBarHeight);
+    window->resize(QSize(960, 640).boundedTo(window->screen()->availableSize() - QSize(0, titleBarHeight)));
 
     browser->table().addActions({actions.edit, actions.remove, actions.undoDeletion, actions.copyEntries,
-                                 actions.pasteEntries, actions.decide, actions.retry, actions.sendAsNew,
-                                 actions.discard, actions.copyDetails, actions.why});
+                                 actions.pasteEntries, actions.resolveConflict, actions.retry,
+                                 actions.sendAsNew, actions.discard, actions.copyDetails,
+                                 actions.syncDetails});
     // Keys for the list are keys of the list: Del in a field deletes a character there.
     actions.edit->setShortcutContext(Qt::WidgetShortcut);
     actions.remove->setShortcutContext(Qt::WidgetShortcut);
     actions.copyEntries->setShortcutContext(Qt::WidgetShortcut);
     actions.pasteEntries->setShortcutContext(Qt::WidgetShortcut);
-    actions.columns->addActions(browser->table().columns().actions());
-    for (QLineEdit *line : middle->findChildren<QLineEdit *>())
-        line->installEventFilter(window);
+    actions.columnsMenu->addActions(browser->table().columnLayout().actions());
+    for (QLineEdit *lineEdit : central->findChildren<QLineEdit *>())
+        lineEdit->installEventFilter(window);
     quickEntry->setFocus();
 }
 
@@ -139,102 +140,107 @@ void WindowParts::connectActions()
 {
     QObject::connect(actions.newEntry, &QAction::triggered, quickEntry,
                      [this] { quickEntry->setFocus(Qt::ShortcutFocusReason); });
-    QObject::connect(actions.importEntries, &QAction::triggered, files, &FileDialogs::askForImport);
+    QObject::connect(actions.importEntries, &QAction::triggered, importExport,
+                     &ImportExportController::chooseImportFile);
     QObject::connect(actions.exportEntries, &QAction::triggered, window,
-                     [this] { files->askForExport(known.account.username); });
+                     [this] { importExport->chooseExportFile(viewState.account.username); });
     QObject::connect(actions.quit, &QAction::triggered, window, [this] { quit(); });
     QObject::connect(actions.undo, &QAction::triggered, window, &MainWindow::undoRequested);
     QObject::connect(actions.redo, &QAction::triggered, window, &MainWindow::redoRequested);
     QObject::connect(actions.syncNow, &QAction::triggered, window, [this] {
-        if (known.connection == WindowFacts::Connection::SignInAgain)
-            signIn(known.account);
+        if (viewState.connection == ViewState::Connection::SignInAgain)
+            signIn(viewState.account);
         else
             Q_EMIT window->syncNowRequested();
     });
     QObject::connect(actions.workOffline, &QAction::triggered, window, &MainWindow::workOfflineRequested);
     QObject::connect(actions.networkLab, &QAction::triggered, window,
-                     [this] { bringUp(window->networkLab()); });
+                     [this] { showAndActivateDialog(window->networkLab()); });
     QObject::connect(actions.diagnostics, &QAction::triggered, window,
-                     [this] { bringUp(window->diagnostics()); });
-    QObject::connect(actions.signIn, &QAction::triggered, window, [this] { signIn(known.account); });
+                     [this] { showAndActivateDialog(window->diagnostics()); });
+    QObject::connect(actions.signIn, &QAction::triggered, window, [this] { signIn(viewState.account); });
     QObject::connect(actions.switchAccount, &QAction::triggered, window, [this] { signIn({}); });
     QObject::connect(actions.signOut, &QAction::triggered, window, [this] { signOut(); });
-    QObject::connect(actions.adoptEntries, &QAction::triggered, window,
-                     [this] { dialogs->askAboutLocalEntries(known.account, known.localEntries, true); });
+    QObject::connect(actions.moveLocalEntries, &QAction::triggered, window, [this] {
+        dialogs->askAboutLocalEntries(viewState.account, viewState.localEntryCount, true);
+    });
     QObject::connect(actions.certificate, &QAction::triggered, window,
-                     [this] { dialogs->askAboutCertificate(known.untrusted.value()); });
+                     [this] { dialogs->askAboutCertificate(viewState.untrustedCertificate.value()); });
     QObject::connect(actions.about, &QAction::triggered, window, [this] {
-        dialogs->tell(
+        dialogs->showInformation(
             MainWindow::tr("Daybook %1").arg(QStringLiteral(DAYBOOK_VERSION)),
             MainWindow::tr("Numbers with a time, with or without a network, never lost and never twice."));
     });
     for (const Theme theme : {Theme::System, Theme::Light, Theme::Dark})
-        QObject::connect(actions.ofTheme(theme), &QAction::triggered, window,
-                         [this, theme] { Q_EMIT window->themeChosen(theme); });
+        QObject::connect(actions.themeAction(theme), &QAction::triggered, window,
+                         [this, theme] { Q_EMIT window->themeSelected(theme); });
     for (const Language language : {Language::System, Language::English, Language::Korean})
-        QObject::connect(actions.ofLanguage(language), &QAction::triggered, window, [this, language] {
-            Q_EMIT window->languageChosen(language);
-            dialogs->tell(nextStartText(language), {});
+        QObject::connect(actions.languageAction(language), &QAction::triggered, window, [this, language] {
+            Q_EMIT window->languageSelected(language);
+            dialogs->showInformation(restartNoticeText(language), {});
         });
 }
 
 void WindowParts::connectViewActions()
 {
-    FilterBar *filters = &browser->filters();
+    FilterBar *filterBar = &browser->filterBar();
     using Sync = EntryFilter::Sync;
     for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
-        QObject::connect(actions.ofFilter(sync), &QAction::triggered, filters,
-                         [filters, sync] { filters->setSync(sync); });
-    QObject::connect(filters, &FilterBar::filterChanged, window, [this](const EntryFilter &filter) {
-        forgetMessage();
-        actions.ofFilter(filter.sync)->setChecked(true);
+        QObject::connect(actions.filterAction(sync), &QAction::triggered, filterBar,
+                         [filterBar, sync] { filterBar->setSyncFilter(sync); });
+    QObject::connect(filterBar, &FilterBar::filterChanged, window, [this](const EntryFilter &filter) {
+        clearTransientMessage();
+        actions.filterAction(filter.sync)->setChecked(true);
     });
-    QObject::connect(actions.why, &QAction::triggered, window, [this] { isWhyChosen = true; });
-    QObject::connect(actions.why, &QAction::toggled, browser, &EntryBrowser::setWhyVisible);
-    TrendPanel *trend = &browser->trend();
+    QObject::connect(actions.syncDetails, &QAction::triggered, window,
+                     [this] { hasDetailsPreference = true; });
+    QObject::connect(actions.syncDetails, &QAction::toggled, browser, &EntryBrowser::setDetailsVisible);
+    TrendPanel *trend = &browser->trendPanel();
     QObject::connect(actions.chart, &QAction::toggled, trend, &QWidget::setVisible);
     QObject::connect(trend, &TrendPanel::trendRequested, window, &MainWindow::trendRequested);
-    const auto tellChart = [this, trend] {
-        Q_EMIT window->chartChosen(actions.chart->isChecked(), trend->span());
+    const auto emitChartSettings = [this, trend] {
+        Q_EMIT window->chartSettingsChanged(actions.chart->isChecked(), trend->span());
     };
-    QObject::connect(actions.chart, &QAction::toggled, window, tellChart);
-    QObject::connect(trend, &TrendPanel::spanChanged, window, tellChart);
-    QObject::connect(actions.find, &QAction::triggered, filters, &FilterBar::focusSearch);
+    QObject::connect(actions.chart, &QAction::toggled, window, emitChartSettings);
+    QObject::connect(trend, &TrendPanel::spanChanged, window, emitChartSettings);
+    QObject::connect(actions.find, &QAction::triggered, filterBar, &FilterBar::focusSearch);
 }
 
 void WindowParts::connectWidgets()
 {
-    QObject::connect(quickEntry, &QuickEntry::saveRequested, window, [this](const EntryFields &fields) {
-        asked = Asked::Add;
+    QObject::connect(quickEntry, &QuickEntryBar::saveRequested, window, [this](const EntryFields &fields) {
+        pendingRequest = PendingRequest::Add;
         Q_EMIT window->addEntryRequested(fields);
     });
-    QObject::connect(faultMark, &FaultMark::endRequested, window,
+    QObject::connect(faultBanner, &FaultBanner::removeAllRequested, window,
                      [this] { Q_EMIT window->faultsRequested({}); });
     QObject::connect(browser, &EntryBrowser::selectionChangedOrUpdated, window, [this] {
-        actions.adaptToSelection(browser->table().selectedCount(), browser->choices());
+        actions.updateForSelection(browser->table().selectedCount(), browser->availableActions());
     });
     QObject::connect(browser, &EntryBrowser::detailsRequested, window, &MainWindow::detailsRequested);
     QObject::connect(browser, &EntryBrowser::readFailed, window,
-                     [this](const Error &error) { message->show(readErrorText(error)); });
+                     [this](const Error &error) { message->showError(readErrorText(error)); });
     QObject::connect(browser, &EntryBrowser::retryCauseRequested, window, &MainWindow::retryCauseRequested);
-    QObject::connect(&browser->table(), &EntryTable::whyRequested, window, [this] {
+    QObject::connect(&browser->table(), &EntryTableView::badgeClicked, window, [this] {
         if (browser->conflict()) {
-            commands->decide();
+            entryActions->resolveConflict();
             return;
         }
-        isWhyChosen = true;
-        actions.why->setChecked(true);
+        hasDetailsPreference = true;
+        actions.syncDetails->setChecked(true);
     });
 }
 
 /// What the desktop shows of the program beside its window.
-void WindowParts::connectDesktop()
+void WindowParts::connectDesktopIntegration()
 {
-    QObject::connect(tray, &TrayIcon::openRequested, window, &MainWindow::bringUp);
-    QObject::connect(notices, &Notices::noticeChanged, window, &MainWindow::noticeChanged);
-    QObject::connect(actions.notify, &QAction::toggled, notices, &Notices::setEnabled);
-    for (const QAction *setting : {actions.notify, actions.keepRunning})
-        QObject::connect(setting, &QAction::triggered, window, &MainWindow::arranged);
+    QObject::connect(tray, &TrayIcon::openRequested, window, &MainWindow::showAndActivate);
+    QObject::connect(notifications, &NotificationPolicy::notificationChanged, window,
+                     &MainWindow::notificationChanged);
+    QObject::connect(actions.notifications, &QAction::toggled, notifications,
+                     &NotificationPolicy::setEnabled);
+    for (const QAction *setting : {actions.notifications, actions.keepRunning})
+        QObject::connect(setting, &QAction::triggered, window, &MainWindow::uiStateChanged);
     QObject::connect(qGuiApp, &QGuiApplication::commitDataRequest, window, [this] {
         isSessionEnding = true;
         // Nobody tells when another program has kept it from ending.
@@ -242,63 +248,68 @@ void WindowParts::connectDesktop()
     });
 }
 
-void WindowParts::connectCommands()
+void WindowParts::connectEntryActions()
 {
-    QObject::connect(commands, &EntryCommands::decisionRequested, window,
-                     [this](const ConflictDecision &decision) {
-                         asked = Asked::Decide;
-                         Q_EMIT window->decisionRequested(decision);
+    QObject::connect(entryActions, &EntryActions::resolveRequested, window,
+                     [this](const ConflictResolution &resolution) {
+                         pendingRequest = PendingRequest::Resolve;
+                         Q_EMIT window->resolveRequested(resolution);
                      });
-    QObject::connect(commands, &EntryCommands::putBackRequested, window, &MainWindow::editEntryRequested);
-    QObject::connect(commands, &EntryCommands::deleteRequested, window, &MainWindow::deleteEntriesRequested);
-    QObject::connect(commands, &EntryCommands::retryRequested, window, &MainWindow::retryRequested);
-    QObject::connect(commands, &EntryCommands::undoDeletionRequested, window,
+    QObject::connect(entryActions, &EntryActions::restoreRequested, window, &MainWindow::editEntryRequested);
+    QObject::connect(entryActions, &EntryActions::deleteRequested, window,
+                     &MainWindow::deleteEntriesRequested);
+    QObject::connect(entryActions, &EntryActions::retryRequested, window, &MainWindow::retryRequested);
+    QObject::connect(entryActions, &EntryActions::undoDeletionRequested, window,
                      &MainWindow::undoDeletionRequested);
-    QObject::connect(commands, &EntryCommands::sendAsNewRequested, window, &MainWindow::sendAsNewRequested);
-    QObject::connect(commands, &EntryCommands::discardRequested, window, &MainWindow::discardRequested);
-    QObject::connect(commands, &EntryCommands::pasteRequested, files, &FileDialogs::importRows);
-    QObject::connect(commands, &EntryCommands::declined, message, &MessageLine::show);
+    QObject::connect(entryActions, &EntryActions::sendAsNewRequested, window,
+                     &MainWindow::sendAsNewRequested);
+    QObject::connect(entryActions, &EntryActions::discardRequested, window, &MainWindow::discardRequested);
+    QObject::connect(entryActions, &EntryActions::pasteRequested, importExport,
+                     &ImportExportController::importText);
+    QObject::connect(entryActions, &EntryActions::failed, message, &InlineMessage::showError);
 }
 
 void WindowParts::connectDialogs()
 {
-    QObject::connect(files, &FileDialogs::idle, window, [this] { withdrawLeaveQuestion(); });
-    QObject::connect(files, &FileDialogs::done, message, &MessageLine::showDone);
-    QObject::connect(files, &FileDialogs::failed, message, &MessageLine::show);
-    QObject::connect(dialogs, &WindowDialogs::editEntryRequested, window, [this](const EntryEdit &edit) {
-        asked = Asked::Edit;
+    QObject::connect(importExport, &ImportExportController::idle, window,
+                     [this] { dismissOutdatedConfirmation(); });
+    QObject::connect(importExport, &ImportExportController::succeeded, message, &InlineMessage::showSuccess);
+    QObject::connect(importExport, &ImportExportController::failed, message, &InlineMessage::showError);
+    QObject::connect(dialogs, &DialogController::editEntryRequested, window, [this](const EntryEdit &edit) {
+        pendingRequest = PendingRequest::Edit;
         Q_EMIT window->editEntryRequested(edit);
     });
-    QObject::connect(dialogs, &WindowDialogs::signInRequested, window, &MainWindow::signInRequested);
-    QObject::connect(dialogs, &WindowDialogs::signUpRequested, window, &MainWindow::signUpRequested);
-    QObject::connect(dialogs, &WindowDialogs::signInCancelled, window, &MainWindow::signInCancelled);
-    QObject::connect(dialogs, &WindowDialogs::keptWorkRequested, window, &MainWindow::keptWorkRequested);
-    QObject::connect(dialogs, &WindowDialogs::trustRequested, window, &MainWindow::trustRequested);
-    QObject::connect(dialogs, &WindowDialogs::syncNowRequested, window, &MainWindow::syncNowRequested);
-    QObject::connect(dialogs, &WindowDialogs::signOutRequested, window, &MainWindow::signOutRequested);
-    QObject::connect(dialogs, &WindowDialogs::removeUnsyncedRequested, window,
-                     &MainWindow::removeUnsyncedRequested);
-    QObject::connect(dialogs, &WindowDialogs::adoptLocalEntriesRequested, window,
-                     &MainWindow::adoptLocalEntriesRequested);
-    QObject::connect(dialogs, &WindowDialogs::keepLocalEntriesApartRequested, window,
-                     &MainWindow::keepLocalEntriesApartRequested);
+    QObject::connect(dialogs, &DialogController::signInRequested, window, &MainWindow::signInRequested);
+    QObject::connect(dialogs, &DialogController::signUpRequested, window, &MainWindow::signUpRequested);
+    QObject::connect(dialogs, &DialogController::signInCancelled, window, &MainWindow::signInCancelled);
+    QObject::connect(dialogs, &DialogController::unsyncedAccountsRequested, window,
+                     &MainWindow::unsyncedAccountsRequested);
+    QObject::connect(dialogs, &DialogController::trustRequested, window, &MainWindow::trustRequested);
+    QObject::connect(dialogs, &DialogController::syncNowRequested, window, &MainWindow::syncNowRequested);
+    QObject::connect(dialogs, &DialogController::signOutRequested, window, &MainWindow::signOutRequested);
+    QObject::connect(dialogs, &DialogController::discardUnsyncedRequested, window,
+                     &MainWindow::discardUnsyncedRequested);
+    QObject::connect(dialogs, &DialogController::moveLocalEntriesRequested, window,
+                     &MainWindow::moveLocalEntriesRequested);
+    QObject::connect(dialogs, &DialogController::keepLocalEntriesRequested, window,
+                     &MainWindow::keepLocalEntriesRequested);
 }
 
-void WindowParts::adaptToWidth()
+void WindowParts::updateForWidth()
 {
-    actions.adaptToWidth(window->width());
-    if (!isWhyChosen)
-        actions.why->setChecked(window->width() >= wideWindow);
+    actions.updateForWidth(window->width());
+    if (!hasDetailsPreference)
+        actions.syncDetails->setChecked(window->width() >= minWidthForDetails);
 }
 
-void WindowParts::tellLab()
+void WindowParts::updateNetworkLab()
 {
     if (!lab)
         return;
-    if (known.account.isLocalOnly())
+    if (viewState.account.isLocalOnly())
         lab->close(); // there is no network to break
-    lab->setFaults(known.faults);
-    lab->setWorkingOffline(known.connection == WindowFacts::Connection::WorkingOffline);
+    lab->setFaults(viewState.faults);
+    lab->setWorkingOffline(viewState.connection == ViewState::Connection::WorkingOffline);
 }
 
 } // namespace daybook

@@ -14,73 +14,73 @@ class Banner;
 class Clock;
 class DiagnosticsDialog;
 class EntryBrowser;
-class EntryCommands;
-class FactsBar;
-class FaultMark;
-class FileDialogs;
+class EntryActions;
+class SyncStatusBar;
+class FaultBanner;
+class ImportExportController;
 class MainWindow;
-class MessageLine;
-class NetworkLab;
-class Notices;
-class QuickEntry;
+class InlineMessage;
+class NetworkLabDialog;
+class NotificationPolicy;
+class QuickEntryBar;
 class TrayIcon;
-class WindowDialogs;
+class DialogController;
 
 /// What the main window is made of, laid out and connected: what the parts ask for leaves by the signals of
 /// the window.
 struct WindowParts
 {
     /// Which form an answer belongs to. Requests are answered before the next one can be made.
-    enum class Asked { Nothing, Add, Edit, Decide };
+    enum class PendingRequest { None, Add, Edit, Resolve };
 
     WindowParts(MainWindow *w, const Clock &c);
 
-    void adaptToWidth();
-    bool quit();                  ///< see leave()
-    void withdrawLeaveQuestion(); ///< once nothing is left to be asked
-    void tellLab();
+    void updateForWidth();
+    bool quit();                        ///< see leave()
+    void dismissOutdatedConfirmation(); ///< once nothing is left to be asked
+    void updateNetworkLab();
 
     MainWindow *window;
     const Clock &clock;
-    WindowActions actions;
-    WindowDialogs *dialogs;
-    FileDialogs *files;
-    QuickEntry *quickEntry;
+    MainWindowActions actions;
+    DialogController *dialogs;
+    ImportExportController *importExport;
+    QuickEntryBar *quickEntry;
     Banner *signInBanner;
-    FaultMark *faultMark;
-    MessageLine *message;
+    FaultBanner *faultBanner;
+    InlineMessage *message;
     EntryBrowser *browser;
-    EntryCommands *commands;
-    FactsBar *facts;
+    EntryActions *entryActions;
+    SyncStatusBar *statusBar;
     TrayIcon *tray;
-    Notices *notices;
-    NetworkLab *lab = nullptr;
+    NotificationPolicy *notifications;
+    NetworkLabDialog *lab = nullptr;
     DiagnosticsDialog *diagnostics = nullptr;
-    QPointer<QDialog> leaveQuestion;
-    std::function<bool()> isLeftOtherwise; ///< than it says
-    std::function<QString()> leftThen;     ///< what it asks about, as it is by now
-    WindowFacts known;
-    QString syncFailure; ///< the message line says so until syncing goes on
-    Asked asked = Asked::Nothing;
-    bool isSessionEnding = false; ///< on the desktop
-    bool isWhyChosen = false;     ///< the person showed or hid the panel; else its width decides
+    QPointer<QDialog> leaveConfirmation;
+    std::function<bool()> isWarningOutdated;        ///< than it says
+    std::function<QString()> unusedWarningProvider; ///< what it asks about, as it is by now
+    ViewState viewState;
+    QString syncErrorText; ///< the message line says so until syncing goes on
+    PendingRequest pendingRequest = PendingRequest::None;
+    bool isSessionEnding = false;      ///< on the desktop
+    bool hasDetailsPreference = false; ///< the person showed or hid the panel; else its width decides
 
 private:
     Banner *createSignInBanner() const;
-    MessageLine *makeMessage();
-    void forgetMessage();
-    void layOut();
+    InlineMessage *createInlineMessage();
+    void clearTransientMessage();
+    void setupUi();
     void connectActions();
     void connectViewActions();
     void connectWidgets();
-    void connectDesktop();
-    void connectCommands();
+    void connectDesktopIntegration();
+    void connectEntryActions();
     void connectDialogs();
     /// Does \p then, with which all that is under way for this account ends or is about to. Asks first where
     /// that leaves something half done, and says so by false.
-    bool leave(const QString &question, const QString &yes, const std::function<void()> &then,
-               bool losesTyped = true);
-    QString leftHalfDone(bool losesTyped = true) const; ///< in words; empty where nothing is
+    bool confirmLeave(const QString &question, const QString &acceptText,
+                      const std::function<void()> &onAccepted, bool discardsInput = true);
+    QString pendingWorkWarning(bool discardsInput = true) const; ///< in words; empty where nothing is
     void signIn(const Account &account);
     void signOut();
 };

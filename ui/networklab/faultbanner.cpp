@@ -7,27 +7,27 @@
 
 namespace daybook {
 
-FaultMark::FaultMark(QWidget *parent) : Banner(parent), m_text(new ElidedLabel)
+FaultBanner::FaultBanner(QWidget *parent) : Banner(parent), m_text(new ElidedLabel)
 {
     m_text->setTextFormat(Qt::PlainText);
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 
-    auto *end = new QToolButton;
-    end->setText(tr("End all"));
-    end->setToolTip(tr("End all network faults"));
-    end->setAccessibleName(end->toolTip());
-    end->setFocusPolicy(Qt::StrongFocus);
-    connect(end, &QToolButton::clicked, this, &FaultMark::endRequested);
+    auto *removeAllButton = new QToolButton;
+    removeAllButton->setText(tr("End all"));
+    removeAllButton->setToolTip(tr("End all network faults"));
+    removeAllButton->setAccessibleName(removeAllButton->toolTip());
+    removeAllButton->setFocusPolicy(Qt::StrongFocus);
+    connect(removeAllButton, &QToolButton::clicked, this, &FaultBanner::removeAllRequested);
 
-    setupUi(QLatin1StringView("faults"), m_text, end);
+    setupUi(QLatin1StringView("faults"), m_text, removeAllButton);
 }
 
-void FaultMark::setFaults(const QStringList &faults)
+void FaultBanner::setFaults(const QStringList &faults)
 {
-    QStringList words;
+    QStringList descriptions;
     for (const QString &fault : faults)
-        words << faultWords(fault);
-    const QString text = tr("Network faults are on: %1").arg(words.join(tr("; ")));
+        descriptions << faultDescription(fault);
+    const QString text = tr("Network faults are on: %1").arg(descriptions.join(tr("; ")));
     if (!faults.isEmpty() && text != m_text->text()) {
         m_text->setText(text);
         m_text->setToolTip(text);

@@ -10,16 +10,16 @@ namespace daybook {
 
 /// The line that is there while any fault of the network lab is on, so that nobody takes what the lab does
 /// for the real network.
-class FaultMark final : public Banner
+class FaultBanner final : public Banner
 {
     Q_OBJECT
 
 public:
-    explicit FaultMark(QWidget *parent = nullptr);
+    explicit FaultBanner(QWidget *parent = nullptr);
     void setFaults(const QStringList &faults);
 
 Q_SIGNALS:
-    void endRequested();
+    void removeAllRequested();
 
 private:
     QLabel *m_text;

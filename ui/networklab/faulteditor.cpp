@@ -15,12 +15,12 @@ namespace daybook {
 namespace {
 
 constexpr int noRetryAfter = -1;
-constexpr int usualRetryAfter = 5;
+constexpr int defaultRetryAfter = 5;
 
-QSpinBox *spinBox(int from, int to, int value, const QString &name)
+QSpinBox *createSpinBox(int minimum, int maximum, int value, const QString &name)
 {
     auto *box = new QSpinBox;
-    box->setRange(from, to);
+    box->setRange(minimum, maximum);
     box->setValue(value);
     box->setGroupSeparatorShown(true);
     box->setAccessibleName(name);
@@ -28,32 +28,32 @@ QSpinBox *spinBox(int from, int to, int value, const QString &name)
 }
 
 /// As wide as the layout makes it, whatever is in the list.
-QComboBox *choice(const QString &name, int characters)
+QComboBox *createComboBox(const QString &name, int minimumLength)
 {
     auto *box = new QComboBox;
     box->setAccessibleName(name);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box->setMinimumContentsLength(characters);
+    box->setMinimumContentsLength(minimumLength);
     return box;
 }
 
 } // namespace
 
-FaultComposer::FaultComposer(QWidget *parent)
+FaultEditor::FaultEditor(QWidget *parent)
     : QWidget(parent),
-      m_what(choice(tr("Fault"), 24)),
-      m_retryAfter(spinBox(noRetryAfter, 86'400, usualRetryAfter, tr("Retry after, in seconds"))),
-      m_latency(spinBox(1, 600'000, 1000, tr("Delay, in milliseconds"))),
-      m_often(choice(tr("How often"), 9)),
-      m_times(spinBox(2, 1'000'000, 3, tr("Number of times"))),
-      m_percent(spinBox(1, 99, 30, tr("Per cent of requests"))),
-      m_seed(spinBox(0, 999'999, 1, tr("Seed"))),
-      m_text(new ElidedLabel)
+      m_kind(createComboBox(tr("Fault"), 24)),
+      m_retryAfter(createSpinBox(noRetryAfter, 86'400, defaultRetryAfter, tr("Retry after, in seconds"))),
+      m_latency(createSpinBox(1, 600'000, 1000, tr("Delay, in milliseconds"))),
+      m_frequency(createComboBox(tr("How often"), 9)),
+      m_times(createSpinBox(2, 1'000'000, 3, tr("Number of times"))),
+      m_percent(createSpinBox(1, 99, 30, tr("Per cent of requests"))),
+      m_seed(createSpinBox(0, 999'999, 1, tr("Seed"))),
+      m_commandLine(new ElidedLabel)
 {
-    m_what->setObjectName(QStringLiteral("faultCombo"));
+    m_kind->setObjectName(QStringLiteral("faultCombo"));
     m_retryAfter->setObjectName(QStringLiteral("retryAfterSpinBox"));
     m_latency->setObjectName(QStringLiteral("latencySpinBox"));
-    m_often->setObjectName(QStringLiteral("frequencyCombo"));
+    m_frequency->setObjectName(QStringLiteral("frequencyCombo"));
     m_times->setObjectName(QStringLiteral("timesSpinBox"));
     m_percent->setObjectName(QStringLiteral("percentSpinBox"));
     m_seed->setObjectName(QStringLiteral("seedSpinBox"));
@@ -65,66 +65,66 @@ FaultComposer::FaultComposer(QWidget *parent)
     m_percent->setSuffix(tr(" %"));
     m_seed->setGroupSeparatorShown(false); // it is a name, not an amount
     m_seed->setToolTip(tr("The same seed hits the same requests in the same way."));
-    m_text->setForegroundRole(QPalette::PlaceholderText);
-    m_text->setToolTip(tr("What to type on the command line for the same."));
-    fillChoices();
-    layOut();
-    connect(m_what, &QComboBox::currentIndexChanged, this, [this] { // with a time, 409 is another refusal
-        m_retryAfter->setValue(m_what->currentData() == QStringLiteral("status=409") ? noRetryAfter
-                                                                                     : usualRetryAfter);
+    m_commandLine->setForegroundRole(QPalette::PlaceholderText);
+    m_commandLine->setToolTip(tr("What to type on the command line for the same."));
+    populateComboBoxes();
+    setupUi();
+    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] { // with a time, 409 is another refusal
+        m_retryAfter->setValue(m_kind->currentData() == QStringLiteral("status=409") ? noRetryAfter
+                                                                                     : defaultRetryAfter);
     });
-    for (QComboBox *box : {m_what, m_often})
-        connect(box, &QComboBox::currentIndexChanged, this, &FaultComposer::adapt);
+    for (QComboBox *box : {m_kind, m_frequency})
+        connect(box, &QComboBox::currentIndexChanged, this, &FaultEditor::updateControls);
     for (QSpinBox *box : {m_retryAfter, m_latency, m_times, m_percent, m_seed})
-        connect(box, &QSpinBox::valueChanged, this, &FaultComposer::adapt);
-    adapt();
+        connect(box, &QSpinBox::valueChanged, this, &FaultEditor::updateControls);
+    updateControls();
 }
 
-void FaultComposer::fillChoices()
+void FaultEditor::populateComboBoxes()
 {
-    const auto offer = [this](const QString &kind, const QString &words) {
-        m_what->addItem(glyph(faultGlyph(kind)), tr("%1 (%2)").arg(words, kind), kind);
+    const auto addKind = [this](const QString &kind, const QString &label) {
+        m_kind->addItem(themedIcon(faultIconName(kind)), tr("%1 (%2)").arg(label, kind), kind);
     };
     for (const QLatin1StringView kind : faultKinds) {
         if (kind != QLatin1StringView("status")) {
-            offer(kind, faultKindWords(kind));
+            addKind(kind, faultKindText(kind));
             continue;
         }
-        for (const int status : refusalStatuses) {
-            const QString refusal = QStringLiteral("status=%1").arg(status);
-            offer(refusal, faultEffect(refusal));
+        for (const int status : faultStatusCodes) {
+            const QString spec = QStringLiteral("status=%1").arg(status);
+            addKind(spec, faultEffectText(spec));
         }
     }
-    m_what->setMaxVisibleItems(m_what->count());
-    m_often->addItem(tr("Once"));
-    m_often->addItem(tr("Several times"));
-    m_often->addItem(tr("Always"));
-    m_often->addItem(tr("By chance"));
+    m_kind->setMaxVisibleItems(m_kind->count());
+    m_frequency->addItem(tr("Once"));
+    m_frequency->addItem(tr("Several times"));
+    m_frequency->addItem(tr("Always"));
+    m_frequency->addItem(tr("By chance"));
 }
 
-void FaultComposer::layOut()
+void FaultEditor::setupUi()
 {
-    auto *what = new QHBoxLayout;
-    auto *often = new QHBoxLayout;
-    const auto add = [this](QHBoxLayout *row, const QString &text, QWidget *field) {
+    auto *kindRow = new QHBoxLayout;
+    auto *frequencyRow = new QHBoxLayout;
+    const auto addField = [this](QHBoxLayout *row, const QString &text, QWidget *field) {
         auto *label = new QLabel(text);
         label->setBuddy(field);
         m_labels.append(label);
         row->addWidget(label);
         row->addWidget(field);
     };
-    what->addWidget(m_what, 1);
-    add(what, tr("Retry &after"), m_retryAfter);
-    add(what, tr("&Delay"), m_latency);
-    often->addWidget(m_often);
-    often->addWidget(m_times);
-    often->addWidget(m_percent);
-    add(often, tr("S&eed"), m_seed);
-    often->addWidget(m_text, 1);
-    auto *switchOn = new QPushButton(glyph(QLatin1StringView("add")), tr("Switch o&n"));
-    switchOn->setObjectName(QStringLiteral("addFaultButton"));
-    connect(switchOn, &QPushButton::clicked, this, [this] { Q_EMIT switchOnRequested(fault()); });
-    often->addWidget(switchOn);
+    kindRow->addWidget(m_kind, 1);
+    addField(kindRow, tr("Retry &after"), m_retryAfter);
+    addField(kindRow, tr("&Delay"), m_latency);
+    frequencyRow->addWidget(m_frequency);
+    frequencyRow->addWidget(m_times);
+    frequencyRow->addWidget(m_percent);
+    addField(frequencyRow, tr("S&eed"), m_seed);
+    frequencyRow->addWidget(m_commandLine, 1);
+    auto *addButton = new QPushButton(themedIcon(QLatin1StringView("add")), tr("Switch o&n"));
+    addButton->setObjectName(QStringLiteral("addFaultButton"));
+    connect(addButton, &QPushButton::clicked, this, [this] { Q_EMIT addRequested(fault()); });
+    frequencyRow->addWidget(addButton);
 
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -134,53 +134,56 @@ void FaultComposer::layOut()
         grid->addWidget(label, row, 0);
         grid->addLayout(fields, row, 1);
     };
-    addRow(0, tr("Fa&ult"), m_what, what);
-    addRow(1, tr("Ho&w often"), m_often, often);
+    addRow(0, tr("Fa&ult"), m_kind, kindRow);
+    addRow(1, tr("Ho&w often"), m_frequency, frequencyRow);
     grid->setColumnStretch(1, 1);
-    switchOn->setDefault(true); // known to the dialog only now
+    addButton->setDefault(true); // known to the dialog only now
 }
 
 /// Shows what belongs to the choice, and nothing else.
-void FaultComposer::adapt()
+void FaultEditor::updateControls()
 {
     m_retryAfter->setVisible(hasRetryAfter());
     m_latency->setVisible(hasLatency());
-    m_times->setVisible(often() == Often::Times);
-    m_percent->setVisible(often() == Often::Percent);
+    m_times->setVisible(frequency() == Frequency::Times);
+    m_percent->setVisible(frequency() == Frequency::Percent);
     m_seed->setVisible(hasSeed());
     for (QLabel *label : std::as_const(m_labels))
         label->setVisible(!label->buddy()->isHidden());
-    m_text->setText(QStringLiteral("--fault ") + fault());
+    m_commandLine->setText(QStringLiteral("--fault ") + fault());
 }
 
-bool FaultComposer::hasLatency() const { return m_what->currentData() == QStringLiteral("latency"); }
+bool FaultEditor::hasLatency() const { return m_kind->currentData() == QStringLiteral("latency"); }
 
-bool FaultComposer::hasRetryAfter() const
+bool FaultEditor::hasRetryAfter() const
 {
-    const QString what = m_what->currentData().toString();
-    return what == QLatin1StringView("status=409") || what == QLatin1StringView("status=429") ||
-           what == QLatin1StringView("status=503");
+    const QString kind = m_kind->currentData().toString();
+    return kind == QLatin1StringView("status=409") || kind == QLatin1StringView("status=429") ||
+           kind == QLatin1StringView("status=503");
 }
 
-bool FaultComposer::hasSeed() const
+bool FaultEditor::hasSeed() const
 {
-    return often() == Often::Percent || m_what->currentData() == QStringLiteral("mix");
+    return frequency() == Frequency::Percent || m_kind->currentData() == QStringLiteral("mix");
 }
 
-FaultComposer::Often FaultComposer::often() const { return static_cast<Often>(m_often->currentIndex()); }
-
-QString FaultComposer::fault() const
+FaultEditor::Frequency FaultEditor::frequency() const
 {
-    QString text = m_what->currentData().toString();
+    return static_cast<Frequency>(m_frequency->currentIndex());
+}
+
+QString FaultEditor::fault() const
+{
+    QString text = m_kind->currentData().toString();
     if (hasLatency())
         text += QStringLiteral("=%1").arg(m_latency->value());
     if (hasRetryAfter() && m_retryAfter->value() != noRetryAfter)
         text += QStringLiteral(",retry-after=%1").arg(m_retryAfter->value());
-    switch (often()) {
-    case Often::Once: text += QStringLiteral(",times=1"); break;
-    case Often::Times: text += QStringLiteral(",times=%1").arg(m_times->value()); break;
-    case Often::Percent: text += QStringLiteral(",percent=%1").arg(m_percent->value()); break;
-    case Often::Always: break;
+    switch (frequency()) {
+    case Frequency::Once: text += QStringLiteral(",times=1"); break;
+    case Frequency::Times: text += QStringLiteral(",times=%1").arg(m_times->value()); break;
+    case Frequency::Percent: text += QStringLiteral(",percent=%1").arg(m_percent->value()); break;
+    case Frequency::Always: break;
     }
     if (hasSeed())
         text += QStringLiteral(",seed=%1").arg(m_seed->value());

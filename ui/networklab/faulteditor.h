@@ -10,39 +10,39 @@ namespace daybook {
 
 /// Where a tester puts a fault together: what, with which number, how often. What is chosen stays until the
 /// person changes it.
-class FaultComposer final : public QWidget
+class FaultEditor final : public QWidget
 {
     Q_OBJECT
 
 public:
     /// The items of the frequency combo box, in order.
-    enum class Often { Once, Times, Always, Percent };
+    enum class Frequency { Once, Times, Always, Percent };
 
-    explicit FaultComposer(QWidget *parent = nullptr);
+    explicit FaultEditor(QWidget *parent = nullptr);
 
     /// Such as `status=503,retry-after=5,percent=30,seed=1`.
     QString fault() const;
 
 Q_SIGNALS:
-    void switchOnRequested(const QString &fault);
+    void addRequested(const QString &fault);
 
 private:
-    void fillChoices();
-    void layOut();
-    void adapt();
+    void populateComboBoxes();
+    void setupUi();
+    void updateControls();
     bool hasLatency() const;
     bool hasRetryAfter() const;
     bool hasSeed() const;
-    Often often() const;
+    Frequency frequency() const;
 
-    QComboBox *m_what;
+    QComboBox *m_kind;
     QSpinBox *m_retryAfter;
     QSpinBox *m_latency;
-    QComboBox *m_often;
+    QComboBox *m_frequency;
     QSpinBox *m_times;
     QSpinBox *m_percent;
     QSpinBox *m_seed;
-    QLabel *m_text;
+    QLabel *m_commandLine;
     QList<QLabel *> m_labels; ///< shown as long as what they are for
 };
 

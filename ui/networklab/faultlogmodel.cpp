@@ -11,83 +11,88 @@
 
 namespace daybook {
 
-HitLog::HitLog(const Clock &clock, QObject *parent) : QAbstractTableModel(parent), m_clock(clock) {}
+FaultLogModel::FaultLogModel(const Clock &clock, QObject *parent)
+    : QAbstractTableModel(parent),
+      m_clock(clock)
+{
+}
 
-void HitLog::add(const Hit &hit)
+void FaultLogModel::append(const FaultLogEntry &entry)
 {
     const int end = rowCount();
     beginInsertRows({}, end, end);
-    m_hits.push_back(hit);
+    m_entries.push_back(entry);
     endInsertRows();
     if (end < capacity)
         return;
     beginRemoveRows({}, 0, 0);
-    m_hits.pop_front();
+    m_entries.pop_front();
     endRemoveRows();
 }
 
-void HitLog::clear()
+void FaultLogModel::clear()
 {
     beginResetModel();
-    m_hits.clear();
+    m_entries.clear();
     endResetModel();
 }
 
-QString HitLog::text(QList<int> rows) const
+QString FaultLogModel::toText(QList<int> rows) const
 {
     std::sort(rows.begin(), rows.end());
     QString text;
     for (const int row : rows) {
-        const Hit &hit = m_hits[static_cast<size_t>(row)];
-        const QStringList cells{toUtcDateTime(hit.at).toString(Qt::ISODateWithMs), hit.request, hit.fault,
-                                hit.operationId};
+        const FaultLogEntry &entry = m_entries[static_cast<size_t>(row)];
+        const QStringList cells{toUtcDateTime(entry.time).toString(Qt::ISODateWithMs), entry.request,
+                                entry.fault, entry.operationId};
         text += cells.join(QLatin1Char('\t')) + QLatin1Char('\n');
     }
     return text;
 }
 
-int HitLog::rowCount(const QModelIndex &parent) const
+int FaultLogModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(m_hits.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
 }
 
-int HitLog::columnCount(const QModelIndex &parent) const { return parent.isValid() ? 0 : ColumnCount; }
+int FaultLogModel::columnCount(const QModelIndex &parent) const { return parent.isValid() ? 0 : ColumnCount; }
 
-QVariant HitLog::data(const QModelIndex &index, int role) const
+QVariant FaultLogModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Hit &hit = m_hits[static_cast<size_t>(index.row())];
+    const FaultLogEntry &entry = m_entries[static_cast<size_t>(index.row())];
     if (role == Qt::DisplayRole)
-        return shown(hit, index.column());
+        return displayText(entry, index.column());
     if (role == Qt::DecorationRole && index.column() == Fault)
-        return glyph(faultGlyph(hit.fault), Tone::Caution);
+        return themedIcon(faultIconName(entry.fault), Severity::Warning);
     if (role == Qt::ToolTipRole)
-        return plainToolTip(index.column() == Fault ? hit.fault : shown(hit, index.column()));
+        return plainToolTip(index.column() == Fault ? entry.fault : displayText(entry, index.column()));
     return {};
 }
 
-QString HitLog::shown(const Hit &hit, int column) const
+QString FaultLogModel::displayText(const FaultLogEntry &entry, int column) const
 {
     switch (column) {
-    case Time: return timeText(hit.at);
-    case Request: return hit.request;
-    case Fault: return faultEffect(hit.fault);
-    case Operation: return hit.operationId;
+    case Time: return timeText(entry.time);
+    case Request: return entry.request;
+    case Fault: return faultEffectText(entry.fault);
+    case Operation: return entry.operationId;
     default: return {};
     }
 }
 
 /// To the millisecond, since retries come close together; with its date where that is not today's.
-QString HitLog::timeText(Instant at) const
+QString FaultLogModel::timeText(Instant instant) const
 {
-    const QDateTime moment = toUtcDateTime(at).toLocalTime();
-    const QString time = moment.toString(QStringLiteral("HH:mm:ss.zzz"));
-    const bool today = moment.date() == toUtcDateTime(m_clock.now()).toLocalTime().date();
-    return today ? time : QLocale().toString(moment.date(), QLocale::ShortFormat) + QLatin1Char(' ') + time;
+    const QDateTime localTime = toUtcDateTime(instant).toLocalTime();
+    const QString time = localTime.toString(QStringLiteral("HH:mm:ss.zzz"));
+    const bool isToday = localTime.date() == toUtcDateTime(m_clock.now()).toLocalTime().date();
+    return isToday ? time
+                   : QLocale().toString(localTime.date(), QLocale::ShortFormat) + QLatin1Char(' ') + time;
 }
 
-QVariant HitLog::headerData(int section, Qt::Orientation orientation, int role) const
+QVariant FaultLogModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal)
         return {};

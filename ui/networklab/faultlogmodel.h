@@ -9,16 +9,16 @@
 namespace daybook {
 
 /// One request that met a fault, as the network lab lists it.
-struct Hit
+struct FaultLogEntry
 {
-    Instant at;
+    Instant time;
     QString request;
     QString fault;
     QString operationId; ///< may be empty
 };
 
 /// The latest of the requests that met a fault, oldest first; older ones make room.
-class HitLog final : public QAbstractTableModel
+class FaultLogModel final : public QAbstractTableModel
 {
     Q_OBJECT
 
@@ -28,12 +28,12 @@ public:
     static constexpr int capacity = 1000;
 
     /// \p clock must outlive the model.
-    explicit HitLog(const Clock &clock, QObject *parent = nullptr);
+    explicit FaultLogModel(const Clock &clock, QObject *parent = nullptr);
 
-    void add(const Hit &hit);
+    void append(const FaultLogEntry &entry);
     void clear();
     /// Tab-separated lines of these rows, with instants in UTC and faults as the command line names them.
-    QString text(QList<int> rows) const;
+    QString toText(QList<int> rows) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -41,11 +41,11 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    QString shown(const Hit &hit, int column) const;
-    QString timeText(Instant at) const;
+    QString displayText(const FaultLogEntry &entry, int column) const;
+    QString timeText(Instant instant) const;
 
     const Clock &m_clock;
-    std::deque<Hit> m_hits;
+    std::deque<FaultLogEntry> m_entries;
 };
 
 } // namespace daybook

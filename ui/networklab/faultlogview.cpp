@@ -14,7 +14,7 @@
 
 namespace daybook {
 
-HitView::HitView(HitLog *log, QWidget *parent) : QTableView(parent), m_log(log)
+FaultLogView::FaultLogView(FaultLogModel *log, QWidget *parent) : QTableView(parent), m_log(log)
 {
     setModel(log);
     setAccessibleName(tr("Requests that were hit"));
@@ -24,44 +24,44 @@ HitView::HitView(HitLog *log, QWidget *parent) : QTableView(parent), m_log(log)
     setAlternatingRowColors(true);
     setWordWrap(false);
     setCornerButtonEnabled(false);
-    setItemDelegateForColumn(HitLog::Operation, new QuietDelegate(this));
+    setItemDelegateForColumn(FaultLogModel::Operation, new SecondaryTextDelegate(this));
     setMinimumHeight(fontMetrics().lineSpacing() * 5);
     verticalHeader()->hide();
     verticalHeader()->setDefaultSectionSize(fontMetrics().lineSpacing() * 3 / 2);
     horizontalHeader()->setHighlightSections(false);
-    divideWidth();
-    new EmptyText(tr("None yet. Requests on entries that meet a fault are listed here."), this);
-    follow();
+    setupColumns();
+    new PlaceholderLabel(tr("None yet. Requests on entries that meet a fault are listed here."), this);
+    setupAutoScroll();
 }
 
-void HitView::divideWidth()
+void FaultLogView::setupColumns()
 {
-    const int digit = fontMetrics().horizontalAdvance(QLatin1Char('0'));
-    setColumnWidth(HitLog::Time, 13 * digit);
-    setColumnWidth(HitLog::Request, 17 * digit);
-    setColumnWidth(HitLog::Operation, 12 * digit);
-    horizontalHeader()->setSectionResizeMode(HitLog::Fault, QHeaderView::Stretch);
+    const int digitWidth = fontMetrics().horizontalAdvance(QLatin1Char('0'));
+    setColumnWidth(FaultLogModel::Time, 13 * digitWidth);
+    setColumnWidth(FaultLogModel::Request, 17 * digitWidth);
+    setColumnWidth(FaultLogModel::Operation, 12 * digitWidth);
+    horizontalHeader()->setSectionResizeMode(FaultLogModel::Fault, QHeaderView::Stretch);
 }
 
-void HitView::follow()
+void FaultLogView::setupAutoScroll()
 {
     const QScrollBar *bar = verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
-            [this, bar](int value) { m_following = value == bar->maximum(); });
+            [this, bar](int value) { m_autoScroll = value == bar->maximum(); });
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            [this](const QItemSelection &selected) { m_following = m_following && selected.isEmpty(); });
-    connect(m_log, &HitLog::rowsInserted, this, [this] {
-        if (m_following)
+            [this](const QItemSelection &selected) { m_autoScroll = m_autoScroll && selected.isEmpty(); });
+    connect(m_log, &FaultLogModel::rowsInserted, this, [this] {
+        if (m_autoScroll)
             scrollToBottom();
     });
-    connect(m_log, &HitLog::rowsRemoved, this, [this](const QModelIndex &, int first, int last) {
-        if (!m_following)
+    connect(m_log, &FaultLogModel::rowsRemoved, this, [this](const QModelIndex &, int first, int last) {
+        if (!m_autoScroll)
             verticalScrollBar()->setValue(verticalScrollBar()->value() - (last - first + 1));
     });
-    connect(m_log, &HitLog::modelReset, this, [this] { m_following = true; });
+    connect(m_log, &FaultLogModel::modelReset, this, [this] { m_autoScroll = true; });
 }
 
-void HitView::copy() const
+void FaultLogView::copy() const
 {
     QList<int> rows;
     for (const QModelIndex &index : selectionModel()->selectedRows())
@@ -70,10 +70,10 @@ void HitView::copy() const
         rows.resize(m_log->rowCount());
         std::iota(rows.begin(), rows.end(), 0);
     }
-    QGuiApplication::clipboard()->setText(m_log->text(rows));
+    QGuiApplication::clipboard()->setText(m_log->toText(rows));
 }
 
-void HitView::keyPressEvent(QKeyEvent *event)
+void FaultLogView::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->matches(QKeySequence::Copy))

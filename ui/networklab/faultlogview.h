@@ -4,17 +4,17 @@
 
 namespace daybook {
 
-class HitLog;
+class FaultLogModel;
 
 /// Shows the requests that met a fault. Follows the end of the log until the person scrolls away from it or
 /// selects something, and again from when they scroll back to it.
-class HitView final : public QTableView
+class FaultLogView final : public QTableView
 {
     Q_OBJECT
 
 public:
     /// \p log must outlive the view.
-    explicit HitView(HitLog *log, QWidget *parent = nullptr);
+    explicit FaultLogView(FaultLogModel *log, QWidget *parent = nullptr);
 
     /// The selected lines, or all of them where none is selected.
     void copy() const;
@@ -23,11 +23,11 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void divideWidth();
-    void follow();
+    void setupColumns();
+    void setupAutoScroll();
 
-    HitLog *m_log;
-    bool m_following = true;
+    FaultLogModel *m_log;
+    bool m_autoScroll = true;
 };
 
 } // namespace daybook

@@ -17,58 +17,59 @@ struct FaultText
     Q_DECLARE_TR_FUNCTIONS(FaultText)
 };
 
-struct KindRow
+struct FaultKindInfo
 {
     QLatin1StringView kind;
-    QLatin1StringView glyph;
-    const char *words;
-    const char *withParameter = nullptr; ///< where the kind has one
+    QLatin1StringView iconName;
+    const char *text;
+    const char *parameterText = nullptr; ///< where the kind has one
 };
 
-constexpr std::array kindRows = {
-    KindRow{faultKinds[0], QLatin1StringView("fault-lose-request"),
-            QT_TRANSLATE_NOOP("FaultText", "Request lost before the server")},
-    KindRow{faultKinds[1], QLatin1StringView("fault-lose-reply"),
-            QT_TRANSLATE_NOOP("FaultText", "Reply lost after the server acted")},
-    KindRow{faultKinds[2], QLatin1StringView("fault-cut-reply"),
-            QT_TRANSLATE_NOOP("FaultText", "Reply cut off in the middle")},
-    KindRow{faultKinds[3], QLatin1StringView("fault-endless-reply"),
-            QT_TRANSLATE_NOOP("FaultText", "Reply that never ends")},
-    KindRow{faultKinds[4], QLatin1StringView("fault-latency"), QT_TRANSLATE_NOOP("FaultText", "Slow network"),
-            QT_TRANSLATE_NOOP("FaultText", "Reply %1 ms later")},
-    KindRow{faultKinds[5], QLatin1StringView("fault-status"),
-            QT_TRANSLATE_NOOP("FaultText", "Refusal by the server"),
-            QT_TRANSLATE_NOOP("FaultText", "Refused with %1")},
-    KindRow{faultKinds[6], QLatin1StringView("fault-html"),
-            QT_TRANSLATE_NOOP("FaultText", "Login page instead of the server")},
-    KindRow{faultKinds[7], QLatin1StringView("fault-mix"),
-            QT_TRANSLATE_NOOP("FaultText", "Another fault each time")},
+constexpr std::array faultKindInfos = {
+    FaultKindInfo{faultKinds[0], QLatin1StringView("fault-lose-request"),
+                  QT_TRANSLATE_NOOP("FaultText", "Request lost before the server")},
+    FaultKindInfo{faultKinds[1], QLatin1StringView("fault-lose-reply"),
+                  QT_TRANSLATE_NOOP("FaultText", "Reply lost after the server acted")},
+    FaultKindInfo{faultKinds[2], QLatin1StringView("fault-cut-reply"),
+                  QT_TRANSLATE_NOOP("FaultText", "Reply cut off in the middle")},
+    FaultKindInfo{faultKinds[3], QLatin1StringView("fault-endless-reply"),
+                  QT_TRANSLATE_NOOP("FaultText", "Reply that never ends")},
+    FaultKindInfo{faultKinds[4], QLatin1StringView("fault-latency"),
+                  QT_TRANSLATE_NOOP("FaultText", "Slow network"),
+                  QT_TRANSLATE_NOOP("FaultText", "Reply %1 ms later")},
+    FaultKindInfo{faultKinds[5], QLatin1StringView("fault-status"),
+                  QT_TRANSLATE_NOOP("FaultText", "Refusal by the server"),
+                  QT_TRANSLATE_NOOP("FaultText", "Refused with %1")},
+    FaultKindInfo{faultKinds[6], QLatin1StringView("fault-html"),
+                  QT_TRANSLATE_NOOP("FaultText", "Login page instead of the server")},
+    FaultKindInfo{faultKinds[7], QLatin1StringView("fault-mix"),
+                  QT_TRANSLATE_NOOP("FaultText", "Another fault each time")},
 };
-static_assert(kindRows.size() == faultKinds.size());
+static_assert(faultKindInfos.size() == faultKinds.size());
 
-struct StatusRow
+struct FaultStatusInfo
 {
     int status;
-    const char *words;
+    const char *text;
 };
 
-constexpr std::array statusRows = {
-    StatusRow{401, QT_TRANSLATE_NOOP("FaultText", "the session has ended")},
-    StatusRow{403, QT_TRANSLATE_NOOP("FaultText", "not allowed")},
-    StatusRow{409, QT_TRANSLATE_NOOP("FaultText", "the key was used for another change")},
-    StatusRow{412, QT_TRANSLATE_NOOP("FaultText", "changed elsewhere meanwhile")},
-    StatusRow{413, QT_TRANSLATE_NOOP("FaultText", "too large")},
-    StatusRow{422, QT_TRANSLATE_NOOP("FaultText", "a value is not acceptable")},
-    StatusRow{429, QT_TRANSLATE_NOOP("FaultText", "too many requests")},
-    StatusRow{500, QT_TRANSLATE_NOOP("FaultText", "internal error")},
-    StatusRow{503, QT_TRANSLATE_NOOP("FaultText", "not available now")},
+constexpr std::array faultStatusInfos = {
+    FaultStatusInfo{401, QT_TRANSLATE_NOOP("FaultText", "the session has ended")},
+    FaultStatusInfo{403, QT_TRANSLATE_NOOP("FaultText", "not allowed")},
+    FaultStatusInfo{409, QT_TRANSLATE_NOOP("FaultText", "the key was used for another change")},
+    FaultStatusInfo{412, QT_TRANSLATE_NOOP("FaultText", "changed elsewhere meanwhile")},
+    FaultStatusInfo{413, QT_TRANSLATE_NOOP("FaultText", "too large")},
+    FaultStatusInfo{422, QT_TRANSLATE_NOOP("FaultText", "a value is not acceptable")},
+    FaultStatusInfo{429, QT_TRANSLATE_NOOP("FaultText", "too many requests")},
+    FaultStatusInfo{500, QT_TRANSLATE_NOOP("FaultText", "internal error")},
+    FaultStatusInfo{503, QT_TRANSLATE_NOOP("FaultText", "not available now")},
 };
-static_assert(statusRows.size() == refusalStatuses.size());
+static_assert(faultStatusInfos.size() == faultStatusCodes.size());
 
 /// A fault taken apart.
-struct Parts
+struct ParsedFault
 {
-    const KindRow *kind = nullptr;
+    const FaultKindInfo *kind = nullptr;
     std::optional<qulonglong> parameter;
     std::optional<qulonglong> retryAfter;
     std::optional<qulonglong> times;
@@ -76,118 +77,120 @@ struct Parts
     std::optional<qulonglong> seed;
 };
 
-std::optional<qulonglong> number(QStringView text)
+std::optional<qulonglong> parseFaultNumber(QStringView text)
 {
     bool isNumber = false;
     const qulonglong value = text.toULongLong(&isNumber);
     return isNumber ? std::optional(value) : std::nullopt;
 }
 
-const KindRow *rowOf(QStringView kind)
+const FaultKindInfo *findFaultKind(QStringView kind)
 {
-    const auto *row =
-        std::find_if(kindRows.begin(), kindRows.end(), [&](const KindRow &r) { return r.kind == kind; });
-    return row == kindRows.end() ? nullptr : row;
+    const auto *row = std::find_if(faultKindInfos.begin(), faultKindInfos.end(),
+                                   [&](const FaultKindInfo &r) { return r.kind == kind; });
+    return row == faultKindInfos.end() ? nullptr : row;
 }
 
-bool addOption(Parts &parts, QStringView name, QStringView value)
+bool parseFaultOption(ParsedFault &parsed, QStringView name, QStringView value)
 {
     std::optional<qulonglong> *option = nullptr;
     if (name == QLatin1StringView("retry-after"))
-        option = &parts.retryAfter;
+        option = &parsed.retryAfter;
     else if (name == QLatin1StringView("times"))
-        option = &parts.times;
+        option = &parsed.times;
     else if (name == QLatin1StringView("percent"))
-        option = &parts.percent;
+        option = &parsed.percent;
     else if (name == QLatin1StringView("seed"))
-        option = &parts.seed;
+        option = &parsed.seed;
     else
         return false;
-    *option = number(value);
+    *option = parseFaultNumber(value);
     return option->has_value();
 }
 
-std::optional<Parts> takenApart(const QString &fault)
+std::optional<ParsedFault> parseFault(const QString &fault)
 {
-    const QList<QStringView> texts = QStringView(fault).split(QLatin1Char(','));
-    const QStringView kind = texts.first();
+    const QList<QStringView> tokens = QStringView(fault).split(QLatin1Char(','));
+    const QStringView kind = tokens.first();
     const qsizetype equals = kind.indexOf(QLatin1Char('='));
-    Parts parts;
-    parts.kind = rowOf(equals < 0 ? kind : kind.left(equals));
+    ParsedFault parsed;
+    parsed.kind = findFaultKind(equals < 0 ? kind : kind.left(equals));
     if (equals >= 0)
-        parts.parameter = number(kind.mid(equals + 1));
-    if (!parts.kind || parts.parameter.has_value() != (parts.kind->withParameter != nullptr))
+        parsed.parameter = parseFaultNumber(kind.mid(equals + 1));
+    if (!parsed.kind || parsed.parameter.has_value() != (parsed.kind->parameterText != nullptr))
         return std::nullopt;
-    for (qsizetype i = 1; i < texts.size(); ++i) {
-        const qsizetype sign = texts[i].indexOf(QLatin1Char('='));
-        if (sign < 0 || !addOption(parts, texts[i].left(sign), texts[i].mid(sign + 1)))
+    for (qsizetype i = 1; i < tokens.size(); ++i) {
+        const qsizetype separator = tokens[i].indexOf(QLatin1Char('='));
+        if (separator < 0 ||
+            !parseFaultOption(parsed, tokens[i].left(separator), tokens[i].mid(separator + 1)))
             return std::nullopt;
     }
-    return parts;
+    return parsed;
 }
 
-QString shown(qulonglong number) { return QLocale().toString(number); }
+QString formatFaultNumber(qulonglong number) { return QLocale().toString(number); }
 
-QString effect(const Parts &parts)
+QString describeFaultEffect(const ParsedFault &parsed)
 {
-    if (!parts.parameter)
-        return FaultText::tr(parts.kind->words);
-    const int status = static_cast<int>(*parts.parameter);
-    const bool isStatus = parts.kind->kind == QLatin1StringView("status");
-    QString words = FaultText::tr(parts.kind->withParameter)
-                        .arg(!isStatus                           ? shown(*parts.parameter)
-                             : status == 409 && parts.retryAfter ? FaultText::tr("409: still at work on it")
-                                                                 : statusWords(status));
-    if (parts.retryAfter)
-        words += FaultText::tr(", retry after %1 s").arg(shown(*parts.retryAfter));
-    return words;
+    if (!parsed.parameter)
+        return FaultText::tr(parsed.kind->text);
+    const int status = static_cast<int>(*parsed.parameter);
+    const bool isStatus = parsed.kind->kind == QLatin1StringView("status");
+    QString text = FaultText::tr(parsed.kind->parameterText)
+                       .arg(!isStatus                            ? formatFaultNumber(*parsed.parameter)
+                            : status == 409 && parsed.retryAfter ? FaultText::tr("409: still at work on it")
+                                                                 : faultStatusText(status));
+    if (parsed.retryAfter)
+        text += FaultText::tr(", retry after %1 s").arg(formatFaultNumber(*parsed.retryAfter));
+    return text;
 }
 
 } // namespace
 
-QString faultEffect(const QString &fault)
+QString faultEffectText(const QString &fault)
 {
-    const std::optional<Parts> parts = takenApart(fault);
-    return parts ? effect(*parts) : fault;
+    const std::optional<ParsedFault> parsed = parseFault(fault);
+    return parsed ? describeFaultEffect(*parsed) : fault;
 }
 
-QString faultWords(const QString &fault)
+QString faultDescription(const QString &fault)
 {
-    const std::optional<Parts> parts = takenApart(fault);
-    if (!parts)
+    const std::optional<ParsedFault> parsed = parseFault(fault);
+    if (!parsed)
         return fault;
-    QStringList words{effect(*parts)};
-    if (parts->percent)
-        words += FaultText::tr("%1 % of requests").arg(shown(*parts->percent));
-    if (parts->times)
-        words += *parts->times == 1 ? FaultText::tr("1 more time")
-                                    : FaultText::tr("%1 more times").arg(shown(*parts->times));
-    if (!parts->percent && !parts->times)
-        words += FaultText::tr("every request");
-    if (parts->seed)
-        words += FaultText::tr("seed %1").arg(*parts->seed);
-    return words.join(FaultText::tr(", "));
+    QStringList phrases{describeFaultEffect(*parsed)};
+    if (parsed->percent)
+        phrases += FaultText::tr("%1 % of requests").arg(formatFaultNumber(*parsed->percent));
+    if (parsed->times)
+        phrases += *parsed->times == 1
+                       ? FaultText::tr("1 more time")
+                       : FaultText::tr("%1 more times").arg(formatFaultNumber(*parsed->times));
+    if (!parsed->percent && !parsed->times)
+        phrases += FaultText::tr("every request");
+    if (parsed->seed)
+        phrases += FaultText::tr("seed %1").arg(*parsed->seed);
+    return phrases.join(FaultText::tr(", "));
 }
 
-QString faultKindWords(QLatin1StringView kind)
+QString faultKindText(QLatin1StringView kind)
 {
-    const KindRow *row = rowOf(QString(kind));
-    return row ? FaultText::tr(row->words) : QString(kind);
+    const FaultKindInfo *row = findFaultKind(QString(kind));
+    return row ? FaultText::tr(row->text) : QString(kind);
 }
 
-QString statusWords(int status)
+QString faultStatusText(int status)
 {
-    const auto *row = std::find_if(statusRows.begin(), statusRows.end(),
-                                   [&](const StatusRow &r) { return r.status == status; });
-    return row == statusRows.end() ? QString::number(status)
-                                   : FaultText::tr("%1: %2").arg(status).arg(FaultText::tr(row->words));
+    const auto *row = std::find_if(faultStatusInfos.begin(), faultStatusInfos.end(),
+                                   [&](const FaultStatusInfo &r) { return r.status == status; });
+    return row == faultStatusInfos.end() ? QString::number(status)
+                                         : FaultText::tr("%1: %2").arg(status).arg(FaultText::tr(row->text));
 }
 
-QLatin1StringView faultGlyph(const QString &fault)
+QLatin1StringView faultIconName(const QString &fault)
 {
     const QStringView kind = QStringView(fault).split(QLatin1Char(',')).first();
-    const KindRow *row = rowOf(kind.split(QLatin1Char('=')).first());
-    return row ? row->glyph : QLatin1StringView("faults");
+    const FaultKindInfo *row = findFaultKind(kind.split(QLatin1Char('=')).first());
+    return row ? row->iconName : QLatin1StringView("faults");
 }
 
 } // namespace daybook

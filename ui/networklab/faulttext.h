@@ -16,18 +16,18 @@ inline constexpr std::array faultKinds = {
 };
 
 /// The statuses whose refusals are told apart in words.
-inline constexpr std::array refusalStatuses = {401, 403, 409, 412, 413, 422, 429, 500, 503};
+inline constexpr std::array faultStatusCodes = {401, 403, 409, 412, 413, 422, 429, 500, 503};
 
 /// "Reply lost after the server acted, 1 more time": what a fault does and how often it still will. What is
 /// not understood stays as it is; so do the others.
-QString faultWords(const QString &fault);
+QString faultDescription(const QString &fault);
 /// The first half of it: what a request met, or would.
-QString faultEffect(const QString &fault);
+QString faultEffectText(const QString &fault);
 /// One of faultKinds in words, before it has a parameter.
-QString faultKindWords(QLatin1StringView kind);
+QString faultKindText(QLatin1StringView kind);
 /// "422: a value is not acceptable"
-QString statusWords(int status);
+QString faultStatusText(int status);
 /// What stands for it, see glyph().
-QLatin1StringView faultGlyph(const QString &fault);
+QLatin1StringView faultIconName(const QString &fault);
 
 } // namespace daybook

@@ -27,11 +27,11 @@ namespace {
 
 struct Preset
 {
-    const char *words;
+    const char *label;
     const char *fault;
 };
 
-constexpr std::array presets = {
+constexpr std::array faultPresets = {
     Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Lose the next re&quest"), "lose-request,times=1"},
     Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Lose the next re&ply"), "lose-reply,times=1"},
     Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Refuse the ne&xt (422)"), "status=422,times=1"},
@@ -42,7 +42,7 @@ constexpr std::array presets = {
 };
 constexpr int presetColumns = 3;
 
-QLabel *heading(const QString &text, QWidget *buddy)
+QLabel *createHeading(const QString &text, QWidget *buddy)
 {
     auto *label = new QLabel(text);
     QFont font;
@@ -62,48 +62,48 @@ QString withoutTimes(const QString &fault)
 
 /// A key of this view alone.
 template<typename Function>
-void onKey(const QKeySequence &key, QWidget *view, Function then)
+void addWidgetShortcut(const QKeySequence &key, QWidget *view, Function callback)
 {
     auto *shortcut = new QShortcut(key, view);
     shortcut->setContext(Qt::WidgetShortcut);
-    QObject::connect(shortcut, &QShortcut::activated, view, then);
+    QObject::connect(shortcut, &QShortcut::activated, view, callback);
 }
 
 } // namespace
 
-struct NetworkLab::Private
+struct NetworkLabDialog::Private
 {
-    Private(NetworkLab *l, const Clock &clock)
-        : lab(l),
+    Private(NetworkLabDialog *owner, const Clock &clock)
+        : q(owner),
           workOffline(new QCheckBox(tr("Work &offline"))),
-          error(new MessageLine),
-          active(new QTreeWidget),
-          remove(new QPushButton(tr("Re&move"))),
-          endAll(new QPushButton(tr("End a&ll"))),
-          log(new HitLog(clock, l))
+          error(new InlineMessage),
+          activeFaults(new QTreeWidget),
+          removeButton(new QPushButton(tr("Re&move"))),
+          removeAllButton(new QPushButton(tr("End a&ll"))),
+          log(new FaultLogModel(clock, owner))
     {
     }
 
-    void layOut();
-    QLayout *presetButtons();
-    QWidget *activePart();
-    QWidget *logPart();
-    void prepareActive();
-    void add(const QString &fault);
-    void request(const QStringList &wanted);
+    void setupUi();
+    QLayout *createPresetButtons();
+    QWidget *createActiveFaultsPane();
+    QWidget *createLogPane();
+    void setupActiveFaultsView();
+    void addFault(const QString &fault);
+    void requestFaults(const QStringList &newFaults);
     void removeSelected();
 
-    NetworkLab *lab;
+    NetworkLabDialog *q;
     QCheckBox *workOffline;
-    MessageLine *error;
-    QTreeWidget *active;
-    QPushButton *remove;
-    QPushButton *endAll;
-    HitLog *log;
+    InlineMessage *error;
+    QTreeWidget *activeFaults;
+    QPushButton *removeButton;
+    QPushButton *removeAllButton;
+    FaultLogModel *log;
     QStringList faults;
 };
 
-void NetworkLab::Private::layOut()
+void NetworkLabDialog::Private::setupUi()
 {
     auto *offlineHint = new ElidedLabel(tr("Nothing is sent while this is on."));
     offlineHint->setForegroundRole(QPalette::PlaceholderText);
@@ -115,148 +115,148 @@ void NetworkLab::Private::layOut()
 
     auto *lists = new QSplitter(Qt::Vertical);
     lists->setChildrenCollapsible(false);
-    lists->addWidget(activePart());
-    lists->addWidget(logPart());
+    lists->addWidget(createActiveFaultsPane());
+    lists->addWidget(createLogPane());
     lists->setStretchFactor(0, 1);
     lists->setStretchFactor(1, 2);
 
-    auto *column = new QVBoxLayout(lab);
+    auto *column = new QVBoxLayout(q);
     column->addLayout(offline);
-    column->addWidget(heading(tr("Break the network with one click"), nullptr));
-    column->addLayout(presetButtons());
-    column->addWidget(heading(tr("Or put a fault together"), nullptr));
-    auto *composer = new FaultComposer(lab); // in its turn for Tab
-    connect(composer, &FaultComposer::switchOnRequested, lab, [this](const QString &fault) { add(fault); });
-    column->addWidget(composer);
+    column->addWidget(createHeading(tr("Break the network with one click"), nullptr));
+    column->addLayout(createPresetButtons());
+    column->addWidget(createHeading(tr("Or put a fault together"), nullptr));
+    auto *editor = new FaultEditor(q); // in its turn for Tab
+    connect(editor, &FaultEditor::addRequested, q, [this](const QString &fault) { addFault(fault); });
+    column->addWidget(editor);
     column->addWidget(error);
     column->addWidget(lists, 1);
 }
 
-QLayout *NetworkLab::Private::presetButtons()
+QLayout *NetworkLabDialog::Private::createPresetButtons()
 {
     auto *grid = new QGridLayout;
-    for (size_t i = 0; i < presets.size(); ++i) {
-        const QString fault = QLatin1StringView(presets[i].fault);
-        auto *button = new QPushButton(glyph(faultGlyph(fault)), tr(presets[i].words));
-        button->setToolTip(tr("%1 (%2)").arg(faultWords(fault), fault));
+    for (size_t i = 0; i < faultPresets.size(); ++i) {
+        const QString fault = QLatin1StringView(faultPresets[i].fault);
+        auto *button = new QPushButton(themedIcon(faultIconName(fault)), tr(faultPresets[i].label));
+        button->setToolTip(tr("%1 (%2)").arg(faultDescription(fault), fault));
         button->setObjectName(fault);
-        connect(button, &QPushButton::clicked, lab, [this, fault] { add(fault); });
-        const int at = static_cast<int>(i);
-        grid->addWidget(button, at / presetColumns, at % presetColumns);
+        connect(button, &QPushButton::clicked, q, [this, fault] { addFault(fault); });
+        const int index = static_cast<int>(i);
+        grid->addWidget(button, index / presetColumns, index % presetColumns);
     }
     return grid;
 }
 
-QWidget *NetworkLab::Private::activePart()
+QWidget *NetworkLabDialog::Private::createActiveFaultsPane()
 {
-    prepareActive();
-    remove->setObjectName(QStringLiteral("removeButton"));
-    remove->setIcon(glyph(QLatin1StringView("close")));
-    remove->setToolTip(tr("End the selected faults (Delete)"));
-    endAll->setObjectName(QStringLiteral("removeAllButton"));
-    endAll->setIcon(glyph(QLatin1StringView("discard")));
-    endAll->setToolTip(tr("The network is as it is again"));
-    connect(remove, &QPushButton::clicked, lab, [this] { removeSelected(); });
-    connect(endAll, &QPushButton::clicked, lab, [this] { request({}); });
-    onKey(QKeySequence::Delete, active, [this] { removeSelected(); });
+    setupActiveFaultsView();
+    removeButton->setObjectName(QStringLiteral("removeButton"));
+    removeButton->setIcon(themedIcon(QLatin1StringView("close")));
+    removeButton->setToolTip(tr("End the selected faults (Delete)"));
+    removeAllButton->setObjectName(QStringLiteral("removeAllButton"));
+    removeAllButton->setIcon(themedIcon(QLatin1StringView("discard")));
+    removeAllButton->setToolTip(tr("The network is as it is again"));
+    connect(removeButton, &QPushButton::clicked, q, [this] { removeSelected(); });
+    connect(removeAllButton, &QPushButton::clicked, q, [this] { requestFaults({}); });
+    addWidgetShortcut(QKeySequence::Delete, activeFaults, [this] { removeSelected(); });
 
-    auto *part = new QWidget;
-    auto *grid = new QGridLayout(part);
+    auto *pane = new QWidget;
+    auto *grid = new QGridLayout(pane);
     grid->setContentsMargins(0, 0, 0, 0);
-    grid->addWidget(heading(tr("&Faults that are on"), active), 0, 0);
-    grid->addWidget(remove, 0, 1);
-    grid->addWidget(endAll, 0, 2);
-    grid->addWidget(active, 1, 0, 1, 3);
+    grid->addWidget(createHeading(tr("&Faults that are on"), activeFaults), 0, 0);
+    grid->addWidget(removeButton, 0, 1);
+    grid->addWidget(removeAllButton, 0, 2);
+    grid->addWidget(activeFaults, 1, 0, 1, 3);
     grid->setColumnStretch(0, 1);
-    return part;
+    return pane;
 }
 
-void NetworkLab::Private::prepareActive()
+void NetworkLabDialog::Private::setupActiveFaultsView()
 {
-    active->setAccessibleName(tr("Faults that are on"));
-    active->setHeaderLabels({tr("What happens"), tr("On the command line")});
-    active->setRootIsDecorated(false);
-    active->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    active->setItemDelegateForColumn(1, new QuietDelegate(active));
-    active->setMinimumHeight(active->fontMetrics().lineSpacing() * 5);
-    active->header()->setSectionsMovable(false);
-    active->header()->setStretchLastSection(false);
-    active->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    active->header()->resizeSection(1, active->fontMetrics().averageCharWidth() * 30);
-    new EmptyText(tr("None: the network is as it is."), active);
+    activeFaults->setAccessibleName(tr("Faults that are on"));
+    activeFaults->setHeaderLabels({tr("What happens"), tr("On the command line")});
+    activeFaults->setRootIsDecorated(false);
+    activeFaults->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    activeFaults->setItemDelegateForColumn(1, new SecondaryTextDelegate(activeFaults));
+    activeFaults->setMinimumHeight(activeFaults->fontMetrics().lineSpacing() * 5);
+    activeFaults->header()->setSectionsMovable(false);
+    activeFaults->header()->setStretchLastSection(false);
+    activeFaults->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    activeFaults->header()->resizeSection(1, activeFaults->fontMetrics().averageCharWidth() * 30);
+    new PlaceholderLabel(tr("None: the network is as it is."), activeFaults);
     for (const Qt::Key enter :
          {Qt::Key_Return, Qt::Key_Enter}) // would press the default button of the dialog
-        onKey(enter, active, [] {});
-    connect(active, &QTreeWidget::itemSelectionChanged, lab,
-            [this] { remove->setEnabled(!active->selectedItems().isEmpty()); });
+        addWidgetShortcut(enter, activeFaults, [] {});
+    connect(activeFaults, &QTreeWidget::itemSelectionChanged, q,
+            [this] { removeButton->setEnabled(!activeFaults->selectedItems().isEmpty()); });
 }
 
-QWidget *NetworkLab::Private::logPart()
+QWidget *NetworkLabDialog::Private::createLogPane()
 {
-    auto *hits = new HitView(log);
-    auto *copy = new QPushButton(glyph(QLatin1StringView("copy")), tr("&Copy"));
+    auto *logView = new FaultLogView(log);
+    auto *copy = new QPushButton(themedIcon(QLatin1StringView("copy")), tr("&Copy"));
     copy->setObjectName(QStringLiteral("copyButton"));
     copy->setToolTip(tr("Copy the selected lines, or all of them"));
-    auto *clear = new QPushButton(glyph(QLatin1StringView("delete")), tr("Clea&r"));
+    auto *clear = new QPushButton(themedIcon(QLatin1StringView("delete")), tr("Clea&r"));
     clear->setObjectName(QStringLiteral("clearButton"));
     clear->setToolTip(tr("Empty the list of requests"));
-    connect(copy, &QPushButton::clicked, hits, &HitView::copy);
-    connect(clear, &QPushButton::clicked, lab, &NetworkLab::clearLog);
-    const auto adapt = [this, copy, clear] {
+    connect(copy, &QPushButton::clicked, logView, &FaultLogView::copy);
+    connect(clear, &QPushButton::clicked, q, &NetworkLabDialog::clearLog);
+    const auto updateButtons = [this, copy, clear] {
         copy->setEnabled(log->rowCount() > 0);
         clear->setEnabled(log->rowCount() > 0);
     };
-    connect(log, &HitLog::rowsInserted, lab, adapt);
-    connect(log, &HitLog::modelReset, lab, adapt);
-    adapt();
+    connect(log, &FaultLogModel::rowsInserted, q, updateButtons);
+    connect(log, &FaultLogModel::modelReset, q, updateButtons);
+    updateButtons();
 
-    auto *part = new QWidget;
-    auto *grid = new QGridLayout(part);
+    auto *pane = new QWidget;
+    auto *grid = new QGridLayout(pane);
     grid->setContentsMargins(0, 0, 0, 0);
-    grid->addWidget(heading(tr("Requests that were &hit"), hits), 0, 0);
+    grid->addWidget(createHeading(tr("Requests that were &hit"), logView), 0, 0);
     grid->addWidget(copy, 0, 1);
     grid->addWidget(clear, 0, 2);
-    grid->addWidget(hits, 1, 0, 1, 3);
+    grid->addWidget(logView, 1, 0, 1, 3);
     grid->setColumnStretch(0, 1);
-    return part;
+    return pane;
 }
 
 /// In front of the others: it is the one the next request is to meet.
-void NetworkLab::Private::add(const QString &fault) { request(QStringList(fault) + faults); }
+void NetworkLabDialog::Private::addFault(const QString &fault) { requestFaults(QStringList(fault) + faults); }
 
-void NetworkLab::Private::request(const QStringList &wanted)
+void NetworkLabDialog::Private::requestFaults(const QStringList &newFaults)
 {
     error->clear();
-    Q_EMIT lab->faultsRequested(wanted);
+    Q_EMIT q->faultsRequested(newFaults);
 }
 
-void NetworkLab::Private::removeSelected()
+void NetworkLabDialog::Private::removeSelected()
 {
-    QStringList left;
-    for (int row = 0; row < active->topLevelItemCount(); ++row) {
-        if (!active->topLevelItem(row)->isSelected())
-            left.append(faults.value(row));
+    QStringList remaining;
+    for (int row = 0; row < activeFaults->topLevelItemCount(); ++row) {
+        if (!activeFaults->topLevelItem(row)->isSelected())
+            remaining.append(faults.value(row));
     }
-    if (left.size() < faults.size())
-        request(left);
+    if (remaining.size() < faults.size())
+        requestFaults(remaining);
 }
 
-NetworkLab::NetworkLab(const Clock &clock, QWidget *parent)
+NetworkLabDialog::NetworkLabDialog(const Clock &clock, QWidget *parent)
     : QDialog(parent),
       d(std::make_unique<Private>(this, clock))
 {
     setWindowTitle(tr("Network lab"));
-    d->layOut();
+    d->setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 120, fontMetrics().lineSpacing() * 42)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(d->workOffline, &QCheckBox::clicked, this, &NetworkLab::workOfflineRequested);
-    d->remove->setEnabled(false);
-    d->endAll->setEnabled(false);
+    connect(d->workOffline, &QCheckBox::clicked, this, &NetworkLabDialog::workOfflineRequested);
+    d->removeButton->setEnabled(false);
+    d->removeAllButton->setEnabled(false);
 }
 
-NetworkLab::~NetworkLab() = default;
+NetworkLabDialog::~NetworkLabDialog() = default;
 
-void NetworkLab::setFaults(const QStringList &faults)
+void NetworkLabDialog::setFaults(const QStringList &faults)
 {
     if (d->faults == faults)
         return;
@@ -264,28 +264,29 @@ void NetworkLab::setFaults(const QStringList &faults)
     QStringList keys;
     for (const QString &fault : faults)
         keys.append(withoutTimes(fault));
-    QTreeWidgetItem *root = d->active->invisibleRootItem();
-    alignRows(root, keys);
+    QTreeWidgetItem *root = d->activeFaults->invisibleRootItem();
+    updateChildItems(root, keys);
     for (int row = 0; row < faults.size(); ++row) {
         QTreeWidgetItem *item = root->child(row);
-        item->setText(0, faultWords(faults[row]));
-        item->setIcon(0, glyph(faultGlyph(faults[row]), Tone::Caution));
+        item->setText(0, faultDescription(faults[row]));
+        item->setIcon(0, themedIcon(faultIconName(faults[row]), Severity::Warning));
         item->setText(1, QStringLiteral("--fault ") + faults[row]);
         for (const int column : {0, 1})
             item->setToolTip(column, item->text(column));
     }
-    d->endAll->setEnabled(!faults.isEmpty());
+    d->removeAllButton->setEnabled(!faults.isEmpty());
 }
 
-void NetworkLab::setWorkingOffline(bool offline) { d->workOffline->setChecked(offline); }
+void NetworkLabDialog::setWorkingOffline(bool offline) { d->workOffline->setChecked(offline); }
 
-void NetworkLab::addHit(Instant at, const QString &request, const QString &operationId, const QString &fault)
+void NetworkLabDialog::addLogEntry(Instant time, const QString &request, const QString &operationId,
+                                   const QString &fault)
 {
-    d->log->add({at, request, fault, operationId});
+    d->log->append({time, request, fault, operationId});
 }
 
-void NetworkLab::clearLog() { d->log->clear(); }
+void NetworkLabDialog::clearLog() { d->log->clear(); }
 
-void NetworkLab::showError(const QString &text) { d->error->show(text); }
+void NetworkLabDialog::showError(const QString &text) { d->error->showError(text); }
 
 } // namespace daybook

@@ -10,20 +10,20 @@ namespace daybook {
 
 /// A laboratory for testers: breaks the network between Daybook and its server on purpose and lists which
 /// request was hit. Speaks of faults as the command line does, such as `lose-reply,times=1`. Not modal.
-class NetworkLab final : public QDialog
+class NetworkLabDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
     /// \p clock must outlive the window.
-    explicit NetworkLab(const Clock &clock, QWidget *parent = nullptr);
-    ~NetworkLab() override;
+    explicit NetworkLabDialog(const Clock &clock, QWidget *parent = nullptr);
+    ~NetworkLabDialog() override;
 
     /// What is on now, with what is left of it.
     void setFaults(const QStringList &faults);
     void setWorkingOffline(bool offline);
     /// A line for the log: \p request met \p fault. \p operationId may be empty.
-    void addHit(Instant at, const QString &request, const QString &operationId, const QString &fault);
+    void addLogEntry(Instant time, const QString &request, const QString &operationId, const QString &fault);
     /// Another account: nothing of the former one's requests stays.
     void clearLog();
     /// What the program could not make sense of.

@@ -19,16 +19,16 @@ QString orDash(const QString &text) { return text.isEmpty() ? QStringLiteral("â€
 
 /// In a form that every spreadsheet takes for a time, with as much of it as there is. Only where the clocks
 /// here showed another time, the offset has to be told.
-QString timeCell(const RecordedAt &at)
+QString spreadsheetTime(const OffsetDateTime &time)
 {
-    const QDateTime wallClock = at.wallClock();
-    const QTime time = wallClock.time();
-    const QList<RecordedAt> here = momentsHere(wallClock);
-    if (here.isEmpty() || here.first() != at)
-        return at.toRfc3339();
-    return wallClock.toString(time.msec() != 0     ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")
-                              : time.second() != 0 ? QStringLiteral("yyyy-MM-dd HH:mm:ss")
-                                                   : QStringLiteral("yyyy-MM-dd HH:mm"));
+    const QDateTime wallClock = time.wallClock();
+    const QTime timeOfDay = wallClock.time();
+    const QList<OffsetDateTime> localTimes = resolveLocalTime(wallClock);
+    if (localTimes.isEmpty() || localTimes.first() != time)
+        return time.toRfc3339();
+    return wallClock.toString(timeOfDay.msec() != 0     ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")
+                              : timeOfDay.second() != 0 ? QStringLiteral("yyyy-MM-dd HH:mm:ss")
+                                                        : QStringLiteral("yyyy-MM-dd HH:mm"));
 }
 
 } // namespace
@@ -48,7 +48,7 @@ QString fieldText(const EntryFields &fields, EntryField field, const QLocale &lo
 {
     switch (field) {
     case EntryField::Value: return fields.value.toUserText(locale);
-    case EntryField::RecordedAt: return recordedText(fields.recordedAt, locale);
+    case EntryField::RecordedAt: return dateTimeText(fields.recordedAt, locale);
     case EntryField::Category: return orDash(fields.category);
     case EntryField::Note: break;
     }
@@ -63,13 +63,13 @@ QString headlineText(const EntryFields &fields, const QLocale &locale)
 
 QString entryText(const EntryFields &fields, const QLocale &locale)
 {
-    QStringList lines{headlineText(fields, locale), recordedText(fields.recordedAt, locale)};
+    QStringList lines{headlineText(fields, locale), dateTimeText(fields.recordedAt, locale)};
     if (!fields.note.isEmpty())
         lines << fields.note;
     return lines.join(QLatin1Char('\n'));
 }
 
-QString rowsText(const QList<Entry> &entries, const QLocale &locale)
+QString clipboardText(const QList<Entry> &entries, const QLocale &locale)
 {
     constexpr QLatin1Char tab('\t');
     QString text = toCsvRow({fieldName(EntryField::RecordedAt), fieldName(EntryField::Value),
@@ -77,8 +77,8 @@ QString rowsText(const QList<Entry> &entries, const QLocale &locale)
                             tab);
     for (const Entry &entry : entries) {
         const EntryFields &fields = entry.fields;
-        text += toCsvRow({timeCell(fields.recordedAt), fields.value.toUserText(locale),
-                          asPlainText(fields.category), asPlainText(fields.note)},
+        text += toCsvRow({spreadsheetTime(fields.recordedAt), fields.value.toUserText(locale),
+                          escapeFormula(fields.category), escapeFormula(fields.note)},
                          tab);
     }
     return text;

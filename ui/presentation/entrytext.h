@@ -16,6 +16,6 @@ QString headlineText(const EntryFields &fields, const QLocale &locale);
 /// The whole entry: headline, time and note, a line each.
 QString entryText(const EntryFields &fields, const QLocale &locale);
 /// As a spreadsheet takes them, and an import reads them back: columns with their names, between tabs.
-QString rowsText(const QList<Entry> &entries, const QLocale &locale);
+QString clipboardText(const QList<Entry> &entries, const QLocale &locale);
 
 } // namespace daybook

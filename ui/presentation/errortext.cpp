@@ -10,104 +10,129 @@ namespace daybook {
 
 namespace {
 
-struct Row
+struct ProblemTextRow
 {
     const char *code;
-    const char *what;
-    const char *whatToDo;
+    const char *reason;
+    const char *advice;
 };
 
-constexpr const char *waitForIt = "";
-constexpr const char *correctIt =
+constexpr const char *noAdvice = "";
+constexpr const char *correctAdvice =
     QT_TRANSLATE_NOOP("ProblemText", "Correct the entry, or discard this change.");
-constexpr const char *retryIt =
+constexpr const char *retryAdvice =
     QT_TRANSLATE_NOOP("ProblemText", "Retry now; if that does not help, send it as new.");
-constexpr const char *updateIt = QT_TRANSLATE_NOOP("ProblemText", "Install the latest version of Daybook.");
-constexpr const char *decideIt = QT_TRANSLATE_NOOP("ProblemText", "Decide what stays.");
-constexpr const char *decideCertificate = QT_TRANSLATE_NOOP(
+constexpr const char *updateAdvice =
+    QT_TRANSLATE_NOOP("ProblemText", "Install the latest version of Daybook.");
+constexpr const char *resolveAdvice = QT_TRANSLATE_NOOP("ProblemText", "Decide what stays.");
+constexpr const char *certificateAdvice = QT_TRANSLATE_NOOP(
     "ProblemText", "Nothing is sent before you trust it: see Server certificate in the menu Account.");
-constexpr const char *checkNetwork =
+constexpr const char *networkAdvice =
     QT_TRANSLATE_NOOP("ProblemText", "Check the network and the server address; Daybook keeps trying.");
 
-constexpr std::array rows = {
-    Row{"IDEMPOTENCY_KEY_MISSING", QT_TRANSLATE_NOOP("ProblemText", "the request had no key"), retryIt},
-    Row{"IDEMPOTENCY_KEY_INVALID", QT_TRANSLATE_NOOP("ProblemText", "the request had no valid key"), retryIt},
-    Row{"ACCOUNT_HEADER_MISSING", QT_TRANSLATE_NOOP("ProblemText", "the request named no account"), retryIt},
-    Row{"MALFORMED_REQUEST", QT_TRANSLATE_NOOP("ProblemText", "the request was not understood"), retryIt},
-    Row{"MALFORMED_JSON", QT_TRANSLATE_NOOP("ProblemText", "the entry was not understood"), retryIt},
-    Row{"INVALID_CURSOR", QT_TRANSLATE_NOOP("ProblemText", "the place in the list of changes is not valid"),
-        waitForIt},
-    Row{"UNAUTHENTICATED", QT_TRANSLATE_NOOP("ProblemText", "the session is not valid"), waitForIt},
-    Row{"TOKEN_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "the session has ended"), waitForIt},
-    Row{"INVALID_CREDENTIALS", QT_TRANSLATE_NOOP("ProblemText", "the user name or the password is wrong"),
-        QT_TRANSLATE_NOOP("ProblemText", "Check both and try again.")},
-    Row{"FORBIDDEN", QT_TRANSLATE_NOOP("ProblemText", "this account is not allowed to do that"),
+constexpr std::array problemTextRows = {
+    ProblemTextRow{"IDEMPOTENCY_KEY_MISSING", QT_TRANSLATE_NOOP("ProblemText", "the request had no key"),
+                   retryAdvice},
+    ProblemTextRow{"IDEMPOTENCY_KEY_INVALID",
+                   QT_TRANSLATE_NOOP("ProblemText", "the request had no valid key"), retryAdvice},
+    ProblemTextRow{"ACCOUNT_HEADER_MISSING", QT_TRANSLATE_NOOP("ProblemText", "the request named no account"),
+                   retryAdvice},
+    ProblemTextRow{"MALFORMED_REQUEST", QT_TRANSLATE_NOOP("ProblemText", "the request was not understood"),
+                   retryAdvice},
+    ProblemTextRow{"MALFORMED_JSON", QT_TRANSLATE_NOOP("ProblemText", "the entry was not understood"),
+                   retryAdvice},
+    ProblemTextRow{"INVALID_CURSOR",
+                   QT_TRANSLATE_NOOP("ProblemText", "the place in the list of changes is not valid"),
+                   noAdvice},
+    ProblemTextRow{"UNAUTHENTICATED", QT_TRANSLATE_NOOP("ProblemText", "the session is not valid"), noAdvice},
+    ProblemTextRow{"TOKEN_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "the session has ended"), noAdvice},
+    ProblemTextRow{"INVALID_CREDENTIALS",
+                   QT_TRANSLATE_NOOP("ProblemText", "the user name or the password is wrong"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Check both and try again.")},
+    ProblemTextRow{
+        "FORBIDDEN", QT_TRANSLATE_NOOP("ProblemText", "this account is not allowed to do that"),
         QT_TRANSLATE_NOOP("ProblemText", "Ask whoever runs the server, then retry; or discard this change.")},
-    Row{"ACCOUNT_MISMATCH", QT_TRANSLATE_NOOP("ProblemText", "the session belongs to another account"),
-        QT_TRANSLATE_NOOP("ProblemText", "Sign in to the account the entries belong to.")},
-    Row{"REGISTRATION_CLOSED", QT_TRANSLATE_NOOP("ProblemText", "it does not take new accounts"),
-        QT_TRANSLATE_NOOP("ProblemText", "Ask whoever runs the server for an account.")},
-    Row{"ENTRY_NOT_FOUND", QT_TRANSLATE_NOOP("ProblemText", "the server does not have this entry"), decideIt},
-    Row{"OPERATION_UNKNOWN", QT_TRANSLATE_NOOP("ProblemText", "the server has never seen this change"),
-        waitForIt},
-    Row{"NOT_FOUND", QT_TRANSLATE_NOOP("ProblemText", "there is no such address on the server"),
-        QT_TRANSLATE_NOOP("ProblemText", "Check the server address.")},
-    Row{"METHOD_NOT_ALLOWED", QT_TRANSLATE_NOOP("ProblemText", "the server cannot do that"), updateIt},
-    Row{"REQUEST_TIMEOUT", QT_TRANSLATE_NOOP("ProblemText", "the request took too long to arrive"),
-        waitForIt},
-    Row{"IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD",
-        QT_TRANSLATE_NOOP("ProblemText", "another change was sent under the same key"),
-        QT_TRANSLATE_NOOP("ProblemText", "Send it as new.")},
-    Row{"USERNAME_TAKEN", QT_TRANSLATE_NOOP("ProblemText", "this user name is taken"),
-        QT_TRANSLATE_NOOP("ProblemText", "Choose another one, or sign in with your password.")},
-    Row{"OPERATION_IN_PROGRESS",
-        QT_TRANSLATE_NOOP("ProblemText", "the server is still working on this change"), waitForIt},
-    Row{"CLIENT_ENTRY_ID_TAKEN",
-        QT_TRANSLATE_NOOP("ProblemText", "the server has this entry with other values"), decideIt},
-    Row{"ENTRY_DELETED", QT_TRANSLATE_NOOP("ProblemText", "the entry was deleted elsewhere"), decideIt},
-    Row{"CURSOR_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "everything has to be compared anew"), waitForIt},
-    Row{"OPERATION_RESULT_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "the server did this long ago"),
-        waitForIt},
-    Row{"VERSION_CONFLICT", QT_TRANSLATE_NOOP("ProblemText", "the entry was changed elsewhere meanwhile"),
-        decideIt},
-    Row{"PAYLOAD_TOO_LARGE", QT_TRANSLATE_NOOP("ProblemText", "the entry is too large"),
-        QT_TRANSLATE_NOOP("ProblemText", "Shorten the note, or discard this change.")},
-    Row{"URI_TOO_LONG", QT_TRANSLATE_NOOP("ProblemText", "the address of the request is too long"), updateIt},
-    Row{"UNSUPPORTED_MEDIA_TYPE", QT_TRANSLATE_NOOP("ProblemText", "the server does not know this format"),
-        updateIt},
-    Row{"HEADERS_TOO_LARGE", QT_TRANSLATE_NOOP("ProblemText", "the head of the request is too large"),
-        updateIt},
-    Row{"VALIDATION_FAILED", QT_TRANSLATE_NOOP("ProblemText", "a value is not acceptable"), correctIt},
-    Row{"SCHEMA_VERSION_UNSUPPORTED",
-        QT_TRANSLATE_NOOP("ProblemText", "the server and this program are too far apart in age"), updateIt},
-    Row{"DEPENDENCY_FAILED", QT_TRANSLATE_NOOP("ProblemText", "an earlier change of the entry failed"),
-        waitForIt},
-    Row{"PRECONDITION_REQUIRED", QT_TRANSLATE_NOOP("ProblemText", "the request did not say what it changes"),
-        retryIt},
-    Row{"RATE_LIMITED", QT_TRANSLATE_NOOP("ProblemText", "the server asks to slow down"), waitForIt},
-    Row{"INTERNAL_ERROR", QT_TRANSLATE_NOOP("ProblemText", "the server has a fault"), waitForIt},
-    Row{"STORAGE_UNAVAILABLE", QT_TRANSLATE_NOOP("ProblemText", "the server cannot save at the moment"),
-        waitForIt},
-    Row{"LOST_BY_SERVER",
+    ProblemTextRow{"ACCOUNT_MISMATCH",
+                   QT_TRANSLATE_NOOP("ProblemText", "the session belongs to another account"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Sign in to the account the entries belong to.")},
+    ProblemTextRow{"REGISTRATION_CLOSED", QT_TRANSLATE_NOOP("ProblemText", "it does not take new accounts"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Ask whoever runs the server for an account.")},
+    ProblemTextRow{"ENTRY_NOT_FOUND", QT_TRANSLATE_NOOP("ProblemText", "the server does not have this entry"),
+                   resolveAdvice},
+    ProblemTextRow{"OPERATION_UNKNOWN",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server has never seen this change"), noAdvice},
+    ProblemTextRow{"NOT_FOUND", QT_TRANSLATE_NOOP("ProblemText", "there is no such address on the server"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Check the server address.")},
+    ProblemTextRow{"METHOD_NOT_ALLOWED", QT_TRANSLATE_NOOP("ProblemText", "the server cannot do that"),
+                   updateAdvice},
+    ProblemTextRow{"REQUEST_TIMEOUT", QT_TRANSLATE_NOOP("ProblemText", "the request took too long to arrive"),
+                   noAdvice},
+    ProblemTextRow{"IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD",
+                   QT_TRANSLATE_NOOP("ProblemText", "another change was sent under the same key"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Send it as new.")},
+    ProblemTextRow{"USERNAME_TAKEN", QT_TRANSLATE_NOOP("ProblemText", "this user name is taken"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Choose another one, or sign in with your password.")},
+    ProblemTextRow{"OPERATION_IN_PROGRESS",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server is still working on this change"), noAdvice},
+    ProblemTextRow{"CLIENT_ENTRY_ID_TAKEN",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server has this entry with other values"),
+                   resolveAdvice},
+    ProblemTextRow{"ENTRY_DELETED", QT_TRANSLATE_NOOP("ProblemText", "the entry was deleted elsewhere"),
+                   resolveAdvice},
+    ProblemTextRow{"CURSOR_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "everything has to be compared anew"),
+                   noAdvice},
+    ProblemTextRow{"OPERATION_RESULT_EXPIRED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server did this long ago"), noAdvice},
+    ProblemTextRow{"VERSION_CONFLICT",
+                   QT_TRANSLATE_NOOP("ProblemText", "the entry was changed elsewhere meanwhile"),
+                   resolveAdvice},
+    ProblemTextRow{"PAYLOAD_TOO_LARGE", QT_TRANSLATE_NOOP("ProblemText", "the entry is too large"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Shorten the note, or discard this change.")},
+    ProblemTextRow{"URI_TOO_LONG", QT_TRANSLATE_NOOP("ProblemText", "the address of the request is too long"),
+                   updateAdvice},
+    ProblemTextRow{"UNSUPPORTED_MEDIA_TYPE",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server does not know this format"), updateAdvice},
+    ProblemTextRow{"HEADERS_TOO_LARGE",
+                   QT_TRANSLATE_NOOP("ProblemText", "the head of the request is too large"), updateAdvice},
+    ProblemTextRow{"VALIDATION_FAILED", QT_TRANSLATE_NOOP("ProblemText", "a value is not acceptable"),
+                   correctAdvice},
+    ProblemTextRow{"SCHEMA_VERSION_UNSUPPORTED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server and this program are too far apart in age"),
+                   updateAdvice},
+    ProblemTextRow{"DEPENDENCY_FAILED",
+                   QT_TRANSLATE_NOOP("ProblemText", "an earlier change of the entry failed"), noAdvice},
+    ProblemTextRow{"PRECONDITION_REQUIRED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the request did not say what it changes"), retryAdvice},
+    ProblemTextRow{"RATE_LIMITED", QT_TRANSLATE_NOOP("ProblemText", "the server asks to slow down"),
+                   noAdvice},
+    ProblemTextRow{"INTERNAL_ERROR", QT_TRANSLATE_NOOP("ProblemText", "the server has a fault"), noAdvice},
+    ProblemTextRow{"STORAGE_UNAVAILABLE",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server cannot save at the moment"), noAdvice},
+    ProblemTextRow{
+        "LOST_BY_SERVER",
         QT_TRANSLATE_NOOP("ProblemText", "the server had it, but lost it when it was restored from a backup"),
         QT_TRANSLATE_NOOP("ProblemText", "Retry now sends it again; Discard takes what the server has.")},
-    Row{"NO_REPLY", QT_TRANSLATE_NOOP("ProblemText", "no answer came"), waitForIt},
-    Row{"UNEXPECTED_REPLY",
+    ProblemTextRow{"NO_REPLY", QT_TRANSLATE_NOOP("ProblemText", "no answer came"), noAdvice},
+    ProblemTextRow{
+        "UNEXPECTED_REPLY",
         QT_TRANSLATE_NOOP("ProblemText",
                           "the response may have come from a proxy, a firewall or a network sign-in page"),
         QT_TRANSLATE_NOOP("ProblemText",
                           "If this network asks you to sign in, do so in a browser; Daybook keeps trying.")},
-    Row{"NOT_REACHABLE", QT_TRANSLATE_NOOP("ProblemText", "the server cannot be reached"), checkNetwork},
-    Row{"CERTIFICATE_UNTRUSTED",
-        QT_TRANSLATE_NOOP("ProblemText", "this system does not trust the server's certificate"),
-        decideCertificate},
-    Row{"CERTIFICATE_CHANGED",
+    ProblemTextRow{"NOT_REACHABLE", QT_TRANSLATE_NOOP("ProblemText", "the server cannot be reached"),
+                   networkAdvice},
+    ProblemTextRow{"CERTIFICATE_UNTRUSTED",
+                   QT_TRANSLATE_NOOP("ProblemText", "this system does not trust the server's certificate"),
+                   certificateAdvice},
+    ProblemTextRow{
+        "CERTIFICATE_CHANGED",
         QT_TRANSLATE_NOOP("ProblemText", "the server shows another certificate than the one you trusted"),
-        decideCertificate},
-    Row{"STORE_FAILED", QT_TRANSLATE_NOOP("ProblemText", "the data file cannot be read"),
-        QT_TRANSLATE_NOOP("ProblemText", "Check that its folder is there and can be written to.")},
-    Row{"ABORTED", QT_TRANSLATE_NOOP("ProblemText", "the attempt was interrupted on this computer"),
-        waitForIt},
+        certificateAdvice},
+    ProblemTextRow{"STORE_FAILED", QT_TRANSLATE_NOOP("ProblemText", "the data file cannot be read"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Check that its folder is there and can be written to.")},
+    ProblemTextRow{"ABORTED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the attempt was interrupted on this computer"),
+                   noAdvice},
 };
 
 /// The translation context of errorText().
@@ -117,18 +142,18 @@ struct ErrorText
 };
 
 /// The only requests of which a refusal is an error are those that sign up and in.
-QString refusalText(const QString &code)
+QString rejectionText(const QString &code)
 {
     if (code.isEmpty())
         return ErrorText::tr("The server refused it.");
     if (code == QLatin1StringView("VALIDATION_FAILED"))
         return ErrorText::tr("The server does not accept this user name, display name or password.");
     const ProblemText problem = problemText(code);
-    const QString text = ErrorText::tr("The server refused it: %1.").arg(problem.what);
-    return problem.whatToDo.isEmpty() ? text : text + QLatin1Char(' ') + problem.whatToDo;
+    const QString text = ErrorText::tr("The server refused it: %1.").arg(problem.reason);
+    return problem.advice.isEmpty() ? text : text + QLatin1Char(' ') + problem.advice;
 }
 
-QString translated(const char *text)
+QString translateProblem(const char *text)
 {
     return *text ? QCoreApplication::translate("ProblemText", text) : QString();
 }
@@ -137,11 +162,11 @@ QString translated(const char *text)
 
 ProblemText problemText(const QString &code)
 {
-    for (const Row &row : rows) {
+    for (const ProblemTextRow &row : problemTextRows) {
         if (code == QLatin1StringView(row.code))
-            return {translated(row.what), translated(row.whatToDo)};
+            return {translateProblem(row.reason), translateProblem(row.advice)};
     }
-    return {code, translated(correctIt)};
+    return {code, translateProblem(correctAdvice)};
 }
 
 QString errorText(const Error &error)
@@ -180,12 +205,12 @@ QString errorText(const Error &error)
         return ErrorText::tr("The data file was written by a newer Daybook. Install the latest version.");
     case ErrorKind::Network:
         if (error.code == clientcode::certificateUntrusted || error.code == clientcode::certificateChanged)
-            return ErrorText::tr("Nothing was sent: %1.").arg(problemText(error.code).what);
+            return ErrorText::tr("Nothing was sent: %1.").arg(problemText(error.code).reason);
         if (error.code == clientcode::unexpectedReply)
             return ErrorText::tr("What answers there is no Daybook server. Check the address, and whether "
                                  "this network asks you to sign in first.");
         return ErrorText::tr("The server does not answer. Check its address and the network, and try again.");
-    case ErrorKind::Refused: return refusalText(error.code);
+    case ErrorKind::Rejected: return rejectionText(error.code);
     case ErrorKind::Credentials:
         return error.code.isEmpty() ? ErrorText::tr("The session cannot be kept or read on this computer.")
                                     : ErrorText::tr("The user name or the password is wrong.");

@@ -9,8 +9,8 @@ namespace daybook {
 /// A code of the protocol, or of the client itself, in the words of people.
 struct ProblemText
 {
-    QString what;     ///< a clause to stand behind a colon: "the value is too large"
-    QString whatToDo; ///< a sentence; empty where there is nothing to do but wait
+    QString reason; ///< a clause to stand behind a colon: "the value is too large"
+    QString advice; ///< a sentence; empty where there is nothing to do but wait
 };
 
 /// For a text that is no known code, that text itself.

@@ -18,40 +18,40 @@ struct BadgeRow
 {
     SyncState state;
     QLatin1StringView icon;
-    Tone tone;
-    const char *words;
-    const char *sentence; ///< without a full stop; the cause and the next try follow
+    Severity severity;
+    const char *label;
+    const char *description; ///< without a full stop; the cause and the next try follow
 };
 
 constexpr std::array badgeRows = {
-    BadgeRow{SyncState::Synced, QLatin1StringView("synced"), Tone::Quiet, "",
+    BadgeRow{SyncState::Synced, QLatin1StringView("synced"), Severity::Muted, "",
              QT_TRANSLATE_NOOP("SyncBadge", "Synced: the server has it")},
-    BadgeRow{SyncState::Waiting, QLatin1StringView("waiting"), Tone::Information,
+    BadgeRow{SyncState::Pending, QLatin1StringView("waiting"), Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Waiting"),
              QT_TRANSLATE_NOOP("SyncBadge", "Waiting to be sent, safe on this computer")},
-    BadgeRow{SyncState::Sending, QLatin1StringView("sending"), Tone::Information,
+    BadgeRow{SyncState::Sending, QLatin1StringView("sending"), Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Sending"),
              QT_TRANSLATE_NOOP("SyncBadge", "On its way to the server")},
-    BadgeRow{SyncState::AwaitingReply, QLatin1StringView("awaiting-reply"), Tone::Caution,
+    BadgeRow{SyncState::AwaitingReply, QLatin1StringView("awaiting-reply"), Severity::Warning,
              QT_TRANSLATE_NOOP("SyncBadge", "Sent, unconfirmed"),
              QT_TRANSLATE_NOOP("SyncBadge",
                                "Not confirmed (the server may have it already, and never takes it twice)")},
-    BadgeRow{SyncState::RetryWaiting, QLatin1StringView("retry-waiting"), Tone::Caution,
+    BadgeRow{SyncState::RetryWaiting, QLatin1StringView("retry-waiting"), Severity::Warning,
              QT_TRANSLATE_NOOP("SyncBadge", "Will retry"), QT_TRANSLATE_NOOP("SyncBadge", "Waiting")},
-    BadgeRow{SyncState::NeedsAttention, QLatin1StringView("needs-attention"), Tone::Alarm,
+    BadgeRow{SyncState::NeedsAttention, QLatin1StringView("needs-attention"), Severity::Error,
              QT_TRANSLATE_NOOP("SyncBadge", "Needs attention"),
              QT_TRANSLATE_NOOP("SyncBadge", "The server refused it")},
-    BadgeRow{SyncState::Conflict, QLatin1StringView("conflict"), Tone::Decision,
+    BadgeRow{SyncState::Conflict, QLatin1StringView("conflict"), Severity::Conflict,
              QT_TRANSLATE_NOOP("SyncBadge", "Conflict"),
              QT_TRANSLATE_NOOP("SyncBadge", "In conflict with what the server has")},
-    BadgeRow{SyncState::LocalOnly, QLatin1StringView("local-only"), Tone::Quiet,
+    BadgeRow{SyncState::LocalOnly, QLatin1StringView("local-only"), Severity::Muted,
              QT_TRANSLATE_NOOP("SyncBadge", "On this computer"),
              QT_TRANSLATE_NOOP("SyncBadge",
                                "On this computer only, since it was recorded without an account. What "
                                "you record while you are signed in is synced")},
 };
 
-const BadgeRow &rowOf(SyncState state)
+const BadgeRow &badgeRow(SyncState state)
 {
     const BadgeRow &row = badgeRows[static_cast<size_t>(state)];
     Q_ASSERT(row.state == state);
@@ -65,67 +65,69 @@ struct SyncBadge
 };
 
 /// What fails for long needs attention, and is tried again all the same.
-bool isTriedAgain(const SyncStatus &status)
+bool isStillRetried(const SyncStatus &status)
 {
     return status.state == SyncState::NeedsAttention && status.nextAttemptAt;
 }
 
-bool waitsToBeSent(const SyncStatus &status)
+bool isAwaitingAttempt(const SyncStatus &status)
 {
-    return status.state == SyncState::Waiting || status.state == SyncState::AwaitingReply ||
-           status.state == SyncState::RetryWaiting || isTriedAgain(status);
+    return status.state == SyncState::Pending || status.state == SyncState::AwaitingReply ||
+           status.state == SyncState::RetryWaiting || isStillRetried(status);
 }
 
 /// Why it waits and for how long; empty where there is nothing to say about that.
-QString waitText(const SyncStatus &status, Instant now, const SendingHold &hold)
+QString delayText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
     QStringList clauses;
-    if (waitsToBeSent(status) && !hold.reason.isEmpty())
-        clauses << hold.reason;
-    if (const std::optional<Instant> at = nextTryAt(status, hold))
-        clauses << countdownText(*at, now);
+    if (isAwaitingAttempt(status) && !blocker.reason.isEmpty())
+        clauses << blocker.reason;
+    if (const std::optional<Instant> attemptTime = nextAttemptTime(status, blocker))
+        clauses << countdownText(*attemptTime, now);
     return clauses.join(SyncBadge::tr(", "));
 }
 
 /// What went wrong stands behind a colon where it is the reason for the state, else in a sentence of its own.
-BadgeText withProblem(const QString &sentence, const SyncStatus &status, const SendingHold &hold)
+BadgeText withLastError(const QString &sentence, const SyncStatus &status, const SyncBlocker &blocker)
 {
-    const bool isHeld = waitsToBeSent(status) && !hold.reason.isEmpty();
+    const bool isBlocked = isAwaitingAttempt(status) && !blocker.reason.isEmpty();
     if (status.errorCode.isEmpty())
-        return {sentence + QLatin1Char('.'), isHeld ? hold.whatToDo : QString()};
-    const ProblemText problem = problemText(status.errorCode);
-    if (!waitsToBeSent(status) &&
+        return {sentence + QLatin1Char('.'), isBlocked ? blocker.advice : QString()};
+    const ProblemText description = problemText(status.errorCode);
+    if (!isAwaitingAttempt(status) &&
         (status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict))
-        return {SyncBadge::tr("%1: %2.").arg(sentence, problem.what), problem.whatToDo};
-    if (!isHeld)
-        return {SyncBadge::tr("%1. Last time: %2.").arg(sentence, problem.what), problem.whatToDo};
-    const bool isSaid = hold.reason.endsWith(problem.what);
-    return {isSaid ? sentence + QLatin1Char('.')
-                   : SyncBadge::tr("%1. Last time: %2.").arg(sentence, problem.what),
-            hold.whatToDo};
+        return {SyncBadge::tr("%1: %2.").arg(sentence, description.reason), description.advice};
+    if (!isBlocked)
+        return {SyncBadge::tr("%1. Last time: %2.").arg(sentence, description.reason), description.advice};
+    const bool isDuplicate = blocker.reason.endsWith(description.reason);
+    return {isDuplicate ? sentence + QLatin1Char('.')
+                        : SyncBadge::tr("%1. Last time: %2.").arg(sentence, description.reason),
+            blocker.advice};
 }
 
-SendingHold unreachable(const WindowFacts &facts, QLatin1StringView otherwise)
+SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fallbackCode)
 {
-    const ProblemText problem = problemText(facts.problem.isEmpty() ? QString(otherwise) : facts.problem);
-    return {problem.what, problem.whatToDo, facts.nextAttemptAt, false};
+    const ProblemText description =
+        problemText(viewState.lastErrorCode.isEmpty() ? QString(fallbackCode) : viewState.lastErrorCode);
+    return {description.reason, description.advice, viewState.nextAttemptAt, false};
 }
 
 /// The data file is tried again by itself, another account's session is not.
-SendingHold paused(const WindowFacts &facts)
+SyncBlocker pauseBlocker(const ViewState &viewState)
 {
-    const bool isAnothers = facts.problem == QLatin1StringView("ACCOUNT_MISMATCH");
-    const ProblemText problem = problemText(isAnothers ? facts.problem : QStringLiteral("STORE_FAILED"));
-    return {SyncBadge::tr("syncing is paused, since %1").arg(problem.what), problem.whatToDo,
-            facts.nextAttemptAt, isAnothers};
+    const bool isAccountMismatch = viewState.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
+    const ProblemText description =
+        problemText(isAccountMismatch ? viewState.lastErrorCode : QStringLiteral("STORE_FAILED"));
+    return {SyncBadge::tr("syncing is paused, since %1").arg(description.reason), description.advice,
+            viewState.nextAttemptAt, isAccountMismatch};
 }
 
 } // namespace
 
-SendingHold holdOf(const WindowFacts &facts)
+SyncBlocker syncBlockerFor(const ViewState &viewState)
 {
-    using Connection = WindowFacts::Connection;
-    switch (facts.connection) {
+    using Connection = ViewState::Connection;
+    switch (viewState.connection) {
     case Connection::WorkingOffline:
         return {SyncBadge::tr("nothing is sent while you work offline"),
                 SyncBadge::tr("Switch off Work offline to sync."),
@@ -133,75 +135,77 @@ SendingHold holdOf(const WindowFacts &facts)
                 true};
     case Connection::SignInAgain:
         return {SyncBadge::tr("nothing is sent before you sign in again"), {}, {}, true};
-    case Connection::Paused: return paused(facts);
+    case Connection::Paused: return pauseBlocker(viewState);
     case Connection::NoAccount: return {};
     default: break;
     }
-    if (facts.queue.blockedUntil)
-        return {SyncBadge::tr("the server needs a pause"), {}, facts.queue.blockedUntil, false};
-    if (facts.connection == Connection::Offline)
-        return unreachable(facts, clientcode::notReachable);
-    if (facts.connection == Connection::ServerNotResponding)
-        return unreachable(facts, clientcode::noReply);
+    if (viewState.queue.blockedUntil)
+        return {SyncBadge::tr("the server needs a pause"), {}, viewState.queue.blockedUntil, false};
+    if (viewState.connection == Connection::Offline)
+        return connectionBlocker(viewState, clientcode::notReachable);
+    if (viewState.connection == Connection::ServerNotResponding)
+        return connectionBlocker(viewState, clientcode::noReply);
     return {};
 }
 
 QIcon badgeIcon(SyncState state)
 {
-    const BadgeRow &row = rowOf(state);
-    return glyph(row.icon, row.tone);
+    const BadgeRow &row = badgeRow(state);
+    return themedIcon(row.icon, row.severity);
 }
 
-QStringList everyBadgeWords()
+QStringList allBadgeLabels()
 {
-    QStringList words{SyncBadge::tr("Will retry in %1 s").arg(59)};
+    QStringList labels{SyncBadge::tr("Will retry in %1 s").arg(59)};
     for (const BadgeRow &row : badgeRows)
-        words << SyncBadge::tr(row.words);
-    return words;
+        labels << SyncBadge::tr(row.label);
+    return labels;
 }
 
-QString badgeWords(const SyncStatus &status, Instant now, const SendingHold &hold)
+QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
-    const BadgeRow &row = rowOf(status.state);
-    if (!*row.words)
+    const BadgeRow &row = badgeRow(status.state);
+    if (!*row.label)
         return {};
-    const std::optional<Instant> next = nextTryAt(status, hold);
+    const std::optional<Instant> next = nextAttemptTime(status, blocker);
     if (status.state != SyncState::RetryWaiting || !next || *next <= now)
-        return SyncBadge::tr(row.words);
-    const Milliseconds left = *next - now;
-    return left > std::chrono::minutes(1) ? SyncBadge::tr("Will retry %1").arg(momentText(*next, now))
-                                          : SyncBadge::tr("Will retry in %1 s")
-                                                .arg(std::chrono::ceil<std::chrono::seconds>(left).count());
+        return SyncBadge::tr(row.label);
+    const Milliseconds remaining = *next - now;
+    return remaining > std::chrono::minutes(1)
+               ? SyncBadge::tr("Will retry %1").arg(timeText(*next, now))
+               : SyncBadge::tr("Will retry in %1 s")
+                     .arg(std::chrono::ceil<std::chrono::seconds>(remaining).count());
 }
 
-BadgeText badgeText(const SyncStatus &status, Instant now, const SendingHold &hold)
+BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
     if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty())
         return {SyncBadge::tr("Made by a newer version of Daybook and kept for it."),
                 SyncBadge::tr("Install the latest version of Daybook.")};
-    const bool isGivenUp = status.errorCode == clientcode::givenUp;
+    const bool isCancelRequested = status.errorCode == clientcode::cancelRequested;
     QString sentence =
-        isGivenUp ? SyncBadge::tr("The change you discarded or replaced may have reached the server, which "
-                                  "will be asked")
-        : isTriedAgain(status)
+        isCancelRequested
+            ? SyncBadge::tr("The change you discarded or replaced may have reached the server, which "
+                            "will be asked")
+        : isStillRetried(status)
             ? SyncBadge::tr("It has not gone through for a day or longer, and is still tried")
-            : SyncBadge::tr(rowOf(status.state).sentence);
-    if (const QString wait = waitText(status, now, hold); !wait.isEmpty())
-        sentence = SyncBadge::tr("%1: %2").arg(sentence, wait);
-    return withProblem(sentence, isGivenUp ? SyncStatus{status.state, {}, {}} : status, hold);
+            : SyncBadge::tr(badgeRow(status.state).description);
+    if (const QString delay = delayText(status, now, blocker); !delay.isEmpty())
+        sentence = SyncBadge::tr("%1: %2").arg(sentence, delay);
+    return withLastError(sentence, isCancelRequested ? SyncStatus{status.state, {}, {}} : status, blocker);
 }
 
-QString badgeSentence(const SyncStatus &status, Instant now, const SendingHold &hold)
+QString badgeToolTip(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
-    const BadgeText text = badgeText(status, now, hold);
-    return text.whatToDo.isEmpty() ? text.what : text.what + QLatin1Char(' ') + text.whatToDo;
+    const BadgeText text = badgeText(status, now, blocker);
+    return text.advice.isEmpty() ? text.description : text.description + QLatin1Char(' ') + text.advice;
 }
 
-std::optional<Instant> nextTryAt(const SyncStatus &status, const SendingHold &hold)
+std::optional<Instant> nextAttemptTime(const SyncStatus &status, const SyncBlocker &blocker)
 {
-    if (!waitsToBeSent(status) || hold.lasts)
+    if (!isAwaitingAttempt(status) || blocker.needsUserAction)
         return {};
-    return std::max(status.nextAttemptAt, hold.until); // one that is not known is the earlier one
+    return std::max(status.nextAttemptAt, blocker.until); // one that is not known is the earlier one
 }
 
 } // namespace daybook

@@ -11,7 +11,7 @@ namespace daybook {
 namespace {
 
 /// What the two palettes differ in.
-struct Shades
+struct ThemeColors
 {
     QColor window;
     QColor base;
@@ -27,32 +27,32 @@ struct Shades
     bool isDark;
 };
 
-QPalette paletteOf(const Shades &shades)
+QPalette createPalette(const ThemeColors &colors)
 {
-    QPalette palette(shades.button, shades.window);
+    QPalette palette(colors.button, colors.window);
     for (const auto role :
          {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText})
-        palette.setColor(role, shades.text);
+        palette.setColor(role, colors.text);
     for (const auto role :
          {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::HighlightedText})
-        palette.setColor(QPalette::Disabled, role, shades.disabledText);
-    palette.setColor(QPalette::Base, shades.base);
-    palette.setColor(QPalette::AlternateBase, shades.alternateBase);
-    palette.setColor(QPalette::ToolTipBase, shades.button);
-    palette.setColor(QPalette::PlaceholderText, shades.placeholder);
-    palette.setColor(QPalette::Disabled, QPalette::PlaceholderText, shades.disabledText);
+        palette.setColor(QPalette::Disabled, role, colors.disabledText);
+    palette.setColor(QPalette::Base, colors.base);
+    palette.setColor(QPalette::AlternateBase, colors.alternateBase);
+    palette.setColor(QPalette::ToolTipBase, colors.button);
+    palette.setColor(QPalette::PlaceholderText, colors.placeholder);
+    palette.setColor(QPalette::Disabled, QPalette::PlaceholderText, colors.disabledText);
     palette.setColor(QPalette::BrightText, Qt::white);
-    palette.setColor(QPalette::Highlight, shades.highlight);
-    palette.setColor(QPalette::Disabled, QPalette::Highlight, shades.line);
+    palette.setColor(QPalette::Highlight, colors.highlight);
+    palette.setColor(QPalette::Disabled, QPalette::Highlight, colors.line);
     palette.setColor(QPalette::Active, QPalette::HighlightedText, Qt::white);
     palette.setColor(QPalette::Inactive, QPalette::HighlightedText, Qt::white);
-    palette.setColor(QPalette::Link, shades.link);
-    palette.setColor(QPalette::LinkVisited, shades.visitedLink);
-    palette.setColor(QPalette::Light, shades.isDark ? shades.button.lighter(125) : QColor(Qt::white));
-    palette.setColor(QPalette::Midlight, shades.isDark ? shades.button.lighter(112) : shades.button);
-    palette.setColor(QPalette::Mid, shades.line);
-    palette.setColor(QPalette::Dark, shades.line.darker(shades.isDark ? 150 : 130));
-    palette.setColor(QPalette::Shadow, shades.isDark ? QColor(Qt::black) : shades.line.darker(200));
+    palette.setColor(QPalette::Link, colors.link);
+    palette.setColor(QPalette::LinkVisited, colors.visitedLink);
+    palette.setColor(QPalette::Light, colors.isDark ? colors.button.lighter(125) : QColor(Qt::white));
+    palette.setColor(QPalette::Midlight, colors.isDark ? colors.button.lighter(112) : colors.button);
+    palette.setColor(QPalette::Mid, colors.line);
+    palette.setColor(QPalette::Dark, colors.line.darker(colors.isDark ? 150 : 130));
+    palette.setColor(QPalette::Shadow, colors.isDark ? QColor(Qt::black) : colors.line.darker(200));
     return palette;
 }
 
@@ -63,10 +63,10 @@ bool isDark(const QPalette &palette)
 
 /// Fusion with the program's own icons, none on the buttons of questions, fields, boxes and circles that can
 /// be seen while they are empty, and headers that stand above the texts of their columns.
-class WindowStyle final : public QProxyStyle
+class DaybookStyle final : public QProxyStyle
 {
 public:
-    WindowStyle() : QProxyStyle(QStringLiteral("fusion")) {}
+    DaybookStyle() : QProxyStyle(QStringLiteral("fusion")) {}
 
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                   QStyleHintReturn *data) const override
@@ -76,15 +76,15 @@ public:
                    : QProxyStyle::styleHint(hint, option, widget, data);
     }
 
-    QIcon standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const override
+    QIcon standardIcon(StandardPixmap icon, const QStyleOption *option, const QWidget *widget) const override
     {
-        switch (which) {
-        case SP_MessageBoxQuestion: return glyph(QLatin1StringView("why"), Tone::Information);
-        case SP_MessageBoxWarning: return glyph(QLatin1StringView("needs-attention"), Tone::Caution);
+        switch (icon) {
+        case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("why"), Severity::Information);
+        case SP_MessageBoxWarning: return themedIcon(QLatin1StringView("needs-attention"), Severity::Warning);
         // Fusion's pictures have every start load all image plugins, and are dark in the dark.
-        case SP_LineEditClearButton: return glyph(QLatin1StringView("close"), Tone::Quiet);
-        case SP_ToolBarHorizontalExtensionButton: return glyph(QLatin1StringView("more"));
-        default: return QProxyStyle::standardIcon(which, option, widget);
+        case SP_LineEditClearButton: return themedIcon(QLatin1StringView("close"), Severity::Muted);
+        case SP_ToolBarHorizontalExtensionButton: return themedIcon(QLatin1StringView("more"));
+        default: return QProxyStyle::standardIcon(icon, option, widget);
         }
     }
 
@@ -110,10 +110,10 @@ public:
 private:
     /// Fusion outlines a little darker than the window, which is nothing where that is dark itself.
     template<typename Option>
-    void drawOutlined(PrimitiveElement element, Option option, const QColor &colour, QPainter *painter,
+    void drawOutlined(PrimitiveElement element, Option option, const QColor &color, QPainter *painter,
                       const QWidget *widget) const
     {
-        option.palette.setColor(QPalette::Window, colour);
+        option.palette.setColor(QPalette::Window, color);
         QProxyStyle::drawPrimitive(element, &option, painter, widget);
     }
 };
@@ -122,43 +122,43 @@ private:
 
 QPalette lightPalette()
 {
-    return paletteOf({.window = 0xf2f4f4,
-                      .base = 0xffffff,
-                      .alternateBase = 0xf5f8f8,
-                      .button = 0xeef1f1,
-                      .text = 0x1b2425,
-                      .placeholder = 0x616d6e,
-                      .disabledText = 0x7f898a,
-                      .highlight = 0x1f6f6b,
-                      .link = 0x1c62b0,
-                      .visitedLink = 0x7b3fa0,
-                      .line = 0xc3cbcb,
-                      .isDark = false});
+    return createPalette({.window = 0xf2f4f4,
+                          .base = 0xffffff,
+                          .alternateBase = 0xf5f8f8,
+                          .button = 0xeef1f1,
+                          .text = 0x1b2425,
+                          .placeholder = 0x616d6e,
+                          .disabledText = 0x7f898a,
+                          .highlight = 0x1f6f6b,
+                          .link = 0x1c62b0,
+                          .visitedLink = 0x7b3fa0,
+                          .line = 0xc3cbcb,
+                          .isDark = false});
 }
 
 QPalette darkPalette()
 {
-    return paletteOf({.window = 0x23292a,
-                      .base = 0x191e1f,
-                      .alternateBase = 0x1e2425,
-                      .button = 0x2e3637,
-                      .text = 0xe4e9e9,
-                      .placeholder = 0x98a4a4,
-                      .disabledText = 0x7a8485,
-                      .highlight = 0x267771,
-                      .link = 0x7ab8ff,
-                      .visitedLink = 0xd6a5ff,
-                      .line = 0x475253,
-                      .isDark = true});
+    return createPalette({.window = 0x23292a,
+                          .base = 0x191e1f,
+                          .alternateBase = 0x1e2425,
+                          .button = 0x2e3637,
+                          .text = 0xe4e9e9,
+                          .placeholder = 0x98a4a4,
+                          .disabledText = 0x7a8485,
+                          .highlight = 0x267771,
+                          .link = 0x7ab8ff,
+                          .visitedLink = 0xd6a5ff,
+                          .line = 0x475253,
+                          .isDark = true});
 }
 
 void applyTheme(Theme theme)
 {
-    if (!dynamic_cast<const WindowStyle *>(QApplication::style()))
-        QApplication::setStyle(new WindowStyle);
+    if (!dynamic_cast<const DaybookStyle *>(QApplication::style()))
+        QApplication::setStyle(new DaybookStyle);
     QApplication::setPalette(QPalette()); // the system's own shows again
-    const bool dark = theme == Theme::Dark || (theme == Theme::System && isDark(QApplication::palette()));
-    QApplication::setPalette(dark ? darkPalette() : lightPalette());
+    const bool useDark = theme == Theme::Dark || (theme == Theme::System && isDark(QApplication::palette()));
+    QApplication::setPalette(useDark ? darkPalette() : lightPalette());
 }
 
 } // namespace daybook

@@ -17,23 +17,23 @@ namespace daybook {
 namespace {
 
 /// Paints one SVG whose strokes are `currentColor`, with that colour taken from the palette at the time.
-class GlyphEngine final : public QIconEngine
+class ThemedIconEngine final : public QIconEngine
 {
 public:
-    GlyphEngine(const QString &path, Tone tone) : m_path(path), m_tone(tone) {}
+    ThemedIconEngine(const QString &path, Severity severity) : m_path(path), m_severity(severity) {}
 
     void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State) override
     {
         const qreal scale = painter->device()->devicePixelRatio();
-        painter->drawPixmap(rect, drawn(rect.size() * scale, color(mode)));
+        painter->drawPixmap(rect, render(rect.size() * scale, color(mode)));
     }
 
     QPixmap pixmap(const QSize &size, QIcon::Mode mode, QIcon::State) override
     {
-        return drawn(size, color(mode));
+        return render(size, color(mode));
     }
 
-    QIconEngine *clone() const override { return new GlyphEngine(m_path, m_tone); }
+    QIconEngine *clone() const override { return new ThemedIconEngine(m_path, m_severity); }
 
 private:
     QColor color(QIcon::Mode mode) const
@@ -42,10 +42,10 @@ private:
         if (mode == QIcon::Disabled)
             return palette.color(QPalette::Disabled, QPalette::WindowText);
         return mode == QIcon::Selected ? palette.color(QPalette::HighlightedText)
-                                       : toneColor(m_tone, palette);
+                                       : severityColor(m_severity, palette);
     }
 
-    QPixmap drawn(const QSize &size, const QColor &color) const
+    QPixmap render(const QSize &size, const QColor &color) const
     {
         const QString key = m_path + color.name() + QString::number(size.width()) + QLatin1Char('x') +
                             QString::number(size.height());
@@ -65,31 +65,31 @@ private:
     }
 
     QString m_path;
-    Tone m_tone;
+    Severity m_severity;
 };
 
 } // namespace
 
-QColor toneColor(Tone tone, const QPalette &palette)
+QColor severityColor(Severity severity, const QPalette &palette)
 {
-    const bool dark = palette.color(QPalette::Base).lightness() < 128;
-    switch (tone) {
-    case Tone::Text: break;
-    case Tone::Quiet: return dark ? QColor(0x8f9a99) : QColor(0x5f6a69);
-    case Tone::Information: return dark ? QColor(0x7ab8ff) : QColor(0x1c62b0);
-    case Tone::Caution: return dark ? QColor(0xffc04d) : QColor(0x8a4f00);
-    case Tone::Alarm: return dark ? QColor(0xff8f85) : QColor(0xb3261e);
-    case Tone::Decision: return dark ? QColor(0xd6a5ff) : QColor(0x7b3fa0);
+    const bool isDark = palette.color(QPalette::Base).lightness() < 128;
+    switch (severity) {
+    case Severity::Normal: break;
+    case Severity::Muted: return isDark ? QColor(0x8f9a99) : QColor(0x5f6a69);
+    case Severity::Information: return isDark ? QColor(0x7ab8ff) : QColor(0x1c62b0);
+    case Severity::Warning: return isDark ? QColor(0xffc04d) : QColor(0x8a4f00);
+    case Severity::Error: return isDark ? QColor(0xff8f85) : QColor(0xb3261e);
+    case Severity::Conflict: return isDark ? QColor(0xd6a5ff) : QColor(0x7b3fa0);
     }
     return palette.color(QPalette::WindowText);
 }
 
-QIcon glyph(QLatin1StringView name, Tone tone)
+QIcon themedIcon(QLatin1StringView name, Severity severity)
 {
     loadResources();
-    return QIcon(new GlyphEngine(QStringLiteral(":/daybook/icons/%1.svg").arg(name), tone));
+    return QIcon(new ThemedIconEngine(QStringLiteral(":/daybook/icons/%1.svg").arg(name), severity));
 }
 
-QIcon programIcon() { return glyph(QLatin1StringView("daybook")); }
+QIcon applicationIcon() { return themedIcon(QLatin1StringView("daybook")); }
 
 } // namespace daybook

@@ -18,17 +18,18 @@ struct TimeText
 };
 
 /// In the format for the time of day, or the one with the date where that is not the one of \p now.
-QString inFormat(Instant at, Instant now, const QString &timeOfDay, const QString &dateAndTime)
+QString formatInstant(Instant instant, Instant now, const QString &timeOnlyFormat,
+                      const QString &dateAndTimeFormat)
 {
-    const QDateTime moment = toUtcDateTime(at).toLocalTime();
-    const bool today = moment.date() == toUtcDateTime(now).toLocalTime().date();
-    return QLocale().toString(moment, today ? timeOfDay : dateAndTime);
+    const QDateTime dateTime = toUtcDateTime(instant).toLocalTime();
+    const bool isToday = dateTime.date() == toUtcDateTime(now).toLocalTime().date();
+    return QLocale().toString(dateTime, isToday ? timeOnlyFormat : dateAndTimeFormat);
 }
 
 QString withSeconds(QString format)
 {
-    if (const auto at = format.lastIndexOf(QLatin1StringView("mm")); at > 0)
-        format.insert(at + 2, format.mid(at - 1, 1) + QLatin1StringView("ss"));
+    if (const auto index = format.lastIndexOf(QLatin1StringView("mm")); index > 0)
+        format.insert(index + 2, format.mid(index - 1, 1) + QLatin1StringView("ss"));
     return format;
 }
 
@@ -46,19 +47,19 @@ QString durationText(Milliseconds duration)
     return TimeText::tr("%1 d").arg(floor<days>(duration).count());
 }
 
-QString momentText(Instant at, Instant now)
+QString timeText(Instant instant, Instant now)
 {
     const QLocale locale;
-    return inFormat(at, now, timeFormat(locale), dateTimeFormat(locale));
+    return formatInstant(instant, now, timeFormat(locale), dateTimeFormat(locale));
 }
 
-QString preciseMomentText(Instant at, Instant now)
+QString preciseTimeText(Instant instant, Instant now)
 {
     const QLocale locale;
-    return inFormat(at, now, withSeconds(timeFormat(locale)), withSeconds(dateTimeFormat(locale)));
+    return formatInstant(instant, now, withSeconds(timeFormat(locale)), withSeconds(dateTimeFormat(locale)));
 }
 
-QString shortDurationText(Milliseconds duration)
+QString preciseDurationText(Milliseconds duration)
 {
     if (duration < Milliseconds(0) || duration >= seconds(10))
         return durationText(duration);
@@ -67,14 +68,14 @@ QString shortDurationText(Milliseconds duration)
     return TimeText::tr("%1 s").arg(QLocale().toString(static_cast<double>(duration.count()) / 1000, 'f', 1));
 }
 
-QString countdownText(Instant at, Instant now)
+QString countdownText(Instant instant, Instant now)
 {
-    if (at <= now)
+    if (instant <= now)
         return TimeText::tr("next try at any moment");
-    if (at - now > minutes(1))
-        return TimeText::tr("next try in %1, at %2").arg(durationText(at - now), momentText(at, now));
+    if (instant - now > minutes(1))
+        return TimeText::tr("next try in %1, at %2").arg(durationText(instant - now), timeText(instant, now));
     // A second that has begun counts: it never says 0 s.
-    return TimeText::tr("next try in %1 s").arg(ceil<seconds>(at - now).count());
+    return TimeText::tr("next try in %1 s").arg(ceil<seconds>(instant - now).count());
 }
 
 } // namespace daybook

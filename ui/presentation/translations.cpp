@@ -11,11 +11,11 @@ namespace {
 /// English texts are those of the code.
 bool isKorean(Language language)
 {
-    const bool isSystems = language == Language::System;
-    return (isSystems ? languageAmong(QLocale::system().uiLanguages()) : language) == Language::Korean;
+    const bool isSystem = language == Language::System;
+    return (isSystem ? preferredLanguage(QLocale::system().uiLanguages()) : language) == Language::Korean;
 }
 
-bool load(QTranslator &translator, const char *name)
+bool loadTranslation(QTranslator &translator, const char *name)
 {
     return translator.load(QStringLiteral(":/daybook/translations/%1.qm").arg(QLatin1StringView(name)));
 }
@@ -32,12 +32,12 @@ void applyLanguage(Language language)
         return;
     for (const char *name : {"qtbase_ko", "daybook_ko"}) {
         auto *translator = new QTranslator(qApp);
-        if (load(*translator, name))
+        if (loadTranslation(*translator, name))
             QCoreApplication::installTranslator(translator);
     }
 }
 
-Language languageAmong(const QStringList &names)
+Language preferredLanguage(const QStringList &names)
 {
     for (const QString &name : names) {
         switch (QLocale(name).language()) {
@@ -49,13 +49,14 @@ Language languageAmong(const QStringList &names)
     return Language::English;
 }
 
-QString nextStartText(Language language)
+QString restartNoticeText(Language language)
 {
     constexpr auto *text =
         QT_TRANSLATE_NOOP("Language", "Daybook uses this language from its next start on.");
     QTranslator translator;
-    return isKorean(language) && load(translator, "daybook_ko") ? translator.translate("Language", text)
-                                                                : QString::fromUtf8(text);
+    return isKorean(language) && loadTranslation(translator, "daybook_ko")
+               ? translator.translate("Language", text)
+               : QString::fromUtf8(text);
 }
 
 } // namespace daybook

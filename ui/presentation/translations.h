@@ -12,9 +12,9 @@ enum class Language { System, English, Korean };
 void applyLanguage(Language language);
 
 /// The first of \p names, as systems list them, that there are texts in; English where there is none.
-Language languageAmong(const QStringList &names);
+Language preferredLanguage(const QStringList &names);
 
 /// That it is the window's from the next start on, said in that language itself.
-QString nextStartText(Language language);
+QString restartNoticeText(Language language);
 
 } // namespace daybook

@@ -7,11 +7,11 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView voiceName("voice");
+constexpr QLatin1StringView announcerObjectName("voice");
 
-QAccessibleInterface *notification(const QString &, QObject *object)
+QAccessibleInterface *createAnnouncerInterface(const QString &, QObject *object)
 {
-    return object->objectName() == voiceName
+    return object->objectName() == announcerObjectName
                ? new QAccessibleWidget(static_cast<QWidget *>(object), QAccessible::Notification)
                : nullptr;
 }
@@ -20,18 +20,18 @@ QAccessibleInterface *notification(const QString &, QObject *object)
 
 /// Qt 6.4 has no event for it, but screen readers say the name of a notification when it is shown: that is a
 /// widget of no size here.
-void announce(const QWidget *from, const QString &text)
+void announce(const QWidget *widget, const QString &text)
 {
-    QAccessible::installFactory(notification);
-    auto *voice = from->window()->findChild<QWidget *>(voiceName, Qt::FindDirectChildrenOnly);
-    if (!voice) {
-        voice = new QWidget(from->window());
-        voice->setObjectName(voiceName);
-        voice->resize(0, 0);
+    QAccessible::installFactory(createAnnouncerInterface);
+    auto *announcer = widget->window()->findChild<QWidget *>(announcerObjectName, Qt::FindDirectChildrenOnly);
+    if (!announcer) {
+        announcer = new QWidget(widget->window());
+        announcer->setObjectName(announcerObjectName);
+        announcer->resize(0, 0);
     }
-    voice->hide();
-    voice->setAccessibleName(text);
-    voice->show();
+    announcer->hide();
+    announcer->setAccessibleName(text);
+    announcer->show();
 }
 
 } // namespace daybook

@@ -14,7 +14,7 @@ void Banner::setupUi(QLatin1StringView icon, QWidget *label, QWidget *button)
 {
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(4, 2, 4, 2);
-    row->addWidget(new IconLabel(glyph(icon, Tone::Caution)));
+    row->addWidget(new IconLabel(themedIcon(icon, Severity::Warning)));
     row->addWidget(label, 1);
     row->addWidget(button);
 }
@@ -23,7 +23,7 @@ void Banner::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    QColor tint = toneColor(Tone::Caution, palette());
+    QColor tint = severityColor(Severity::Warning, palette());
     painter.setPen(tint);
     tint.setAlphaF(0.1F);
     painter.setBrush(tint);

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-Chip::Chip(const QString &words, QWidget *parent) : QPushButton(words, parent), m_words(words)
+Chip::Chip(const QString &label, QWidget *parent) : QPushButton(label, parent), m_label(label)
 {
     setCheckable(true);
     setAutoExclusive(true);
@@ -15,17 +15,17 @@ Chip::Chip(const QString &words, QWidget *parent) : QPushButton(words, parent), 
     setAttribute(Qt::WA_Hover);
 }
 
-void Chip::setNumber(qint64 number)
+void Chip::setCount(qint64 count)
 {
-    setText(tr("%1 (%2)").arg(m_words, locale().toString(number)));
+    setText(tr("%1 (%2)").arg(m_label, locale().toString(count)));
     updateGeometry();
 }
 
 QSize Chip::sizeHint() const
 {
     const QFontMetrics metrics = fontMetrics();
-    m_widest = std::max(m_widest, metrics.size(Qt::TextShowMnemonic, text()).width());
-    return {m_widest + metrics.height(), metrics.height() * 3 / 2};
+    m_maxTextWidth = std::max(m_maxTextWidth, metrics.size(Qt::TextShowMnemonic, text()).width());
+    return {m_maxTextWidth + metrics.height(), metrics.height() * 3 / 2};
 }
 
 void Chip::paintEvent(QPaintEvent *)
@@ -35,10 +35,10 @@ void Chip::paintEvent(QPaintEvent *)
     const QPalette &colors = palette();
     const QRectF shape = QRectF(rect()).adjusted(1, 1, -1, -1);
     const qreal radius = shape.height() / 2;
-    const bool isPressed = isDown() || underMouse();
+    const bool isHot = isDown() || underMouse();
     painter.setPen(QPen(colors.color(isChecked() ? QPalette::Highlight : QPalette::Mid), 1));
     painter.setBrush(colors.brush(isChecked() ? QPalette::Highlight
-                                  : isPressed ? QPalette::Midlight
+                                  : isHot     ? QPalette::Midlight
                                               : QPalette::Base));
     painter.drawRoundedRect(shape, radius, radius);
     if (hasFocus()) {
@@ -53,7 +53,7 @@ void Chip::paintEvent(QPaintEvent *)
 void Chip::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        m_widest = 0;
+        m_maxTextWidth = 0;
     QPushButton::changeEvent(event);
 }
 

@@ -11,9 +11,9 @@ class Chip final : public QPushButton
     Q_OBJECT
 
 public:
-    explicit Chip(const QString &words, QWidget *parent = nullptr);
+    explicit Chip(const QString &label, QWidget *parent = nullptr);
     /// A choice without a number has none to announce.
-    void setNumber(qint64 number);
+    void setCount(qint64 count);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -22,8 +22,8 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QString m_words;
-    mutable int m_widest = 0;
+    QString m_label;
+    mutable int m_maxTextWidth = 0;
 };
 
 } // namespace daybook

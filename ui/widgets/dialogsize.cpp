@@ -5,12 +5,12 @@
 
 namespace daybook {
 
-void makeRoom(QDialog &dialog)
+void growToFit(QDialog &dialog)
 {
     dialog.layout()->activate(); // a text that grew is known only to the layout around it
-    const int needed = dialog.layout()->totalHeightForWidth(dialog.width());
-    if (dialog.isVisible() && needed > dialog.height())
-        dialog.resize(dialog.width(), needed);
+    const int requiredHeight = dialog.layout()->totalHeightForWidth(dialog.width());
+    if (dialog.isVisible() && requiredHeight > dialog.height())
+        dialog.resize(dialog.width(), requiredHeight);
 }
 
 } // namespace daybook

@@ -36,34 +36,34 @@ QSize FlowLayout::minimumSize() const
     return size.grownBy(contentsMargins());
 }
 
-int FlowLayout::heightForWidth(int width) const { return flow({0, 0, width, 0}, Moving::Nothing); }
+int FlowLayout::heightForWidth(int width) const { return doLayout({0, 0, width, 0}, LayoutMode::Measure); }
 
 void FlowLayout::setGeometry(const QRect &rect)
 {
     QLayout::setGeometry(rect);
-    flow(rect, Moving::Items);
+    doLayout(rect, LayoutMode::Apply);
 }
 
 /// The height it takes.
-int FlowLayout::flow(const QRect &rect, Moving moving) const
+int FlowLayout::doLayout(const QRect &rect, LayoutMode mode) const
 {
     const QRect inner = rect.marginsRemoved(contentsMargins());
-    QPoint at = inner.topLeft();
+    QPoint position = inner.topLeft();
     int lineHeight = 0;
     for (QLayoutItem *item : m_items) {
         if (item->isEmpty())
             continue;
         const QSize size = item->sizeHint().boundedTo({inner.width(), item->sizeHint().height()});
-        if (at.x() > inner.left() && at.x() + size.width() > inner.left() + inner.width()) {
-            at = {inner.left(), at.y() + lineHeight + spacing()};
+        if (position.x() > inner.left() && position.x() + size.width() > inner.left() + inner.width()) {
+            position = {inner.left(), position.y() + lineHeight + spacing()};
             lineHeight = 0;
         }
-        if (moving == Moving::Items)
-            item->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), inner, {at, size}));
-        at.rx() += size.width() + spacing();
+        if (mode == LayoutMode::Apply)
+            item->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), inner, {position, size}));
+        position.rx() += size.width() + spacing();
         lineHeight = std::max(lineHeight, size.height());
     }
-    return at.y() + lineHeight - rect.top() + contentsMargins().bottom();
+    return position.y() + lineHeight - rect.top() + contentsMargins().bottom();
 }
 
 } // namespace daybook

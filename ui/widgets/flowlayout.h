@@ -26,8 +26,8 @@ public:
     void setGeometry(const QRect &rect) override;
 
 private:
-    enum class Moving { Nothing, Items };
-    int flow(const QRect &rect, Moving moving) const;
+    enum class LayoutMode { Measure, Apply };
+    int doLayout(const QRect &rect, LayoutMode mode) const;
 
     QList<QLayoutItem *> m_items;
 };

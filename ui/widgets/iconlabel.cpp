@@ -20,8 +20,8 @@ void IconLabel::setIcon(const QIcon &icon)
 
 QSize IconLabel::sizeHint() const
 {
-    const int side = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
-    return {side, std::max(side, fontMetrics().height())};
+    const int extent = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
+    return {extent, std::max(extent, fontMetrics().height())};
 }
 
 void IconLabel::paintEvent(QPaintEvent *)

@@ -11,7 +11,7 @@
 
 namespace daybook {
 
-MessageLine::MessageLine(Closing closing, QWidget *parent)
+InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
     : QWidget(parent),
       m_row(new QHBoxLayout(this)),
       m_icon(new IconLabel),
@@ -24,71 +24,72 @@ MessageLine::MessageLine(Closing closing, QWidget *parent)
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->addWidget(m_icon, 0, Qt::AlignVCenter);
     m_row->addWidget(m_text, 1);
-    if (closing == Closing::ByPerson) {
+    if (closeMode == CloseMode::CloseButton) {
         auto *close = new QToolButton;
-        close->setIcon(glyph(QLatin1StringView("close")));
+        close->setIcon(themedIcon(QLatin1StringView("close")));
         close->setAutoRaise(true);
         close->setToolTip(tr("Close this message"));
         close->setAccessibleName(close->toolTip());
-        connect(close, &QToolButton::clicked, this, &MessageLine::clear);
+        connect(close, &QToolButton::clicked, this, &InlineMessage::clear);
         m_row->addWidget(close, 0, Qt::AlignTop);
     }
     hide();
 }
 
-QString MessageLine::text() const { return m_text->text(); }
+QString InlineMessage::text() const { return m_text->text(); }
 
-void MessageLine::ask(const QString &text, const QStringList &answers, QWidget *field)
+void InlineMessage::showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field)
 {
-    show(text);
-    for (const QString &answer : answers) {
-        auto *button = new QPushButton(answer);
-        connect(button, &QPushButton::clicked, this, [this, answer] { Q_EMIT answered(answer); });
+    showError(text);
+    for (const QString &suggestion : suggestions) {
+        auto *button = new QPushButton(suggestion);
+        connect(button, &QPushButton::clicked, this,
+                [this, suggestion] { Q_EMIT suggestionChosen(suggestion); });
         button->setAutoDefault(true); // Enter is for the one with the focus
         m_row->addWidget(button);
         button->show(); // now, so that the very next key can lead there
-        setTabOrder(m_answers.isEmpty() ? field : m_answers.last(), button);
-        m_answers.append(button);
+        setTabOrder(m_suggestionButtons.isEmpty() ? field : m_suggestionButtons.last(), button);
+        m_suggestionButtons.append(button);
     }
 }
 
-void MessageLine::removeAnswers()
+void InlineMessage::removeSuggestions()
 {
-    for (QWidget *answer : std::as_const(m_answers)) {
-        answer->hide();
-        answer->deleteLater(); // it may be the one that was pressed
+    for (QWidget *button : std::as_const(m_suggestionButtons)) {
+        button->hide();
+        button->deleteLater(); // it may be the one that was pressed
     }
-    m_answers.clear();
+    m_suggestionButtons.clear();
 }
 
-void MessageLine::show(const QString &text)
+void InlineMessage::showError(const QString &text)
 {
-    removeAnswers();
-    m_icon->setIcon(glyph(QLatin1StringView("needs-attention"), Tone::Alarm));
+    removeSuggestions();
+    m_icon->setIcon(themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
     m_text->setText(text);
     setAccessibleName(text);
     setVisible(true);
     announce(this, text);
 }
 
-void MessageLine::append(const QString &text)
+void InlineMessage::appendError(const QString &text)
 {
     const QString current = m_text->text();
     if (current.isEmpty())
-        show(text);
+        showError(text);
     else if (!current.contains(text))
-        show(current + QLatin1Char('\n') + text);
+        showError(current + QLatin1Char('\n') + text);
 }
 
-void MessageLine::showDone(const QString &text)
+void InlineMessage::showSuccess(const QString &text)
 {
-    show(text);
-    m_icon->setIcon(glyph(QLatin1StringView("synced"), Tone::Quiet));
+    showError(text);
+    m_icon->setIcon(themedIcon(QLatin1StringView("synced"), Severity::Muted));
 }
 
-void MessageLine::clear()
+void InlineMessage::clear()
 {
-    removeAnswers();
+    removeSuggestions();
     m_text->clear();
     hide();
 }

@@ -5,7 +5,8 @@
 
 namespace daybook {
 
-EmptyText::EmptyText(const QString &text, QAbstractItemView *view) : QLabel(text, view->viewport())
+PlaceholderLabel::PlaceholderLabel(const QString &text, QAbstractItemView *view)
+    : QLabel(text, view->viewport())
 {
     setAlignment(Qt::AlignCenter);
     setWordWrap(true);
@@ -14,15 +15,15 @@ EmptyText::EmptyText(const QString &text, QAbstractItemView *view) : QLabel(text
     setAttribute(Qt::WA_TransparentForMouseEvents);
     view->viewport()->installEventFilter(this);
     const QAbstractItemModel *model = view->model();
-    const auto adapt = [this, model] { setVisible(model->rowCount() == 0); };
-    connect(model, &QAbstractItemModel::rowsInserted, this, adapt);
-    connect(model, &QAbstractItemModel::rowsRemoved, this, adapt);
-    connect(model, &QAbstractItemModel::modelReset, this, adapt);
-    adapt();
+    const auto updateVisibility = [this, model] { setVisible(model->rowCount() == 0); };
+    connect(model, &QAbstractItemModel::rowsInserted, this, updateVisibility);
+    connect(model, &QAbstractItemModel::rowsRemoved, this, updateVisibility);
+    connect(model, &QAbstractItemModel::modelReset, this, updateVisibility);
+    updateVisibility();
 }
 
 /// A layout would miss that the header takes its part as the view comes up.
-bool EmptyText::eventFilter(QObject *watched, QEvent *event)
+bool PlaceholderLabel::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
         setGeometry(parentWidget()->rect());

@@ -9,15 +9,16 @@ class QWidget;
 namespace daybook {
 
 /// Where people look for files first; not everybody has a folder for documents.
-QString documentsFolder();
+QString defaultFileDialogFolder();
 
-/// Asks for a file to write, in documentsFolder() at first. The suffix of the chosen one of \p filters
+/// Asks for a file to write, in defaultFileDialogFolder() at first. The suffix of the chosen one of \p
+/// filters
 /// (`Table (*.csv)`) is added where it is missing, and what has that name then is replaced only if the person
 /// agrees.
-void askForNewFile(QWidget *parent, const QString &title, const QStringList &filters, const QString &name,
-                   const std::function<void(const QString &path)> &then);
+void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
+                        const QString &name, const std::function<void(const QString &path)> &onSelected);
 
 /// Takes choosers of files away that belong to \p window, with what they ask.
-void dismissChoosers(const QWidget &window);
+void closeFileDialogs(const QWidget &window);
 
 } // namespace daybook

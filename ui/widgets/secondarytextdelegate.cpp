@@ -5,16 +5,16 @@
 
 namespace daybook {
 
-void QuietDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
-                          const QModelIndex &index) const
+void SecondaryTextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                                  const QModelIndex &index) const
 {
     option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-    QStyleOptionViewItem inner = option;
-    inner.rect.adjust(option.fontMetrics.averageCharWidth(), 0, 0, 0);
-    QStyledItemDelegate::paint(painter, inner, index);
+    QStyleOptionViewItem contentOption = option;
+    contentOption.rect.adjust(option.fontMetrics.averageCharWidth(), 0, 0, 0);
+    QStyledItemDelegate::paint(painter, contentOption, index);
 }
 
-void QuietDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+void SecondaryTextDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
     option->font.setPointSizeF(option->font.pointSizeF() * 0.9);

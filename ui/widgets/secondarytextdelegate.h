@@ -6,7 +6,7 @@ namespace daybook {
 
 /// Cells that stand back behind the ones beside them: small, in the colour of hints, and
 /// with room to their neighbours.
-class QuietDelegate final : public QStyledItemDelegate
+class SecondaryTextDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
 

@@ -6,23 +6,23 @@ namespace daybook {
 
 namespace {
 
-constexpr int keyRole = Qt::UserRole;
+constexpr int treeItemKeyRole = Qt::UserRole;
 
-QString keyOf(const QTreeWidgetItem *item) { return item->data(0, keyRole).toString(); }
+QString treeItemKey(const QTreeWidgetItem *item) { return item->data(0, treeItemKeyRole).toString(); }
 
 } // namespace
 
-void alignRows(QTreeWidgetItem *parent, const QStringList &keys)
+void updateChildItems(QTreeWidgetItem *parent, const QStringList &keys)
 {
     for (int row = parent->childCount() - 1; row >= 0; --row) {
-        if (!keys.contains(keyOf(parent->child(row))))
+        if (!keys.contains(treeItemKey(parent->child(row))))
             delete parent->takeChild(row);
     }
     for (int row = 0; row < keys.size(); ++row) {
-        if (row < parent->childCount() && keyOf(parent->child(row)) == keys[row])
+        if (row < parent->childCount() && treeItemKey(parent->child(row)) == keys[row])
             continue;
         auto *item = new QTreeWidgetItem;
-        item->setData(0, keyRole, keys[row]);
+        item->setData(0, treeItemKeyRole, keys[row]);
         parent->insertChild(row, item);
         const int column = item->treeWidget()->columnCount() - 1; // whose width does not follow its contents
         item->setSizeHint(column, {0, item->treeWidget()->fontMetrics().lineSpacing() * 3 / 2});

@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-QLabel *wrappingLabel()
+QLabel *createWrappingLabel()
 {
     auto *label = new QLabel;
     label->setTextFormat(Qt::PlainText);
@@ -16,10 +16,10 @@ QLabel *wrappingLabel()
     return label;
 }
 
-QPushButton *glyphButton(QLatin1StringView icon, const QString &text, const QString &hint)
+QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const QString &toolTip)
 {
-    auto *button = new QPushButton(glyph(icon), text);
-    button->setToolTip(hint);
+    auto *button = new QPushButton(themedIcon(icon), text);
+    button->setToolTip(toolTip);
     button->setAutoDefault(false);
     return button;
 }

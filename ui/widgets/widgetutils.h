@@ -11,9 +11,9 @@ namespace daybook {
 // What several windows make alike.
 
 /// For plain text that may need more than one line.
-QLabel *wrappingLabel();
+QLabel *createWrappingLabel();
 /// A button that Enter does not press from elsewhere in a dialog; \p hint is its tooltip.
-QPushButton *glyphButton(QLatin1StringView icon, const QString &text, const QString &hint);
+QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const QString &toolTip);
 
 /// Returns a tooltip that displays \p text literally. Qt interprets tooltips that look like HTML, so use this
 /// function for all text from entries, files or the server.

@@ -22,66 +22,68 @@ public:
         for (QModelIndex parent = index.parent(); parent.isValid(); parent = parent.parent())
             ++depth;
         const int width = m_view->viewport()->width() - depth * m_view->indentation();
-        return {width, layOut({0, 0, width, 0}, option, index, nullptr)};
+        return {width, layoutItem({0, 0, width, 0}, option, index, nullptr)};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         painter->save();
-        layOut(option.rect, option, index, painter);
+        layoutItem(option.rect, option, index, painter);
         painter->restore();
     }
 
 private:
     /// Paints where there is a painter; gives the height.
-    int layOut(const QRect &rect, const QStyleOptionViewItem &option, const QModelIndex &index,
-               QPainter *painter) const
+    int layoutItem(const QRect &rect, const QStyleOptionViewItem &option, const QModelIndex &index,
+                   QPainter *painter) const
     {
-        const int room = option.fontMetrics.height() / 4;
-        const int icon = option.decorationSize.width();
-        const QRect inner = rect.adjusted(room, room, -room, 0);
+        const int margin = option.fontMetrics.height() / 4;
+        const int iconWidth = option.decorationSize.width();
+        const QRect contentRect = rect.adjusted(margin, margin, -margin, 0);
         const bool isSelected = option.state.testFlag(QStyle::State_Selected);
-        const auto place = [&](const QRect &part) {
-            return QStyle::visualRect(option.direction, rect, part);
+        const auto toVisualRect = [&](const QRect &logicalRect) {
+            return QStyle::visualRect(option.direction, rect, logicalRect);
         };
         if (painter) {
-            const QRect iconRect(inner.left(), inner.top(), icon, option.fontMetrics.height());
+            const QRect iconRect(contentRect.left(), contentRect.top(), iconWidth,
+                                 option.fontMetrics.height());
             index.data(Qt::DecorationRole)
                 .value<QIcon>()
-                .paint(painter, place(iconRect), Qt::AlignCenter,
+                .paint(painter, toVisualRect(iconRect), Qt::AlignCenter,
                        isSelected ? QIcon::Selected : QIcon::Normal);
         }
         const QStringList lines = index.data().toString().split(QLatin1Char('\n'));
         QFont font = option.font;
         font.setBold(lines.size() == 1);
-        int y = inner.top();
+        int y = contentRect.top();
         for (qsizetype line = 0; line < lines.size(); ++line) {
-            const QRect column(inner.left() + icon + room, y, inner.width() - icon - room, maximumHeight);
+            const QRect textRect(contentRect.left() + iconWidth + margin, y,
+                                 contentRect.width() - iconWidth - margin, maxTextHeight);
             const int flags = Qt::TextWordWrap | Qt::AlignTop |
                               static_cast<int>(QStyle::visualAlignment(option.direction, Qt::AlignLeft));
-            const int height = QFontMetrics(font).boundingRect(column, flags, lines[line]).height();
+            const int height = QFontMetrics(font).boundingRect(textRect, flags, lines[line]).height();
             if (painter) {
-                const bool standsBack = line + 1 < lines.size();
+                const bool isSecondary = line + 1 < lines.size();
                 painter->setFont(font);
-                painter->setPen(option.palette.color(isSelected   ? QPalette::HighlightedText
-                                                     : standsBack ? QPalette::PlaceholderText
-                                                                  : QPalette::Text));
-                painter->drawText(place({column.topLeft(), QSize(column.width(), height)}), flags,
+                painter->setPen(option.palette.color(isSelected    ? QPalette::HighlightedText
+                                                     : isSecondary ? QPalette::PlaceholderText
+                                                                   : QPalette::Text));
+                painter->drawText(toVisualRect({textRect.topLeft(), QSize(textRect.width(), height)}), flags,
                                   lines[line]);
             }
             y += height;
         }
-        return y + room - rect.top();
+        return y + margin - rect.top();
     }
 
-    static constexpr int maximumHeight = 10'000;
+    static constexpr int maxTextHeight = 10'000;
     const QTreeView *m_view;
 };
 
 } // namespace
 
-AttemptView::AttemptView(QWidget *parent) : QTreeView(parent)
+WrappingTreeView::WrappingTreeView(QWidget *parent) : QTreeView(parent)
 {
     setItemDelegate(new WrappingDelegate(this));
     setHeaderHidden(true);
@@ -93,7 +95,7 @@ AttemptView::AttemptView(QWidget *parent) : QTreeView(parent)
     setAccessibleName(tr("Operations and attempts"));
 }
 
-void AttemptView::setModel(QAbstractItemModel *model)
+void WrappingTreeView::setModel(QAbstractItemModel *model)
 {
     QTreeView::setModel(model);
     connect(model, &QAbstractItemModel::modelReset, this, &QTreeView::expandAll);
@@ -105,22 +107,22 @@ void AttemptView::setModel(QAbstractItemModel *model)
     expandAll();
 }
 
-void AttemptView::keepPlace()
+void WrappingTreeView::saveScrollPosition()
 {
-    m_top = verticalScrollBar()->value() > 0 ? indexAt({0, 0}) : QModelIndex();
-    m_topOffset = visualRect(m_top).top();
+    m_topIndex = verticalScrollBar()->value() > 0 ? indexAt({0, 0}) : QModelIndex();
+    m_topOffset = visualRect(m_topIndex).top();
 }
 
-void AttemptView::restorePlace()
+void WrappingTreeView::restoreScrollPosition()
 {
-    if (!m_top.isValid())
+    if (!m_topIndex.isValid())
         return;
     doItemsLayout(); // positions and the scroll bar's range are otherwise still those of before
-    verticalScrollBar()->setValue(verticalScrollBar()->value() + visualRect(m_top).top() - m_topOffset);
-    m_top = QModelIndex();
+    verticalScrollBar()->setValue(verticalScrollBar()->value() + visualRect(m_topIndex).top() - m_topOffset);
+    m_topIndex = QModelIndex();
 }
 
-void AttemptView::resizeEvent(QResizeEvent *event)
+void WrappingTreeView::resizeEvent(QResizeEvent *event)
 {
     QTreeView::resizeEvent(event);
     if (event->oldSize().width() != event->size().width())

@@ -12,12 +12,12 @@ namespace daybook {
 
 namespace {
 
-constexpr qsizetype maximumDeviceName = 64;
+constexpr qsizetype maxDeviceNameLength = 64;
 
 /// Scheme, host and port as they stand in `Account::serverOrigin`: one spelling for one server.
-Result<QString> canonicalOrigin(const QString &typed)
+Result<QString> canonicalOrigin(const QString &input)
 {
-    const QUrl url(typed.trimmed(), QUrl::StrictMode);
+    const QUrl url(input.trimmed(), QUrl::StrictMode);
     const bool isHttps = url.scheme() == QLatin1StringView("https");
     const bool isHttp = url.scheme() == QLatin1StringView("http");
     const bool isBare = url.userInfo().isEmpty() && !url.hasQuery() && !url.hasFragment() &&
@@ -34,7 +34,7 @@ Result<QString> canonicalOrigin(const QString &typed)
     return origin.toString(QUrl::FullyEncoded);
 }
 
-Account accountOf(const QString &origin, const AccountResource &resource)
+Account toAccount(const QString &origin, const AccountResource &resource)
 {
     Account account;
     account.serverOrigin = origin;
@@ -44,60 +44,62 @@ Account accountOf(const QString &origin, const AccountResource &resource)
     return account;
 }
 
-Error errorOf(const QString &origin, const TransportReply &reply)
+Error toAuthError(const QString &origin, const TransportReply &reply)
 {
-    const Verdict verdict = classifyFailure(reply, SystemClock().now());
-    const QString code = verdict.end.errorCode;
-    switch (verdict.kind) {
-    case Verdict::Kind::SessionExpired: return {ErrorKind::Credentials, verdict.end.errorDetail, code};
-    case Verdict::Kind::Refused: return {ErrorKind::Refused, verdict.end.errorDetail, code};
+    const ClassifiedResponse response = classifyFailure(reply, SystemClock().now());
+    const QString code = response.outcome.errorCode;
+    switch (response.kind) {
+    case ClassifiedResponse::Kind::SessionExpired:
+        return {ErrorKind::Credentials, response.outcome.errorDetail, code};
+    case ClassifiedResponse::Kind::Rejected: return {ErrorKind::Rejected, response.outcome.errorDetail, code};
     default:
         return {ErrorKind::Network,
-                QStringLiteral("%1 gives no usable answer: %2").arg(origin, verdict.end.errorDetail), code};
+                QStringLiteral("%1 gives no usable answer: %2").arg(origin, response.outcome.errorDetail),
+                code};
     }
 }
 
-bool isOwnSuccess(const TransportReply &reply)
+bool isServerSuccess(const TransportReply &reply)
 {
-    return reply.end == TransportReply::End::Complete && reply.status >= 200 && reply.status < 300 &&
-           speaksProtocol(reply);
+    return reply.completion == TransportReply::Completion::Complete && reply.status >= 200 &&
+           reply.status < 300 && hasProtocolHeader(reply);
 }
 
 bool isTokenRejected(const TransportReply &reply)
 {
-    return classifyFailure(reply, SystemClock().now()).kind == Verdict::Kind::SessionExpired;
+    return classifyFailure(reply, SystemClock().now()).kind == ClassifiedResponse::Kind::SessionExpired;
 }
 
 /// Shortens the timeout, because daybook-cli waits for the result of a sign-out before it exits.
 TransportRequest withSignOutTimeout(TransportRequest request)
 {
-    request.deadline = std::chrono::milliseconds(2500);
+    request.timeout = std::chrono::milliseconds(2500);
     return request;
 }
 
 } // namespace
 
-struct SignIn::Private
+struct AuthClient::Private
 {
     std::unique_ptr<Transport> transport;
     std::unique_ptr<TransportCall> call;
 };
 
-SignIn::SignIn(const TrustedCertificates &trusted, QObject *parent)
-    : SignIn(std::make_unique<NetworkTransport>(trusted), parent)
+AuthClient::AuthClient(const TrustedCertificates &trusted, QObject *parent)
+    : AuthClient(std::make_unique<NetworkTransport>(trusted), parent)
 {
 }
 
-SignIn::SignIn(std::unique_ptr<Transport> transport, QObject *parent)
+AuthClient::AuthClient(std::unique_ptr<Transport> transport, QObject *parent)
     : QObject(parent),
       d(new Private{std::move(transport), nullptr})
 {
 }
 
-SignIn::~SignIn() = default;
+AuthClient::~AuthClient() = default;
 
-void SignIn::signUp(const QString &serverOrigin, const QString &username, const QString &password,
-                    const QString &displayName)
+void AuthClient::signUp(const QString &serverOrigin, const QString &username, const QString &password,
+                        const QString &displayName)
 {
     const Result<QString> origin = canonicalOrigin(serverOrigin);
     if (!origin)
@@ -105,29 +107,29 @@ void SignIn::signUp(const QString &serverOrigin, const QString &username, const 
     d->call = d->transport->send(signUpRequest(*origin, username, password, displayName),
                                  [this, origin = *origin](const TransportReply &reply) {
                                      const auto account =
-                                         isOwnSuccess(reply) ? decodeAccount(reply.body) : std::nullopt;
+                                         isServerSuccess(reply) ? decodeAccount(reply.body) : std::nullopt;
                                      if (account) {
-                                         crashPoint(CrashPoint::AccountMade);
-                                         Q_EMIT signedUp(accountOf(origin, *account));
+                                         failpoint(Failpoint::AccountCreated);
+                                         Q_EMIT signedUp(toAccount(origin, *account));
                                      } else {
                                          fail(origin, reply);
                                      }
                                  });
 }
 
-void SignIn::signIn(const QString &serverOrigin, const QString &username, const QString &password)
+void AuthClient::signIn(const QString &serverOrigin, const QString &username, const QString &password)
 {
     const Result<QString> origin = canonicalOrigin(serverOrigin);
     if (!origin)
         return failLater(origin.error());
-    const QString device = QSysInfo::machineHostName().left(maximumDeviceName);
+    const QString device = QSysInfo::machineHostName().left(maxDeviceNameLength);
     d->call = d->transport->send(signInRequest(*origin, username, password, device),
                                  [this, origin = *origin](const TransportReply &reply) {
                                      const auto session =
-                                         isOwnSuccess(reply) ? decodeSession(reply.body) : std::nullopt;
+                                         isServerSuccess(reply) ? decodeSession(reply.body) : std::nullopt;
                                      if (session) {
-                                         crashPoint(CrashPoint::SessionStarted);
-                                         Q_EMIT signedIn({accountOf(origin, session->account),
+                                         failpoint(Failpoint::SessionStarted);
+                                         Q_EMIT signedIn({toAccount(origin, session->account),
                                                           {session->accessToken, session->refreshToken}});
                                      } else {
                                          fail(origin, reply);
@@ -135,15 +137,15 @@ void SignIn::signIn(const QString &serverOrigin, const QString &username, const 
                                  });
 }
 
-void SignIn::cancel() { d->call.reset(); }
+void AuthClient::cancel() { d->call.reset(); }
 
-void SignIn::signOut(const QString &serverOrigin, const TokenPair &tokens)
+void AuthClient::signOut(const QString &serverOrigin, const TokenPair &tokens)
 {
     const Result<QString> origin = canonicalOrigin(serverOrigin);
     if (!origin)
         return failLater(origin.error());
     const auto handleReply = [this, origin = *origin, tokens](const TransportReply &reply) {
-        if (isOwnSuccess(reply))
+        if (isServerSuccess(reply))
             Q_EMIT signedOut();
         else if (isTokenRejected(reply) && !tokens.refreshToken.isEmpty())
             refreshAndSignOut(origin, tokens.refreshToken);
@@ -154,10 +156,10 @@ void SignIn::signOut(const QString &serverOrigin, const TokenPair &tokens)
         d->transport->send(withSignOutTimeout(signOutRequest(*origin, tokens.accessToken)), handleReply);
 }
 
-void SignIn::refreshAndSignOut(const QString &origin, const QString &refreshToken)
+void AuthClient::refreshAndSignOut(const QString &origin, const QString &refreshToken)
 {
     const auto handleReply = [this, origin](const TransportReply &reply) {
-        if (const auto session = isOwnSuccess(reply) ? decodeSession(reply.body) : std::nullopt)
+        if (const auto session = isServerSuccess(reply) ? decodeSession(reply.body) : std::nullopt)
             signOut(origin, {session->accessToken, {}}); // Omitting the refresh token prevents a loop.
         else if (isTokenRejected(reply))
             Q_EMIT signedOut();
@@ -167,15 +169,15 @@ void SignIn::refreshAndSignOut(const QString &origin, const QString &refreshToke
     d->call = d->transport->send(withSignOutTimeout(refreshRequest(origin, refreshToken)), handleReply);
 }
 
-void SignIn::fail(const QString &origin, const TransportReply &reply)
+void AuthClient::fail(const QString &origin, const TransportReply &reply)
 {
-    if (reply.untrusted)
-        Q_EMIT untrusted(*reply.untrusted);
-    Q_EMIT failed(errorOf(origin, reply));
+    if (reply.untrustedCertificate)
+        Q_EMIT certificateUntrusted(*reply.untrustedCertificate);
+    Q_EMIT failed(toAuthError(origin, reply));
 }
 
 /// As an answer would come: from the event loop.
-void SignIn::failLater(const Error &error)
+void AuthClient::failLater(const Error &error)
 {
     d->call.reset();
     QMetaObject::invokeMethod(

@@ -15,20 +15,20 @@ namespace daybook {
 /// A one-off exchange with a server for signing up and in, before there is an account to run a service for.
 /// One at a time: a new one ends the one under way.
 /// **Thread:** the one that made it, which must run an event loop. Destroying it aborts.
-class SignIn final : public QObject
+class AuthClient final : public QObject
 {
     Q_OBJECT
 
 public:
-    struct Outcome
+    struct SignInResult
     {
         Account account; ///< without a local id yet
         TokenPair tokens;
     };
 
-    explicit SignIn(const TrustedCertificates &trusted, QObject *parent = nullptr);
-    explicit SignIn(std::unique_ptr<Transport> transport, QObject *parent = nullptr);
-    ~SignIn() override;
+    explicit AuthClient(const TrustedCertificates &trusted, QObject *parent = nullptr);
+    explicit AuthClient(std::unique_ptr<Transport> transport, QObject *parent = nullptr);
+    ~AuthClient() override;
 
     /// \p serverOrigin as a person types it: `https://example.org`, perhaps with a slash behind. The account
     /// in the answer has it in its one canonical form.
@@ -45,9 +45,10 @@ public:
 
 Q_SIGNALS:
     void signedUp(const daybook::Account &account);
-    void signedIn(const daybook::SignIn::Outcome &outcome);
+    void signedIn(const daybook::AuthClient::SignInResult &result);
     void signedOut();
-    void untrusted(const daybook::ServerCertificate &certificate); ///< nothing was sent; failed() follows
+    void certificateUntrusted(
+        const daybook::ServerCertificate &certificate); ///< nothing was sent; failed() follows
     void failed(const daybook::Error &error);
 
 private:

@@ -14,7 +14,7 @@ namespace daybook {
 
 namespace {
 
-QByteArray toBytes(const TokenPair &tokens, const QString &accountId)
+QByteArray serializeTokens(const TokenPair &tokens, const QString &accountId)
 {
     const QJsonObject object{{QStringLiteral("account"), accountId},
                              {QStringLiteral("accessToken"), tokens.accessToken},
@@ -23,7 +23,7 @@ QByteArray toBytes(const TokenPair &tokens, const QString &accountId)
 }
 
 /// Nothing where the session is another account's, however it came to this place.
-std::optional<TokenPair> fromBytes(const QByteArray &bytes, const QString &accountId)
+std::optional<TokenPair> deserializeTokens(const QByteArray &bytes, const QString &accountId)
 {
     const QJsonObject object = QJsonDocument::fromJson(bytes).object();
     if (object.value(QLatin1String("account")).toString(accountId) != accountId)
@@ -35,10 +35,10 @@ std::optional<TokenPair> fromBytes(const QByteArray &bytes, const QString &accou
     return tokens;
 }
 
-QString sessionKey(const CredentialPlace &place)
+QString sessionKey(const CredentialScope &scope)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    for (const QString &part : {place.dataFolder, place.serverOrigin, place.serverAccountId}) {
+    for (const QString &part : {scope.dataFolder, scope.serverOrigin, scope.serverAccountId}) {
         hash.addData(part.toUtf8());
         hash.addData(QByteArrayView("\n"));
     }
@@ -59,63 +59,64 @@ void TokenMemory::setTokens(std::optional<TokenPair> tokens)
     m_tokens = std::move(tokens);
 }
 
-CredentialStore::CredentialStore(CredentialPlace place, QObject *parent)
+CredentialStore::CredentialStore(CredentialScope scope, QObject *parent)
     : QObject(parent),
-      m_place(std::move(place)),
-      m_key(sessionKey(m_place)),
+      m_scope(std::move(scope)),
+      m_key(sessionKey(m_scope)),
       m_filePath(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
                  QStringLiteral("/daybook/sessions/") + m_key + QStringLiteral(".json"))
 {
 }
 
-void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> done)
+void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> callback)
 {
     // Memory and file hold something only where the keychain took the latest pair no more: an older one in it
     // would be refused, and its use end the session.
-    const std::optional<TokenPair> remembered = m_place.memory->tokens();
-    const auto kept = remembered ? Result(remembered) : loadFromFile();
-    if (!kept || *kept) {
+    const std::optional<TokenPair> memoryTokens = m_scope.memory->tokens();
+    const auto fallbackTokens = memoryTokens ? Result(memoryTokens) : loadFromFile();
+    if (!fallbackTokens || *fallbackTokens) {
         QMetaObject::invokeMethod(
-            this, [kept, done = std::move(done)] { done(kept); }, Qt::QueuedConnection);
+            this, [fallbackTokens, callback = std::move(callback)] { callback(fallbackTokens); },
+            Qt::QueuedConnection);
         return;
     }
-    m_place.keychain.read(this, m_key, [this, done = std::move(done)](const KeychainAnswer &answer) {
-        if (answer.ok)
+    m_scope.keychain.read(this, m_key, [this, callback = std::move(callback)](const KeychainResult &result) {
+        if (result.ok)
             createKeychainMarker();
-        done(answer.ok ? fromBytes(answer.secret, m_place.serverAccountId) : std::nullopt);
+        callback(result.ok ? deserializeTokens(result.secret, m_scope.serverAccountId) : std::nullopt);
     });
 }
 
-void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<void>)> done)
+void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<void>)> callback)
 {
-    m_place.keychain.write(this, m_key, toBytes(tokens, m_place.serverAccountId),
-                           [this, tokens, done = std::move(done)](const KeychainAnswer &answer) {
-                               m_persistent = answer.ok;
-                               if (answer.ok) {
+    m_scope.keychain.write(this, m_key, serializeTokens(tokens, m_scope.serverAccountId),
+                           [this, tokens, callback = std::move(callback)](const KeychainResult &result) {
+                               m_persistent = result.ok;
+                               if (result.ok) {
                                    createKeychainMarker();
-                                   m_place.memory->setTokens(std::nullopt);
+                                   m_scope.memory->setTokens(std::nullopt);
                                    QFile::remove(m_filePath);
-                                   done({});
-                               } else if (m_place.fileAllowed || QFileInfo::exists(m_filePath)) {
+                                   callback({});
+                               } else if (m_scope.isFileAllowed || QFileInfo::exists(m_filePath)) {
                                    const auto stored = storeInFile(tokens);
-                                   m_persistent = stored.ok();
-                                   done(stored);
+                                   m_persistent = stored.has_value();
+                                   callback(stored);
                                } else {
-                                   m_place.memory->setTokens(tokens);
-                                   done({});
+                                   m_scope.memory->setTokens(tokens);
+                                   callback({});
                                }
                            });
 }
 
-void CredentialStore::clear(std::function<void(Result<void>)> done)
+void CredentialStore::clear(std::function<void(Result<void>)> callback)
 {
-    m_place.memory->setTokens(std::nullopt);
+    m_scope.memory->setTokens(std::nullopt);
     Result<void> fileRemoval;
     if (QFileInfo::exists(m_filePath) && !QFile::remove(m_filePath))
         fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)};
-    const auto removeEntry = [this, fileRemoval, done] {
-        m_place.keychain.remove(this, m_key,
-                                [fileRemoval, done](const KeychainAnswer &) { done(fileRemoval); });
+    const auto removeEntry = [this, fileRemoval, callback] {
+        m_scope.keychain.remove(this, m_key,
+                                [fileRemoval, callback](const KeychainResult &) { callback(fileRemoval); });
     };
     if (!QFileInfo::exists(keychainMarkerPath())) {
         removeEntry();
@@ -123,11 +124,11 @@ void CredentialStore::clear(std::function<void(Result<void>)> done)
     }
     // Overwrite the tokens first. If the keychain is locked, libsecret reports an error for a write but not
     // for a removal.
-    m_place.keychain.write(this, m_key, "{}", [this, removeEntry, done](const KeychainAnswer &answer) {
-        if (!answer.ok) {
-            done(Error{ErrorKind::Credentials,
-                       QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
-                                      "then start Daybook or sign in to retry the removal")});
+    m_scope.keychain.write(this, m_key, "{}", [this, removeEntry, callback](const KeychainResult &result) {
+        if (!result.ok) {
+            callback(Error{ErrorKind::Credentials,
+                           QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
+                                          "then start Daybook or sign in to retry the removal")});
             return;
         }
         QFile::remove(keychainMarkerPath());
@@ -164,7 +165,7 @@ Result<std::optional<TokenPair>> CredentialStore::loadFromFile() const
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorKind::Credentials,
                      QStringLiteral("cannot read %1: %2").arg(m_filePath, file.errorString())};
-    return fromBytes(file.readAll(), m_place.serverAccountId);
+    return deserializeTokens(file.readAll(), m_scope.serverAccountId);
 }
 
 Result<void> CredentialStore::storeInFile(const TokenPair &tokens)
@@ -175,7 +176,7 @@ Result<void> CredentialStore::storeInFile(const TokenPair &tokens)
     const bool written = QDir().mkpath(folder) &&
                          QFile::setPermissions(folder, ownerOnly | QFile::ExeOwner) &&
                          file.open(QIODevice::WriteOnly) && file.setPermissions(ownerOnly) &&
-                         file.write(toBytes(tokens, m_place.serverAccountId)) > 0 && file.commit();
+                         file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
         return Error{ErrorKind::Credentials,
                      QStringLiteral("cannot keep the session in %1: %2").arg(m_filePath, file.errorString())};

@@ -23,12 +23,12 @@ private:
 };
 
 /// Which session is meant and where it may be kept.
-struct CredentialPlace
+struct CredentialScope
 {
     QString dataFolder; ///< two data folders of one account have two sessions
     QString serverOrigin;
     QString serverAccountId;
-    bool fileAllowed = false; ///< the person agreed to a file where there is no keychain
+    bool isFileAllowed = false; ///< the person agreed to a file where there is no keychain
     std::shared_ptr<TokenMemory> memory = std::make_shared<TokenMemory>();
     Keychain keychain = {};
 };
@@ -41,13 +41,13 @@ class CredentialStore final : public QObject, public TokenStore
     Q_OBJECT
 
 public:
-    explicit CredentialStore(CredentialPlace place, QObject *parent = nullptr);
+    explicit CredentialStore(CredentialScope scope, QObject *parent = nullptr);
 
-    void load(std::function<void(Result<std::optional<TokenPair>>)> done) override;
-    void store(const TokenPair &tokens, std::function<void(Result<void>)> done) override;
+    void load(std::function<void(Result<std::optional<TokenPair>>)> callback) override;
+    void store(const TokenPair &tokens, std::function<void(Result<void>)> callback) override;
     /// Removes the tokens. Fails if the file cannot be removed, or if the tokens were stored in a keychain
     /// that is now locked or unreachable.
-    void clear(std::function<void(Result<void>)> done) override;
+    void clear(std::function<void(Result<void>)> callback) override;
     QString refreshLockPath() const override;
 
     /// Whether what was stored last outlives this process.
@@ -61,7 +61,7 @@ private:
     void createKeychainMarker() const;
     QString keychainMarkerPath() const;
 
-    CredentialPlace m_place;
+    CredentialScope m_scope;
     QString m_key;
     QString m_filePath;
     bool m_persistent = false;

@@ -20,20 +20,20 @@ public:
     KeychainRelay() { moveToThread(QCoreApplication::instance()->thread()); }
 
 Q_SIGNALS:
-    void answered(const daybook::KeychainAnswer &answer);
+    void finished(const daybook::KeychainResult &result);
 };
 
 /// \p makeJob is called in the application's thread; \p read takes the secret out of the job that ended well.
 template<typename MakeJob, typename Read>
-void ask(QObject *context, const KeychainHandler &done, MakeJob makeJob, Read read)
+void runKeychainJob(QObject *context, const KeychainCallback &callback, MakeJob makeJob, Read readSecret)
 {
     const auto relay = std::make_shared<KeychainRelay>();
-    QObject::connect(relay.get(), &KeychainRelay::answered, context, done);
-    const auto run = [relay, makeJob, read] {
+    QObject::connect(relay.get(), &KeychainRelay::finished, context, callback);
+    const auto run = [relay, makeJob, readSecret] {
         auto *job = makeJob();
-        QObject::connect(job, &QKeychain::Job::finished, job, [relay, job, read] {
+        QObject::connect(job, &QKeychain::Job::finished, job, [relay, job, readSecret] {
             const bool ok = job->error() == QKeychain::NoError;
-            Q_EMIT relay->answered({ok, ok ? read(*job) : QByteArray()});
+            Q_EMIT relay->finished({ok, ok ? readSecret(*job) : QByteArray()});
         });
         job->start();
     };
@@ -41,39 +41,39 @@ void ask(QObject *context, const KeychainHandler &done, MakeJob makeJob, Read re
 }
 
 template<typename Job>
-Job *jobFor(const QString &key)
+Job *createKeychainJob(const QString &key)
 {
     auto *job = new Job(QStringLiteral("daybook"));
     job->setKey(key);
     return job;
 }
 
-QByteArray nothing(const QKeychain::Job &) { return {}; }
+QByteArray noSecret(const QKeychain::Job &) { return {}; }
 
 } // namespace
 
-void readFromKeychain(QObject *context, const QString &key, const KeychainHandler &done)
+void readFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback)
 {
-    ask(
-        context, done, [key] { return jobFor<QKeychain::ReadPasswordJob>(key); },
+    runKeychainJob(
+        context, callback, [key] { return createKeychainJob<QKeychain::ReadPasswordJob>(key); },
         [](const QKeychain::ReadPasswordJob &job) { return job.binaryData(); });
 }
 
 void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
-                     const KeychainHandler &done)
+                     const KeychainCallback &callback)
 {
     const auto makeJob = [key, secret] {
-        auto *job = jobFor<QKeychain::WritePasswordJob>(key);
+        auto *job = createKeychainJob<QKeychain::WritePasswordJob>(key);
         job->setBinaryData(secret);
         return job;
     };
-    ask(context, done, makeJob, nothing);
+    runKeychainJob(context, callback, makeJob, noSecret);
 }
 
-void removeFromKeychain(QObject *context, const QString &key, const KeychainHandler &done)
+void removeFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback)
 {
-    ask(
-        context, done, [key] { return jobFor<QKeychain::DeletePasswordJob>(key); }, nothing);
+    runKeychainJob(
+        context, callback, [key] { return createKeychainJob<QKeychain::DeletePasswordJob>(key); }, noSecret);
 }
 
 } // namespace daybook

@@ -6,7 +6,7 @@ namespace daybook {
 
 namespace {
 
-void reportMissingKeychain(QObject *context, const KeychainHandler &done)
+void reportMissingKeychain(QObject *context, const KeychainCallback &done)
 {
     QMetaObject::invokeMethod(
         context, [done] { done({}); }, Qt::QueuedConnection);
@@ -14,17 +14,17 @@ void reportMissingKeychain(QObject *context, const KeychainHandler &done)
 
 } // namespace
 
-void readFromKeychain(QObject *context, const QString &, const KeychainHandler &done)
+void readFromKeychain(QObject *context, const QString &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }
 
-void writeToKeychain(QObject *context, const QString &, const QByteArray &, const KeychainHandler &done)
+void writeToKeychain(QObject *context, const QString &, const QByteArray &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }
 
-void removeFromKeychain(QObject *context, const QString &, const KeychainHandler &done)
+void removeFromKeychain(QObject *context, const QString &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }

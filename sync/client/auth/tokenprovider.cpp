@@ -12,217 +12,218 @@ namespace daybook {
 
 namespace {
 
-using AnswerKind = SessionAnswer::Kind;
+using TokenResultKind = TokenResult::Kind;
 
 constexpr Milliseconds lockPollInterval{200};
 /// Longer than a refresh can take, so that only the lock of a dead process is taken over.
 constexpr Milliseconds staleLockAge = std::chrono::seconds(90);
 /// Who refuses a token sooner than that would refuse the next one as well.
-constexpr Milliseconds freshTime = std::chrono::minutes(1);
+constexpr Milliseconds recentRefreshPeriod = std::chrono::minutes(1);
 
-std::optional<SessionResource> decodeRenewal(const TransportReply &reply)
+std::optional<SessionResource> decodeRefreshReply(const TransportReply &reply)
 {
-    const bool isSuccess = reply.end == TransportReply::End::Complete && reply.status == 200;
-    return isSuccess && speaksProtocol(reply) ? decodeSession(reply.body) : std::nullopt;
+    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
+    return isSuccess && hasProtocolHeader(reply) ? decodeSession(reply.body) : std::nullopt;
 }
 
 } // namespace
 
-Session::Session(Account account, Transport &transport, TokenStore &tokens, std::unique_ptr<Wakeup> wakeup,
-                 const Clock &clock)
+TokenProvider::TokenProvider(Account account, Transport &transport, TokenStore &tokenStore,
+                             std::unique_ptr<AbstractTimer> timer, const Clock &clock)
     : m_account(std::move(account)),
       m_transport(transport),
-      m_tokens(tokens),
-      m_wakeup(std::move(wakeup)),
+      m_tokenStore(tokenStore),
+      m_timer(std::move(timer)),
       m_clock(clock)
 {
-    m_wakeup->onWake([this] { begin(); });
+    m_timer->setCallback([this] { process(); });
 }
 
-Session::~Session() = default;
+TokenProvider::~TokenProvider() = default;
 
 template<typename Step>
-auto Session::whileValid(Step step)
+auto TokenProvider::guarded(Step callback)
 {
-    return [step = std::move(step), generation = *m_generation,
-            current = std::weak_ptr(m_generation)](auto &&...arguments) {
-        if (const auto now = current.lock(); now && *now == generation)
-            step(std::forward<decltype(arguments)>(arguments)...);
+    return [callback = std::move(callback), generation = *m_generation,
+            weakGeneration = std::weak_ptr(m_generation)](auto &&...arguments) {
+        if (const auto currentGeneration = weakGeneration.lock();
+            currentGeneration && *currentGeneration == generation)
+            callback(std::forward<decltype(arguments)>(arguments)...);
     };
 }
 
-void Session::withToken(Handler handler) { ask(std::move(handler)); }
+void TokenProvider::requestToken(Handler handler) { enqueue(std::move(handler)); }
 
-void Session::withTokenAfterRefusal(const QString &accessToken, Handler handler)
+void TokenProvider::requestTokenAfterRejection(const QString &accessToken, Handler handler)
 {
-    if (m_pair && m_pair->accessToken == accessToken)
-        m_pairRefused = true;
-    ask(std::move(handler));
+    if (m_tokenPair && m_tokenPair->accessToken == accessToken)
+        m_isTokenRejected = true;
+    enqueue(std::move(handler));
 }
 
-void Session::accepted(const QString &accessToken)
+void TokenProvider::markAccepted(const QString &accessToken)
 {
-    if (m_pair && m_pair->accessToken == accessToken)
+    if (m_tokenPair && m_tokenPair->accessToken == accessToken)
         m_refreshedAt.reset();
 }
 
-void Session::renewed()
+void TokenProvider::reset()
 {
     ++*m_generation; // what is under way was for the old session
     m_call.reset();
     m_lock.reset();
-    m_wakeup->cancel();
-    m_pair.reset();
+    m_timer->stop();
+    m_tokenPair.reset();
     m_refreshedAt.reset();
-    m_pairRefused = m_ended = m_busy = false;
-    if (!m_waiting.empty())
-        ask(nullptr);
+    m_isTokenRejected = m_hasSessionEnded = m_isBusy = false;
+    if (!m_pendingHandlers.empty())
+        enqueue(nullptr);
 }
 
-void Session::ask(Handler handler)
+void TokenProvider::enqueue(Handler handler)
 {
     if (handler)
-        m_waiting.push_back(std::move(handler));
-    if (m_busy)
+        m_pendingHandlers.push_back(std::move(handler));
+    if (m_isBusy)
         return;
-    m_busy = true;
-    m_wakeup->schedule(Milliseconds(0));
+    m_isBusy = true;
+    m_timer->start(Milliseconds(0));
 }
 
-void Session::begin()
+void TokenProvider::process()
 {
-    if (m_ended)
-        end();
-    else if (!m_pair)
-        adoptStored();
-    else if (m_pairRefused)
-        refreshAlone();
+    if (m_hasSessionEnded)
+        endSession();
+    else if (!m_tokenPair)
+        loadTokens();
+    else if (m_isTokenRejected)
+        lockAndRefresh();
     else
-        answer({AnswerKind::Token, m_pair->accessToken, {}});
+        finish({TokenResultKind::Token, m_tokenPair->accessToken, {}});
 }
 
-void Session::adoptStored()
+void TokenProvider::loadTokens()
 {
-    m_tokens.load(whileValid([this](const Result<std::optional<TokenPair>> &stored) {
+    m_tokenStore.load(guarded([this](const Result<std::optional<TokenPair>> &stored) {
         if (!stored)
-            fail(AnswerKind::StoreFailed, stored.error());
+            fail(TokenResultKind::StoreFailed, stored.error());
         else if (*stored)
-            use(**stored, {});
+            useTokens(**stored, {});
         else
-            end();
+            endSession();
     }));
 }
 
 /// Takes the lock of this account's tokens, waiting while another process refreshes, and looks at what is
 /// stored before anything is sent: that process may have done it.
-void Session::refreshAlone()
+void TokenProvider::lockAndRefresh()
 {
-    if (const QString path = m_tokens.refreshLockPath(); !path.isEmpty()) {
+    if (const QString path = m_tokenStore.refreshLockPath(); !path.isEmpty()) {
         m_lock = std::make_unique<QLockFile>(path);
         m_lock->setStaleLockTime(staleLockAge);
         if (!m_lock->tryLock(0)) {
             if (m_lock->error() != QLockFile::LockFailedError)
                 return fail(
-                    AnswerKind::StoreFailed,
+                    TokenResultKind::StoreFailed,
                     {ErrorKind::Credentials, QStringLiteral("the lock file of the session cannot be made")});
-            return m_wakeup->schedule(lockPollInterval); // and begin() again
+            return m_timer->start(lockPollInterval); // and begin() again
         }
     }
-    m_tokens.load(whileValid([this](const Result<std::optional<TokenPair>> &stored) {
+    m_tokenStore.load(guarded([this](const Result<std::optional<TokenPair>> &stored) {
         if (!stored)
-            return fail(AnswerKind::StoreFailed, stored.error());
+            return fail(TokenResultKind::StoreFailed, stored.error());
         const std::optional<TokenPair> &pair = *stored;
-        if (pair && pair->accessToken != m_pair->accessToken)
-            use(*pair, {});
-        else if (!pair || isFresh())
-            end();
+        if (pair && pair->accessToken != m_tokenPair->accessToken)
+            useTokens(*pair, {});
+        else if (!pair || isRecentlyRefreshed())
+            endSession();
         else
             refresh(*pair);
     }));
 }
 
-void Session::refresh(const TokenPair &stored)
+void TokenProvider::refresh(const TokenPair &stored)
 {
     qCDebug(lcSync) << "refreshing the session of account" << m_account.id.key();
     m_call = m_transport.send(
         refreshRequest(m_account.serverOrigin, stored.refreshToken),
-        whileValid([this, stored](const TransportReply &reply) { readReply(stored, reply); }));
+        guarded([this, stored](const TransportReply &reply) { handleRefreshReply(stored, reply); }));
 }
 
-void Session::readReply(const TokenPair &used, const TransportReply &reply)
+void TokenProvider::handleRefreshReply(const TokenPair &used, const TransportReply &reply)
 {
-    if (const std::optional<SessionResource> renewal = decodeRenewal(reply)) {
-        if (renewal->account.accountId != m_account.serverAccountId)
-            return end();
-        return keep({renewal->accessToken, renewal->refreshToken});
+    if (const std::optional<SessionResource> refreshed = decodeRefreshReply(reply)) {
+        if (refreshed->account.accountId != m_account.serverAccountId)
+            return endSession();
+        return storeTokens({refreshed->accessToken, refreshed->refreshToken});
     }
-    const Verdict verdict = classifyFailure(reply, m_clock.now());
-    const Error error{ErrorKind::Network, verdict.end.errorDetail, verdict.end.errorCode};
-    if (verdict.kind == Verdict::Kind::SessionExpired)
-        refreshRefused(used);
-    else if (verdict.kind == Verdict::Kind::NotReachable)
-        answer({AnswerKind::NotReachable, {}, {}, error, reply.untrusted});
+    const ClassifiedResponse response = classifyFailure(reply, m_clock.now());
+    const Error error{ErrorKind::Network, response.outcome.errorDetail, response.outcome.errorCode};
+    if (response.kind == ClassifiedResponse::Kind::SessionExpired)
+        handleRefreshRejected(used);
+    else if (response.kind == ClassifiedResponse::Kind::NotReachable)
+        finish({TokenResultKind::NotReachable, {}, {}, error, reply.untrustedCertificate});
     else
-        fail(AnswerKind::Unavailable, error, verdict.retryAfter);
+        fail(TokenResultKind::Unavailable, error, response.retryAfter);
 }
 
 /// A pair that cannot be kept is not used either: its first use would make the stored one worthless.
-void Session::keep(const TokenPair &tokens)
+void TokenProvider::storeTokens(const TokenPair &tokens)
 {
-    crashPoint(CrashPoint::TokensRenewed);
-    m_tokens.store(tokens, whileValid([this, tokens](const Result<void> &stored) {
-                       crashPoint(CrashPoint::TokensStored);
-                       if (stored)
-                           use(tokens, m_clock.now());
-                       else
-                           fail(AnswerKind::StoreFailed, stored.error());
-                   }));
+    failpoint(Failpoint::TokensRefreshed);
+    m_tokenStore.store(tokens, guarded([this, tokens](const Result<void> &stored) {
+                           failpoint(Failpoint::TokensStored);
+                           if (stored)
+                               useTokens(tokens, m_clock.now());
+                           else
+                               fail(TokenResultKind::StoreFailed, stored.error());
+                       }));
 }
 
 /// Somebody who could not see the lock may have been faster; otherwise the stored pair is worth nothing any
 /// more.
-void Session::refreshRefused(const TokenPair &used)
+void TokenProvider::handleRefreshRejected(const TokenPair &used)
 {
-    m_tokens.load(whileValid([this, used](const Result<std::optional<TokenPair>> &stored) {
+    m_tokenStore.load(guarded([this, used](const Result<std::optional<TokenPair>> &stored) {
         if (stored && *stored && **stored != used)
-            return use(**stored, {});
-        m_tokens.clear(whileValid([this](const Result<void> &) { end(); }));
+            return useTokens(**stored, {});
+        m_tokenStore.clear(guarded([this](const Result<void> &) { endSession(); }));
     }));
 }
 
 /// Later it may have expired unused, as on a computer that fell asleep.
-bool Session::isFresh() const
+bool TokenProvider::isRecentlyRefreshed() const
 {
-    return m_refreshedAt && std::chrono::abs(m_clock.now() - *m_refreshedAt) < freshTime;
+    return m_refreshedAt && std::chrono::abs(m_clock.now() - *m_refreshedAt) < recentRefreshPeriod;
 }
 
-void Session::use(const TokenPair &tokens, std::optional<Instant> refreshedAt)
+void TokenProvider::useTokens(const TokenPair &tokens, std::optional<Instant> refreshedAt)
 {
-    m_pair = tokens;
+    m_tokenPair = tokens;
     m_refreshedAt = refreshedAt;
-    m_pairRefused = false;
-    answer({AnswerKind::Token, tokens.accessToken, {}});
+    m_isTokenRejected = false;
+    finish({TokenResultKind::Token, tokens.accessToken, {}});
 }
 
-void Session::end()
+void TokenProvider::endSession()
 {
-    m_ended = true;
-    fail(AnswerKind::Ended, {ErrorKind::Credentials, QStringLiteral("the session has ended")});
+    m_hasSessionEnded = true;
+    fail(TokenResultKind::SessionEnded, {ErrorKind::Credentials, QStringLiteral("the session has ended")});
 }
 
-void Session::fail(AnswerKind kind, const Error &error, std::optional<Milliseconds> retryAfter)
+void TokenProvider::fail(TokenResultKind kind, const Error &error, std::optional<Milliseconds> retryAfter)
 {
-    answer({kind, {}, retryAfter, error});
+    finish({kind, {}, retryAfter, error});
 }
 
-void Session::answer(const SessionAnswer &answer)
+void TokenProvider::finish(const TokenResult &finish)
 {
-    m_busy = false;
+    m_isBusy = false;
     m_lock.reset();
     m_call.reset();
-    const std::vector<Handler> waiting = std::exchange(m_waiting, {});
-    for (const Handler &handler : waiting)
-        handler(answer);
+    const std::vector<Handler> handlers = std::exchange(m_pendingHandlers, {});
+    for (const Handler &handler : handlers)
+        handler(finish);
 }
 
 } // namespace daybook

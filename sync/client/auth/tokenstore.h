@@ -25,9 +25,9 @@ class TokenStore
 {
 public:
     virtual ~TokenStore() = default;
-    virtual void load(std::function<void(Result<std::optional<TokenPair>>)> done) = 0;
-    virtual void store(const TokenPair &tokens, std::function<void(Result<void>)> done) = 0;
-    virtual void clear(std::function<void(Result<void>)> done) = 0;
+    virtual void load(std::function<void(Result<std::optional<TokenPair>>)> callback) = 0;
+    virtual void store(const TokenPair &tokens, std::function<void(Result<void>)> callback) = 0;
+    virtual void clear(std::function<void(Result<void>)> callback) = 0;
     /// Path of the lock file that two refreshing processes share; empty where nobody else can see these
     /// tokens.
     virtual QString refreshLockPath() const = 0;

@@ -16,28 +16,28 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr const char *ifMatch = "If-Match";
+constexpr const char *ifMatchHeader = "If-Match";
 /// One that no entry ever has.
-constexpr qint64 noVersion = 0;
+constexpr qint64 nonexistentVersion = 0;
 
-bool isOnEntries(const QUrl &url)
+bool isEntryUrl(const QUrl &url)
 {
     const QString entries = QLatin1StringView(path::entries);
     return url.path() == entries || url.path().startsWith(entries + QLatin1Char('/'));
 }
 
 /// The same request about a version that never was: the server refuses it with what it really has.
-TransportRequest outdated(TransportRequest request)
+TransportRequest withStaleIfMatch(TransportRequest request)
 {
     for (auto &[name, value] : request.headers) {
-        if (name.compare(ifMatch, Qt::CaseInsensitive) == 0)
-            value = versionTag(noVersion);
+        if (name.compare(ifMatchHeader, Qt::CaseInsensitive) == 0)
+            value = versionTag(nonexistentVersion);
     }
     return request;
 }
 
 /// What a mix does this time. Not by a std:: distribution, of which every library has its own.
-Fault mixed(std::mt19937_64 &dice)
+Fault randomFault(std::mt19937_64 &generator)
 {
     using Kind = Fault::Kind;
     static constexpr std::array mix = {
@@ -50,14 +50,14 @@ Fault mixed(std::mt19937_64 &dice)
         Fault{Kind::Status, {}, 503, 1s},
         Fault{Kind::Status, {}, 429, 1s},
     };
-    return mix.at(dice() % mix.size());
+    return mix.at(generator() % mix.size());
 }
 
 /// An exchange that meets faults; it keeps the deadline of its request.
-class FaultyCall final : public TransportCall
+class FaultInjectingCall final : public TransportCall
 {
 public:
-    FaultyCall(Milliseconds latency, Milliseconds deadline, Transport::Handler handler)
+    FaultInjectingCall(Milliseconds latency, Milliseconds deadline, Transport::Handler handler)
         : m_latency(latency),
           m_deadline(deadline),
           m_handler(std::move(handler))
@@ -65,16 +65,16 @@ public:
     }
 
     /// \p fault is done to the answer, where a complete one comes.
-    void sendOver(Transport &transport, const TransportRequest &request, Fault::Kind fault)
+    void forward(Transport &transport, const TransportRequest &request, Fault::Kind fault)
     {
-        m_real = transport.send(request, [this, fault](const TransportReply &reply) {
-            const bool isWhole = reply.end == TransportReply::End::Complete;
-            if (isWhole && fault == Fault::Kind::EndlessReply)
+        m_innerCall = transport.send(request, [this, fault](const TransportReply &reply) {
+            const bool isComplete = reply.completion == TransportReply::Completion::Complete;
+            if (isComplete && fault == Fault::Kind::EndlessReply)
                 m_latency = Milliseconds::max();
-            if (isWhole && fault == Fault::Kind::LoseReply)
+            if (isComplete && fault == Fault::Kind::LoseReply)
                 deliver(lostReply());
-            else if (isWhole && fault == Fault::Kind::CutReply)
-                deliver(cutReply(reply));
+            else if (isComplete && fault == Fault::Kind::CutReply)
+                deliver(truncatedReply(reply));
             else
                 deliver(reply);
         });
@@ -82,11 +82,12 @@ public:
 
     void deliver(const TransportReply &reply)
     {
-        const auto left = std::chrono::duration_cast<Milliseconds>(m_deadline.remainingTimeAsDuration());
-        const TransportReply seen = m_latency > left ? lateReply() : reply;
-        QTimer::singleShot(std::min(m_latency, left), &m_context, [this, seen] {
+        const auto remainingTime =
+            std::chrono::duration_cast<Milliseconds>(m_deadline.remainingTimeAsDuration());
+        const TransportReply delivered = m_latency > remainingTime ? timeoutReply() : reply;
+        QTimer::singleShot(std::min(m_latency, remainingTime), &m_context, [this, delivered] {
             const Transport::Handler handler = std::exchange(m_handler, nullptr);
-            handler(seen); // may destroy this
+            handler(delivered); // may destroy this
         });
     }
 
@@ -94,103 +95,105 @@ private:
     Milliseconds m_latency;
     QDeadlineTimer m_deadline;
     Transport::Handler m_handler;
-    std::unique_ptr<TransportCall> m_real;
+    std::unique_ptr<TransportCall> m_innerCall;
     QObject m_context; ///< its end takes back what is not delivered yet
 };
 
 } // namespace
 
-FaultyTransport::FaultyTransport(std::unique_ptr<Transport> transport, const QList<Fault> &faults,
-                                 const Clock &clock, HitHandler hit)
+FaultInjectingTransport::FaultInjectingTransport(std::unique_ptr<Transport> transport,
+                                                 const QList<Fault> &faults, const Clock &clock,
+                                                 HitHandler hitHandler)
     : m_transport(std::move(transport)),
       m_clock(clock),
-      m_hit(std::move(hit))
+      m_hitHandler(std::move(hitHandler))
 {
     setFaults(faults);
 }
 
-void FaultyTransport::setFaults(const QList<Fault> &faults)
+void FaultInjectingTransport::setFaults(const QList<Fault> &faults)
 {
-    m_active.clear();
-    m_spoilt.clear();
+    m_activeFaults.clear();
+    m_corruptedPaths.clear();
     for (const Fault &fault : faults)
-        m_active.push_back({fault, std::mt19937_64(fault.seed)});
+        m_activeFaults.push_back({fault, std::mt19937_64(fault.seed)});
 }
 
-std::unique_ptr<TransportCall> FaultyTransport::send(const TransportRequest &request, Handler handler)
+std::unique_ptr<TransportCall> FaultInjectingTransport::send(const TransportRequest &request, Handler handler)
 {
-    const QList<Fault> met = isOnEntries(request.url) ? take(request) : QList<Fault>();
-    if (met.isEmpty())
+    const QList<Fault> triggered = isEntryUrl(request.url) ? consumeFaults(request) : QList<Fault>();
+    if (triggered.isEmpty())
         return m_transport->send(request, std::move(handler));
 
-    tell(request, met);
+    reportHits(request, triggered);
     Milliseconds latency{};
-    std::optional<Fault> other;
-    for (const Fault &fault : met) {
+    std::optional<Fault> failure;
+    for (const Fault &fault : triggered) {
         if (fault.kind == Fault::Kind::Latency)
             latency += fault.latency;
         else
-            other = fault;
+            failure = fault;
     }
-    auto call = std::make_unique<FaultyCall>(latency, request.deadline, std::move(handler));
-    const Fault::Kind kind = other ? other->kind : Fault::Kind::Latency;
+    auto call = std::make_unique<FaultInjectingCall>(latency, request.timeout, std::move(handler));
+    const Fault::Kind kind = failure ? failure->kind : Fault::Kind::Latency;
     if (kind == Fault::Kind::LoseRequest)
         call->deliver(lostReply());
     else if (kind == Fault::Kind::Html)
-        call->deliver(signInPage());
-    else if (kind == Fault::Kind::Status && !other->spoilsIfMatch())
-        call->deliver(madeUpRefusal(*other));
+        call->deliver(captivePortalReply());
+    else if (kind == Fault::Kind::Status && !failure->corruptsIfMatch())
+        call->deliver(injectedErrorReply(*failure));
     else
-        call->sendOver(*m_transport, kind == Fault::Kind::Status ? outdated(request) : request, kind);
+        call->forward(*m_transport, kind == Fault::Kind::Status ? withStaleIfMatch(request) : request, kind);
     return call;
 }
 
 /// What the request meets: latencies, and at most one of the others.
-QList<Fault> FaultyTransport::take(const TransportRequest &request)
+QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &request)
 {
-    QList<Fault> met;
-    bool isBroken = false;
-    for (Active &active : m_active) {
+    QList<Fault> triggered;
+    bool hasFailure = false;
+    for (ActiveFault &active : m_activeFaults) {
         const bool isLatency = active.fault.kind == Fault::Kind::Latency;
-        if ((isBroken && !isLatency) || !hits(active, request))
+        if ((hasFailure && !isLatency) || !tryTrigger(active, request))
             continue;
-        Fault done = active.fault.kind == Fault::Kind::Mix ? mixed(active.dice) : active.fault;
-        done.times = Fault().times;
-        done.percent = Fault().percent;
-        done.seed = Fault().seed;
-        isBroken = isBroken || done.kind != Fault::Kind::Latency;
-        met.append(done);
+        Fault applied = active.fault.kind == Fault::Kind::Mix ? randomFault(active.generator) : active.fault;
+        applied.remainingHits = Fault().remainingHits;
+        applied.percent = Fault().percent;
+        applied.seed = Fault().seed;
+        hasFailure = hasFailure || applied.kind != Fault::Kind::Latency;
+        triggered.append(applied);
     }
-    std::erase_if(m_active, [](const Active &active) { return active.fault.times == 0; });
-    return met;
+    std::erase_if(m_activeFaults, [](const ActiveFault &active) { return active.fault.remainingHits == 0; });
+    return triggered;
 }
 
 /// Whether it hits this request; if so, it has one time less. An entry's If-Match is spoilt once: what the
 /// client makes of the refusal is a new operation, which would only meet the same again, without end.
-bool FaultyTransport::hits(Active &active, const TransportRequest &request)
+bool FaultInjectingTransport::tryTrigger(ActiveFault &active, const TransportRequest &request)
 {
     Fault &fault = active.fault;
     const QString path = request.url.path();
-    if (fault.spoilsIfMatch() && (request.header(ifMatch).isEmpty() || m_spoilt.contains(path)))
+    if (fault.corruptsIfMatch() &&
+        (request.header(ifMatchHeader).isEmpty() || m_corruptedPaths.contains(path)))
         return false;
-    if (fault.percent < 100 && active.dice() % 100 >= static_cast<quint64>(fault.percent))
+    if (fault.percent < 100 && active.generator() % 100 >= static_cast<quint64>(fault.percent))
         return false;
-    if (fault.spoilsIfMatch())
-        m_spoilt.insert(path);
-    if (fault.times > 0)
-        --fault.times;
+    if (fault.corruptsIfMatch())
+        m_corruptedPaths.insert(path);
+    if (fault.remainingHits > 0)
+        --fault.remainingHits;
     return true;
 }
 
-void FaultyTransport::tell(const TransportRequest &request, const QList<Fault> &met) const
+void FaultInjectingTransport::reportHits(const TransportRequest &request, const QList<Fault> &triggered) const
 {
-    QList<Fault> left;
-    for (const Active &active : m_active)
-        left.append(active.fault);
-    const QString what = QString::fromLatin1(request.method) + QLatin1Char(' ') + request.url.path();
+    QList<Fault> remaining;
+    for (const ActiveFault &active : m_activeFaults)
+        remaining.append(active.fault);
+    const QString requestLine = QString::fromLatin1(request.method) + QLatin1Char(' ') + request.url.path();
     const QString operation = QString::fromLatin1(request.header(header::idempotencyKey));
-    for (const Fault &fault : met)
-        m_hit({m_clock.now(), fault.toText(), what, operation}, left);
+    for (const Fault &fault : triggered)
+        m_hitHandler({m_clock.now(), fault.toText(), requestLine, operation}, remaining);
 }
 
 } // namespace daybook

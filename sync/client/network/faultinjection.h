@@ -29,39 +29,39 @@ struct FaultHit
 /// works while faults are on. A request meets every `latency` and the first of the other faults that is left
 /// and whose dice say so.
 /// **Thread:** as the transport it decorates.
-class FaultyTransport final : public Transport
+class FaultInjectingTransport final : public Transport
 {
 public:
     /// Called inside send() for each fault that a request meets, with the faults that are left then.
-    using HitHandler = std::function<void(const FaultHit &hit, const QList<Fault> &left)>;
+    using HitHandler = std::function<void(const FaultHit &hit, const QList<Fault> &remaining)>;
 
     /// \p clock must outlive it.
-    FaultyTransport(std::unique_ptr<Transport> transport, const QList<Fault> &faults, const Clock &clock,
-                    HitHandler hit);
+    FaultInjectingTransport(std::unique_ptr<Transport> transport, const QList<Fault> &faults,
+                            const Clock &clock, HitHandler hitHandler);
 
     [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                       Handler handler) override;
     /// A fault is to hit the operation it meets, and no others.
-    bool takesBatches() const override { return m_active.empty() && m_transport->takesBatches(); }
+    bool supportsBatches() const override { return m_activeFaults.empty() && m_transport->supportsBatches(); }
     /// Replaces all, for requests from now on; empty for none. Their dice begin anew.
     void setFaults(const QList<Fault> &faults);
 
 private:
-    struct Active
+    struct ActiveFault
     {
         Fault fault; ///< with what is left of its times
-        std::mt19937_64 dice;
+        std::mt19937_64 generator;
     };
 
-    QList<Fault> take(const TransportRequest &request);
-    bool hits(Active &active, const TransportRequest &request);
-    void tell(const TransportRequest &request, const QList<Fault> &met) const;
+    QList<Fault> consumeFaults(const TransportRequest &request);
+    bool tryTrigger(ActiveFault &active, const TransportRequest &request);
+    void reportHits(const TransportRequest &request, const QList<Fault> &triggered) const;
 
     std::unique_ptr<Transport> m_transport;
     const Clock &m_clock;
-    HitHandler m_hit;
-    std::vector<Active> m_active;
-    QSet<QString> m_spoilt; ///< paths whose If-Match was spoilt once
+    HitHandler m_hitHandler;
+    std::vector<ActiveFault> m_activeFaults;
+    QSet<QString> m_corruptedPaths; ///< paths whose If-Match was spoilt once
 };
 
 } // namespace daybook

@@ -10,44 +10,45 @@ namespace daybook {
 
 namespace {
 
-struct StatusCode
+struct InjectedProblem
 {
     int status;
     ProblemCode code;
 };
 
 /// What stands for a status.
-constexpr std::array ownCodes = {
-    StatusCode{400, ProblemCode::MalformedRequest},
-    StatusCode{401, ProblemCode::TokenExpired},
-    StatusCode{403, ProblemCode::Forbidden},
-    StatusCode{408, ProblemCode::RequestTimeout},
-    StatusCode{409, ProblemCode::IdempotencyKeyReused},
-    StatusCode{413, ProblemCode::PayloadTooLarge},
-    StatusCode{415, ProblemCode::UnsupportedMediaType},
-    StatusCode{422, ProblemCode::ValidationFailed},
-    StatusCode{428, ProblemCode::PreconditionRequired},
-    StatusCode{429, ProblemCode::RateLimited},
-    StatusCode{500, ProblemCode::InternalError},
-    StatusCode{503, ProblemCode::StorageUnavailable},
+constexpr std::array injectedProblems = {
+    InjectedProblem{400, ProblemCode::MalformedRequest},
+    InjectedProblem{401, ProblemCode::TokenExpired},
+    InjectedProblem{403, ProblemCode::Forbidden},
+    InjectedProblem{408, ProblemCode::RequestTimeout},
+    InjectedProblem{409, ProblemCode::IdempotencyKeyReused},
+    InjectedProblem{413, ProblemCode::PayloadTooLarge},
+    InjectedProblem{415, ProblemCode::UnsupportedMediaType},
+    InjectedProblem{422, ProblemCode::ValidationFailed},
+    InjectedProblem{428, ProblemCode::PreconditionRequired},
+    InjectedProblem{429, ProblemCode::RateLimited},
+    InjectedProblem{500, ProblemCode::InternalError},
+    InjectedProblem{503, ProblemCode::StorageUnavailable},
 };
 /// Statuses that are injected as a gateway's error page. This includes 404 and 410: the server's own codes
 /// report that an entry is gone, and the client would store that as the server state.
 constexpr std::array gatewayStatuses = {404, 410, 425, 502, 504};
 
-std::optional<ProblemCode> ownCode(const Fault &fault)
+std::optional<ProblemCode> injectedProblemCode(const Fault &fault)
 {
     if (fault.status == 409 && fault.retryAfter)
         return ProblemCode::OperationInProgress;
-    const auto found = std::find_if(ownCodes.begin(), ownCodes.end(),
-                                    [&](const StatusCode &known) { return known.status == fault.status; });
-    return found == ownCodes.end() ? std::nullopt : std::optional(found->code);
+    const auto it =
+        std::find_if(injectedProblems.begin(), injectedProblems.end(),
+                     [&](const InjectedProblem &candidate) { return candidate.status == fault.status; });
+    return it == injectedProblems.end() ? std::nullopt : std::optional(it->code);
 }
 
-TransportReply page(int status, const QByteArray &heading)
+TransportReply htmlReply(int status, const QByteArray &heading)
 {
     TransportReply reply;
-    reply.end = TransportReply::End::Complete;
+    reply.completion = TransportReply::Completion::Complete;
     reply.status = status;
     reply.headers.emplaceBack("Content-Type", "text/html; charset=utf-8");
     reply.body = "<!doctype html><title>" + heading + "</title><h1>" + heading + "</h1>";
@@ -56,22 +57,22 @@ TransportReply page(int status, const QByteArray &heading)
 
 } // namespace
 
-bool canRefuseWith(int status)
+bool canInjectStatus(int status)
 {
     Fault fault;
     fault.status = status;
-    return ownCode(fault) ||
+    return injectedProblemCode(fault) ||
            std::find(gatewayStatuses.begin(), gatewayStatuses.end(), status) != gatewayStatuses.end();
 }
 
-TransportReply madeUpRefusal(const Fault &fault)
+TransportReply injectedErrorReply(const Fault &fault)
 {
-    TransportReply reply = page(fault.status, "Gateway");
-    if (const std::optional<ProblemCode> code = ownCode(fault)) {
+    TransportReply reply = htmlReply(fault.status, "Gateway");
+    if (const std::optional<ProblemCode> code = injectedProblemCode(fault)) {
         Problem problem;
         problem.code = *code;
         problem.detail = QStringLiteral("refused on purpose");
-        reply.headers = {{header::protocol, protocolVersion}, {"Content-Type", problemType}};
+        reply.headers = {{header::protocol, protocolVersion}, {"Content-Type", problemMediaType}};
         reply.body = encodeProblem(problem);
     }
     if (fault.retryAfter)
@@ -79,7 +80,7 @@ TransportReply madeUpRefusal(const Fault &fault)
     return reply;
 }
 
-TransportReply signInPage() { return page(200, "Sign in to this network"); }
+TransportReply captivePortalReply() { return htmlReply(200, "Sign in to this network"); }
 
 TransportReply lostReply()
 {
@@ -89,15 +90,15 @@ TransportReply lostReply()
 }
 
 /// One without a body breaks in its headers, and then nothing is known of them.
-TransportReply cutReply(const TransportReply &whole)
+TransportReply truncatedReply(const TransportReply &complete)
 {
-    TransportReply cut;
-    if (!whole.body.isEmpty()) {
-        cut.status = whole.status;
-        cut.headers = whole.headers;
+    TransportReply truncated;
+    if (!complete.body.isEmpty()) {
+        truncated.status = complete.status;
+        truncated.headers = complete.headers;
     }
-    cut.errorText = QStringLiteral("cut on purpose");
-    return cut;
+    truncated.errorText = QStringLiteral("cut on purpose");
+    return truncated;
 }
 
 } // namespace daybook

@@ -10,9 +10,9 @@ namespace daybook {
 
 namespace {
 
-using End = TransportReply::End;
+using Completion = TransportReply::Completion;
 
-QNetworkRequest networkRequest(const TransportRequest &request)
+QNetworkRequest toNetworkRequest(const TransportRequest &request)
 {
     QNetworkRequest result(request.url);
     for (const auto &[name, value] : request.headers)
@@ -28,23 +28,23 @@ QNetworkRequest networkRequest(const TransportRequest &request)
     return result;
 }
 
-QNetworkReply *start(QNetworkAccessManager &network, const TransportRequest &request)
+QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const TransportRequest &request)
 {
-    const QNetworkRequest networkReady = networkRequest(request);
+    const QNetworkRequest networkRequest = toNetworkRequest(request);
     if (request.method == "GET")
-        return network.get(networkReady);
+        return network.get(networkRequest);
     if (request.method == "POST")
-        return network.post(networkReady, request.body);
+        return network.post(networkRequest, request.body);
     if (request.method == "PUT")
-        return network.put(networkReady, request.body);
+        return network.put(networkRequest, request.body);
     if (request.method == "DELETE")
-        return network.deleteResource(networkReady);
-    return network.sendCustomRequest(networkReady, request.method, request.body);
+        return network.deleteResource(networkRequest);
+    return network.sendCustomRequest(networkRequest, request.method, request.body);
 }
 
 /// The reply was read to its end; an HTTP status may still make it an error to Qt, which counts the refusal
 /// of a proxy among the failed connections.
-bool isComplete(QNetworkReply::NetworkError error, int status)
+bool isCompleteResponse(QNetworkReply::NetworkError error, int status)
 {
     if (error == QNetworkReply::ProxyAuthenticationRequiredError)
         return status == 407;
@@ -53,60 +53,60 @@ bool isComplete(QNetworkReply::NetworkError error, int status)
 
 } // namespace
 
-NetworkRequest::NetworkRequest(QNetworkAccessManager &network, const TrustedCertificates &trusted,
-                               const TransportRequest &request, Transport::Handler handler)
+HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted,
+                 const TransportRequest &request, Transport::Handler handler)
     : QObject(&network),
       m_handler(std::move(handler)),
-      m_reply(start(network, request))
+      m_reply(startNetworkReply(network, request))
 {
     m_reply->setParent(this);
     connect(m_reply, &QNetworkReply::sslErrors, this,
-            [this, trusted](const QList<QSslError> &errors) { judgeCertificate(trusted, errors); });
-    connect(m_reply, &QNetworkReply::requestSent, this, [this] { m_mayHaveLeft = true; });
+            [this, trusted](const QList<QSslError> &errors) { handleSslErrors(trusted, errors); });
+    connect(m_reply, &QNetworkReply::requestSent, this, [this] { m_mayHaveBeenSent = true; });
     connect(m_reply, &QNetworkReply::uploadProgress, this,
-            [this](qint64 sent, qint64) { m_mayHaveLeft = m_mayHaveLeft || sent > 0; });
+            [this](qint64 sent, qint64) { m_mayHaveBeenSent = m_mayHaveBeenSent || sent > 0; });
     connect(m_reply, &QNetworkReply::readyRead, this, [this] {
         if (isOversized())
-            refuseOversized();
+            failOversized();
     });
-    connect(m_reply, &QNetworkReply::finished, &m_deadline, &QTimer::stop);
-    connect(m_reply, &QNetworkReply::finished, this, &NetworkRequest::finished);
-    m_deadline.setSingleShot(true);
-    m_deadline.setTimerType(Qt::PreciseTimer); // a coarse one may come 5 % early
-    connect(&m_deadline, &QTimer::timeout, this, [this] { finish(lateReply(failedEnd())); });
-    m_deadline.start(request.deadline);
+    connect(m_reply, &QNetworkReply::finished, &m_timeoutTimer, &QTimer::stop);
+    connect(m_reply, &QNetworkReply::finished, this, &HttpJob::finished);
+    m_timeoutTimer.setSingleShot(true);
+    m_timeoutTimer.setTimerType(Qt::PreciseTimer); // a coarse one may come 5 % early
+    connect(&m_timeoutTimer, &QTimer::timeout, this, [this] { finish(timeoutReply(failureCompletion())); });
+    m_timeoutTimer.start(request.timeout);
 }
 
 /// Only these errors are passed over, which name the certificate: the request may go out again on another
 /// connection, and find another server there.
-void NetworkRequest::judgeCertificate(const TrustedCertificates &trusted, const QList<QSslError> &errors)
+void HttpJob::handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors)
 {
-    const QSslCertificate shown = m_reply->sslConfiguration().peerCertificate();
+    const QSslCertificate peerCertificate = m_reply->sslConfiguration().peerCertificate();
     const QString server = m_reply->url().authority();
-    const QByteArray known = trusted.fingerprintOf(server);
-    const QByteArray fingerprint = shown.digest(QCryptographicHash::Sha256);
-    if (!shown.isNull() && fingerprint == known)
+    const QByteArray trustedFingerprint = trusted.trustedFingerprint(server);
+    const QByteArray fingerprint = peerCertificate.digest(QCryptographicHash::Sha256);
+    if (!peerCertificate.isNull() && fingerprint == trustedFingerprint)
         m_reply->ignoreSslErrors(errors);
     else
-        m_untrusted = {server, fingerprint, !known.isEmpty()};
+        m_untrustedCertificate = {server, fingerprint, !trustedFingerprint.isEmpty()};
 }
 
-void NetworkRequest::abandon()
+void HttpJob::cancel()
 {
     m_handler = nullptr;
     finish({});
 }
 
-bool NetworkRequest::isOversized() const { return m_reply->bytesAvailable() > maximumReplyBytes; }
+bool HttpJob::isOversized() const { return m_reply->bytesAvailable() > maximumReplyBytes; }
 
-void NetworkRequest::refuseOversized()
+void HttpJob::failOversized()
 {
-    TransportReply oversized = head();
+    TransportReply oversized = replyWithHeaders();
     oversized.errorText = QStringLiteral("the reply is over 1 MiB");
     finish(oversized);
 }
 
-TransportReply NetworkRequest::head() const
+TransportReply HttpJob::replyWithHeaders() const
 {
     TransportReply reply;
     reply.status = m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
@@ -117,34 +117,37 @@ TransportReply NetworkRequest::head() const
 
 /// Which error it was says nothing: an unreachable network is an unknown one to Qt, and a refused connection
 /// may be the second of the same request.
-End NetworkRequest::failedEnd() const { return m_mayHaveLeft ? End::NoReply : End::NotConnected; }
+Completion HttpJob::failureCompletion() const
+{
+    return m_mayHaveBeenSent ? Completion::NoReply : Completion::NotConnected;
+}
 
-void NetworkRequest::deliver()
+void HttpJob::deliver()
 {
     if (isOversized())
-        return refuseOversized();
+        return failOversized();
     const QNetworkReply::NetworkError error = m_reply->error();
-    TransportReply reply = head();
+    TransportReply reply = replyWithHeaders();
     if (error != QNetworkReply::NoError)
         reply.errorText = m_reply->errorString();
     // Qt 6.4 can report a truncated body as complete if the connection closes before Qt has read the body.
     const bool isTruncated =
         error == QNetworkReply::NoError && reply.status != 204 &&
         m_reply->bytesAvailable() < m_reply->header(QNetworkRequest::ContentLengthHeader).toLongLong();
-    if (isComplete(error, reply.status) && !isTruncated) {
-        reply.end = End::Complete;
+    if (isCompleteResponse(error, reply.status) && !isTruncated) {
+        reply.completion = Completion::Complete;
         reply.body = m_reply->readAll();
     } else {
-        reply.end = failedEnd();
-        if (reply.end == End::NotConnected)
-            reply.untrusted = m_untrusted;
+        reply.completion = failureCompletion();
+        if (reply.completion == Completion::NotConnected)
+            reply.untrustedCertificate = m_untrustedCertificate;
     }
     finish(reply);
 }
 
-void NetworkRequest::finish(const TransportReply &reply)
+void HttpJob::finish(const TransportReply &reply)
 {
-    m_deadline.stop();
+    m_timeoutTimer.stop();
     m_reply->disconnect(this);
     if (m_reply->error() == QNetworkReply::NoError) // Qt warns if a reply that has failed is aborted.
         m_reply->abort();

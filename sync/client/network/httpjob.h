@@ -16,16 +16,16 @@ constexpr qint64 maximumReplyBytes = 1024 * 1024;
 
 /// One request: one end, one deadline from the moment it is handed over, also against a reply that drips for
 /// ever. **Owner:** the manager. **Ends:** deletes itself after calling the handler, or after abandon().
-class NetworkRequest final : public QObject
+class HttpJob final : public QObject
 {
     Q_OBJECT
 
 public:
-    NetworkRequest(QNetworkAccessManager &network, const TrustedCertificates &trusted,
-                   const TransportRequest &request, Transport::Handler handler);
+    HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted,
+            const TransportRequest &request, Transport::Handler handler);
 
     /// Nobody waits for it any more: the handler is not called.
-    void abandon();
+    void cancel();
     /// Calls the handler, once finished() was emitted.
     void deliver();
 
@@ -33,18 +33,18 @@ Q_SIGNALS:
     void finished();
 
 private:
-    void judgeCertificate(const TrustedCertificates &trusted, const QList<QSslError> &errors);
+    void handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors);
     bool isOversized() const;
-    void refuseOversized();
-    TransportReply head() const;
-    TransportReply::End failedEnd() const;
+    void failOversized();
+    TransportReply replyWithHeaders() const;
+    TransportReply::Completion failureCompletion() const;
     void finish(const TransportReply &reply);
 
     Transport::Handler m_handler;
     QNetworkReply *m_reply; ///< a child
-    QTimer m_deadline;
-    std::optional<ServerCertificate> m_untrusted;
-    bool m_mayHaveLeft =
+    QTimer m_timeoutTimer;
+    std::optional<ServerCertificate> m_untrustedCertificate;
+    bool m_mayHaveBeenSent =
         false; ///< written to a socket, perhaps more than once: the manager repeats by itself
 };
 

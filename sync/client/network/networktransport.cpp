@@ -9,45 +9,45 @@ namespace {
 class NetworkCall final : public TransportCall
 {
 public:
-    explicit NetworkCall(NetworkRequest *request) : m_request(request) {}
+    explicit NetworkCall(HttpJob *job) : m_job(job) {}
     ~NetworkCall() override
     {
-        if (m_request)
-            m_request->abandon();
+        if (m_job)
+            m_job->cancel();
     }
 
 private:
-    QPointer<NetworkRequest> m_request;
+    QPointer<HttpJob> m_job;
 };
 
 } // namespace
 
 NetworkTransport::NetworkTransport(TrustedCertificates trusted) : m_trusted(std::move(trusted))
 {
-    m_turn.setSingleShot(true);
-    m_turn.callOnTimeout([this] { deliverNext(); });
+    m_deliveryTimer.setSingleShot(true);
+    m_deliveryTimer.callOnTimeout([this] { deliverNext(); });
 }
 
 std::unique_ptr<TransportCall> NetworkTransport::send(const TransportRequest &request, Handler handler)
 {
-    auto *sent = new NetworkRequest(m_network, m_trusted, request, std::move(handler));
-    QObject::connect(sent, &NetworkRequest::finished, &m_turn, [this, sent] {
-        m_finished.emplace_back(sent);
-        m_turn.start(0);
+    auto *job = new HttpJob(m_network, m_trusted, request, std::move(handler));
+    QObject::connect(job, &HttpJob::finished, &m_deliveryTimer, [this, job] {
+        m_finishedJobs.emplace_back(job);
+        m_deliveryTimer.start(0);
     });
-    return std::make_unique<NetworkCall>(sent);
+    return std::make_unique<NetworkCall>(job);
 }
 
 /// Replies often come together. What the first makes the worker send only leaves between two turns of the
 /// event loop, and keeps the server busy while the next is written down.
 void NetworkTransport::deliverNext()
 {
-    const QPointer<NetworkRequest> first = m_finished.front();
-    m_finished.pop_front();
-    if (!m_finished.empty())
-        m_turn.start(0);
-    if (first)
-        first->deliver();
+    const QPointer<HttpJob> job = m_finishedJobs.front();
+    m_finishedJobs.pop_front();
+    if (!m_finishedJobs.empty())
+        m_deliveryTimer.start(0);
+    if (job)
+        job->deliver();
 }
 
 } // namespace daybook

@@ -11,7 +11,7 @@
 
 namespace daybook {
 
-class NetworkRequest;
+class HttpJob;
 
 /// The real network. Each lane (push, session, ...) has one of its own, since a manager runs six connections
 /// per host. Plain HTTP/1.1: no redirects, cookies, cache or compressed replies.
@@ -21,15 +21,15 @@ public:
     explicit NetworkTransport(TrustedCertificates trusted = TrustedCertificates());
     [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                       Handler handler) override;
-    bool takesBatches() const override { return true; }
+    bool supportsBatches() const override { return true; }
 
 private:
     void deliverNext();
 
     TrustedCertificates m_trusted;
     QNetworkAccessManager m_network;
-    std::deque<QPointer<NetworkRequest>> m_finished;
-    QTimer m_turn; ///< of the event loop
+    std::deque<QPointer<HttpJob>> m_finishedJobs;
+    QTimer m_deliveryTimer; ///< of the event loop
 };
 
 } // namespace daybook

@@ -13,18 +13,18 @@ namespace {
 /// So few that no Save waits long while they are written.
 constexpr int changesPerPage = 200;
 
-TransportRequest request(const QByteArray &method, const QString &origin, const QByteArray &path)
+TransportRequest baseRequest(const QByteArray &method, const QString &origin, const QByteArray &path)
 {
     TransportRequest request;
     request.method = method;
     request.url = QUrl(origin + QString::fromLatin1(path));
-    request.headers.emplaceBack("Accept", QByteArray(jsonType) + ", " + problemType);
+    request.headers.emplaceBack("Accept", QByteArray(jsonMediaType) + ", " + problemMediaType);
     return request;
 }
 
 void setBody(TransportRequest &request, const QByteArray &json)
 {
-    request.headers.emplaceBack("Content-Type", jsonType);
+    request.headers.emplaceBack("Content-Type", jsonMediaType);
     request.body = json;
 }
 
@@ -34,30 +34,30 @@ void authorize(TransportRequest &request, const QString &accessToken)
 }
 
 /// In the name of an account, which the server compares with the session's.
-TransportRequest requestOf(const Account &account, const QByteArray &method, const QByteArray &path,
-                           const QString &accessToken)
+TransportRequest accountRequest(const Account &account, const QByteArray &method, const QByteArray &path,
+                                const QString &accessToken)
 {
-    TransportRequest result = request(method, account.serverOrigin, path);
+    TransportRequest result = baseRequest(method, account.serverOrigin, path);
     authorize(result, accessToken);
     result.headers.emplaceBack(header::account, account.serverAccountId.toUtf8());
     return result;
 }
 
-TransportRequest post(const QString &origin, const QByteArray &path, const QByteArray &json)
+TransportRequest jsonPostRequest(const QString &origin, const QByteArray &path, const QByteArray &json)
 {
-    TransportRequest post = request("POST", origin, path);
-    setBody(post, json);
-    return post;
+    TransportRequest request = baseRequest("POST", origin, path);
+    setBody(request, json);
+    return request;
 }
 
 /// The same on every attempt.
-QByteArray keyOf(const Operation &operation)
+QByteArray idempotencyKeyFor(const Operation &operation)
 {
     const QByteArray key = operation.id.toString().toLatin1();
     return isMutant(Mutant::NewIdPerAttempt) ? key + '.' + QByteArray::number(operation.attemptCount) : key;
 }
 
-QByteArray methodOf(OperationType type)
+QByteArray httpMethodFor(OperationType type)
 {
     switch (type) {
     case OperationType::CreateEntry: return "POST";
@@ -69,7 +69,8 @@ QByteArray methodOf(OperationType type)
 
 /// `DELETE /v1/receipts`: the receipt of the operation; if there is none, the operation will not be done any
 /// more. Another account's session would not know it either, and that is no answer.
-TransportRequest withdrawal(const Account &account, const OperationId &id, const QString &accessToken)
+TransportRequest cancelOperationRequest(const Account &account, const OperationId &id,
+                                        const QString &accessToken)
 {
     TransportRequest result = receiptRequest(account, id, accessToken);
     result.method = "DELETE";
@@ -83,13 +84,13 @@ QByteArray versionTag(qint64 version) { return '"' + QByteArray::number(version)
 TransportRequest operationRequest(const Account &account, const Operation &operation,
                                   const QString &accessToken)
 {
-    if (operation.discardWanted)
-        return withdrawal(account, operation.id, accessToken);
+    if (operation.cancelRequested)
+        return cancelOperationRequest(account, operation.id, accessToken);
     const bool isCreate = operation.type == OperationType::CreateEntry;
     TransportRequest result =
-        requestOf(account, methodOf(operation.type),
-                  isCreate ? QByteArray(path::entries) : path::entry(operation.entryId), accessToken);
-    result.headers.emplaceBack(header::idempotencyKey, keyOf(operation));
+        accountRequest(account, httpMethodFor(operation.type),
+                       isCreate ? QByteArray(path::entries) : path::entry(operation.entryId), accessToken);
+    result.headers.emplaceBack(header::idempotencyKey, idempotencyKeyFor(operation));
     if (operation.baseVersion && !isCreate)
         result.headers.emplaceBack("If-Match", versionTag(*operation.baseVersion));
     if (operation.type != OperationType::DeleteEntry)
@@ -99,56 +100,56 @@ TransportRequest operationRequest(const Account &account, const Operation &opera
 
 TransportRequest batchRequest(const Account &account, const QByteArray &body, const QString &accessToken)
 {
-    TransportRequest result = requestOf(account, "POST", path::batch, accessToken);
+    TransportRequest result = accountRequest(account, "POST", path::batch, accessToken);
     setBody(result, body);
     return result;
 }
 
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken)
 {
-    TransportRequest result = requestOf(account, "GET", path::receipts, accessToken);
+    TransportRequest result = accountRequest(account, "GET", path::receipts, accessToken);
     result.headers.emplaceBack(header::idempotencyKey, id.toString().toLatin1());
     return result;
 }
 
-TransportRequest changesRequest(const Account &account, const QString &cursor, std::chrono::seconds wait,
-                                const QString &accessToken)
+TransportRequest changesRequest(const Account &account, const QString &cursor,
+                                std::chrono::seconds longPollTimeout, const QString &accessToken)
 {
-    TransportRequest result = requestOf(account, "GET", path::changes, accessToken);
+    TransportRequest result = accountRequest(account, "GET", path::changes, accessToken);
     QUrlQuery query;
     query.addQueryItem(QStringLiteral("cursor"), QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
     query.addQueryItem(QStringLiteral("limit"), QString::number(changesPerPage));
-    query.addQueryItem(QStringLiteral("wait"), QString::number(wait.count()));
+    query.addQueryItem(QStringLiteral("wait"), QString::number(longPollTimeout.count()));
     result.url.setQuery(query);
-    result.deadline = exchangeDeadline + wait;
+    result.timeout = requestTimeout + longPollTimeout;
     return result;
 }
 
 TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id, const QString &accessToken)
 {
-    return requestOf(account, "GET", path::entry(id), accessToken);
+    return accountRequest(account, "GET", path::entry(id), accessToken);
 }
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &displayName)
 {
-    return post(serverOrigin, path::accounts, encodeSignUp({username, password, displayName}));
+    return jsonPostRequest(serverOrigin, path::accounts, encodeSignUp({username, password, displayName}));
 }
 
 TransportRequest signInRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &deviceName)
 {
-    return post(serverOrigin, path::sessions, encodeSignIn({username, password, deviceName}));
+    return jsonPostRequest(serverOrigin, path::sessions, encodeSignIn({username, password, deviceName}));
 }
 
 TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken)
 {
-    return post(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
+    return jsonPostRequest(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
 }
 
 TransportRequest signOutRequest(const QString &serverOrigin, const QString &accessToken)
 {
-    TransportRequest result = request("DELETE", serverOrigin, path::currentSession);
+    TransportRequest result = baseRequest("DELETE", serverOrigin, path::currentSession);
     authorize(result, accessToken);
     return result;
 }

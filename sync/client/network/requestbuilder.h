@@ -19,8 +19,8 @@ TransportRequest batchRequest(const Account &account, const QByteArray &body, co
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken);
 /// `GET /v1/changes` from \p cursor on, the beginning where it is empty. Where there is nothing new, the
 /// server holds the answer for \p wait, for which the deadline makes room.
-TransportRequest changesRequest(const Account &account, const QString &cursor, std::chrono::seconds wait,
-                                const QString &accessToken);
+TransportRequest changesRequest(const Account &account, const QString &cursor,
+                                std::chrono::seconds longPollTimeout, const QString &accessToken);
 /// `GET /v1/entries/{id}`.
 TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id,
                                   const QString &accessToken);

@@ -17,32 +17,32 @@ QByteArray TransportRequest::header(const char *name) const
 
 std::optional<QByteArray> TransportReply::header(const char *name) const
 {
-    std::optional<QByteArray> found;
+    std::optional<QByteArray> match;
     for (const auto &[key, value] : headers) {
         if (key.compare(name, Qt::CaseInsensitive) != 0)
             continue;
-        if (found)
+        if (match)
             return std::nullopt;
-        found = value;
+        match = value;
     }
-    return found;
+    return match;
 }
 
-TransportReply lateReply(TransportReply::End end)
+TransportReply timeoutReply(TransportReply::Completion completion)
 {
     TransportReply reply;
-    reply.end = end;
+    reply.completion = completion;
     reply.errorText = QStringLiteral("no complete reply in time");
     return reply;
 }
 
 std::unique_ptr<TransportCall> Transport::sendForAccount(const TransportRequest &request, Handler handler)
 {
-    const auto namesOtherAccount = [account = request.header(header::account)](const auto &line) {
+    const auto isOtherAccountHeader = [account = request.header(header::account)](const auto &line) {
         return line.first.compare(header::account, Qt::CaseInsensitive) == 0 && line.second != account;
     };
-    return send(request, [namesOtherAccount, handler = std::move(handler)](const TransportReply &reply) {
-        if (std::none_of(reply.headers.begin(), reply.headers.end(), namesOtherAccount))
+    return send(request, [isOtherAccountHeader, handler = std::move(handler)](const TransportReply &reply) {
+        if (std::none_of(reply.headers.begin(), reply.headers.end(), isOtherAccountHeader))
             return handler(reply);
         TransportReply discarded;
         discarded.status = reply.status;

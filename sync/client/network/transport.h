@@ -15,7 +15,7 @@
 namespace daybook {
 
 /// How long one exchange may take: connect, send, receive to the last byte.
-inline constexpr Milliseconds exchangeDeadline = std::chrono::seconds(30);
+inline constexpr Milliseconds requestTimeout = std::chrono::seconds(30);
 
 /// A request as handed to the network. `url` is absolute; headers hold all there is, Authorization too.
 struct TransportRequest
@@ -24,7 +24,7 @@ struct TransportRequest
     QUrl url;
     QList<std::pair<QByteArray, QByteArray>> headers;
     QByteArray body;
-    Milliseconds deadline = exchangeDeadline;
+    Milliseconds timeout = requestTimeout;
 
     /// The value of the first header line of that name (case-insensitive); null where there is none.
     QByteArray header(const char *name) const;
@@ -33,7 +33,7 @@ struct TransportRequest
 /// How an exchange ended.
 struct TransportReply
 {
-    enum class End {
+    enum class Completion {
         Complete,     ///< status line, headers and the whole body are here
         NotConnected, ///< nothing can have been sent: no connection, DNS, TLS, proxy
         NoReply, ///< it may have been sent; no complete answer (deadline, connection lost, cut or oversized
@@ -41,12 +41,12 @@ struct TransportReply
         Aborted, ///< ended by this program
     };
 
-    End end = End::NoReply;
+    Completion completion = Completion::NoReply;
     int status = 0; ///< 0 where no status line came
     QList<std::pair<QByteArray, QByteArray>> headers;
     QByteArray body;
     QString errorText; ///< the network's own words, for the log and the attempt's detail
-    std::optional<ServerCertificate> untrusted{}; ///< for its sake nothing was sent
+    std::optional<ServerCertificate> untrustedCertificate{}; ///< for its sake nothing was sent
 
     /// The value of the only header line of that name (case-insensitive); empty where there is none or there
     /// are several.
@@ -55,7 +55,7 @@ struct TransportReply
 
 /// What is told of an exchange whose deadline came first: without the head, since what had come until then
 /// says nothing.
-TransportReply lateReply(TransportReply::End end = TransportReply::End::NoReply);
+TransportReply timeoutReply(TransportReply::Completion completion = TransportReply::Completion::NoReply);
 
 /// One exchange under way. Destroying it aborts it without calling the handler; allowed in the handler too.
 class TransportCall
@@ -80,7 +80,7 @@ public:
     [[nodiscard]] std::unique_ptr<TransportCall> sendForAccount(const TransportRequest &request,
                                                                 Handler handler);
     /// Whether several operations may go out as one request.
-    virtual bool takesBatches() const { return false; }
+    virtual bool supportsBatches() const { return false; }
 };
 
 } // namespace daybook

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-QByteArray TrustedCertificates::fingerprintOf(const QString &server) const
+QByteArray TrustedCertificates::trustedFingerprint(const QString &server) const
 {
     if (m_path.isEmpty())
         return {};

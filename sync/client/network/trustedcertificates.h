@@ -15,7 +15,7 @@ public:
     explicit TrustedCertificates(QString path = {}) : m_path(std::move(path)) {}
 
     /// Empty where there is none.
-    QByteArray fingerprintOf(const QString &server) const;
+    QByteArray trustedFingerprint(const QString &server) const;
     /// In place of the one that was trusted for this server. False where that cannot be kept.
     bool trust(const ServerCertificate &certificate) const;
 

@@ -2,45 +2,45 @@
 
 namespace daybook {
 
-Result<void> SharedWaits::adopt()
+Result<void> BackoffStore::load()
 {
-    const auto waits = m_journal.waits();
-    if (!waits)
-        return waits.error();
-    m_stored = *waits;
-    m_pass.adopt(*waits, m_clock.now());
+    const auto backoff = m_store.backoffState();
+    if (!backoff)
+        return backoff.error();
+    m_storedState = *backoff;
+    m_stateMachine.restoreBackoff(*backoff, m_clock.now());
     return {};
 }
 
-Result<void> SharedWaits::save()
+Result<void> BackoffStore::save()
 {
-    const AccountWaits waits = m_pass.waits();
-    const bool isToldNow = waits.block && waits.block != m_stored.block;
-    while (waits != m_stored) {
-        const auto saved = m_journal.setWaits(m_stored, waits);
+    const BackoffState backoff = m_stateMachine.backoffState();
+    const bool isNewThrottle = backoff.block && backoff.block != m_storedState.block;
+    while (backoff != m_storedState) {
+        const auto saved = m_store.setBackoffState(m_storedState, backoff);
         if (!saved)
             return saved.error();
         if (*saved) {
-            m_stored = waits;
+            m_storedState = backoff;
             return {};
         }
-        const auto stored = m_journal.waits();
+        const auto stored = m_store.backoffState();
         if (!stored)
             return stored.error();
-        m_stored = *stored;
-        if (!isToldNow || (stored->block && stored->block->endsAt() >= waits.block->endsAt())) {
-            m_pass.adopt(*stored, m_clock.now());
+        m_storedState = *stored;
+        if (!isNewThrottle || (stored->block && stored->block->endsAt() >= backoff.block->endsAt())) {
+            m_stateMachine.restoreBackoff(*stored, m_clock.now());
             return {};
         }
     }
     return {};
 }
 
-Result<ChangedEntries> SharedWaits::clear()
+Result<ChangedEntries> BackoffStore::clear()
 {
-    auto changed = m_journal.clearWaits();
+    auto changed = m_store.clearBackoff();
     if (changed)
-        m_stored = {};
+        m_storedState = {};
     return changed;
 }
 

@@ -6,28 +6,28 @@ namespace daybook {
 
 /// The waits of a pass as they stand in the store, where the next run and other programs of this account find
 /// them. **Owner:** SyncWorker.
-class SharedWaits
+class BackoffStore
 {
 public:
-    SharedWaits(SyncJournal &journal, SyncPass &pass, const Clock &clock)
-        : m_journal(journal),
-          m_pass(pass),
+    BackoffStore(SyncStore &store, SyncStateMachine &stateMachine, const Clock &clock)
+        : m_store(store),
+          m_stateMachine(stateMachine),
           m_clock(clock)
     {
     }
 
     /// Takes over what is in the store.
-    Result<void> adopt();
+    Result<void> load();
     /// Where another program was told to wait meanwhile, the longer wait counts.
     Result<void> save();
     /// Also those of single operations.
     Result<ChangedEntries> clear();
 
 private:
-    SyncJournal &m_journal;
-    SyncPass &m_pass;
+    SyncStore &m_store;
+    SyncStateMachine &m_stateMachine;
     const Clock &m_clock;
-    AccountWaits m_stored;
+    BackoffState m_storedState;
 };
 
 } // namespace daybook

@@ -2,7 +2,7 @@
 
 namespace daybook {
 
-TimerWakeup::TimerWakeup()
+EventLoopTimer::EventLoopTimer()
 {
     m_timer.setSingleShot(true);
     QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] {
@@ -11,10 +11,10 @@ TimerWakeup::TimerWakeup()
     });
 }
 
-void TimerWakeup::onWake(std::function<void()> handler) { m_handler = std::move(handler); }
+void EventLoopTimer::setCallback(std::function<void()> handler) { m_handler = std::move(handler); }
 
-void TimerWakeup::schedule(Milliseconds delay) { m_timer.start(delay); }
+void EventLoopTimer::start(Milliseconds delay) { m_timer.start(delay); }
 
-void TimerWakeup::cancel() { m_timer.stop(); }
+void EventLoopTimer::stop() { m_timer.stop(); }
 
 } // namespace daybook

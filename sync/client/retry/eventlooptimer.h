@@ -7,14 +7,14 @@
 namespace daybook {
 
 /// Wakeup over the event loop's timer.
-class TimerWakeup final : public Wakeup
+class EventLoopTimer final : public AbstractTimer
 {
 public:
-    TimerWakeup();
+    EventLoopTimer();
 
-    void onWake(std::function<void()> handler) override;
-    void schedule(Milliseconds delay) override;
-    void cancel() override;
+    void setCallback(std::function<void()> handler) override;
+    void start(Milliseconds delay) override;
+    void stop() override;
 
 private:
     QTimer m_timer;

@@ -12,6 +12,6 @@ std::optional<Instant> fromHttpDate(const QByteArray &text, Instant now);
 /// How far the clock of whoever replied is ahead of the one here, by the reply's Date. That has whole seconds
 /// only, and when on its way it was written is not known: exact to half a second and half the time the
 /// exchange took. Empty where there is no Date.
-std::optional<Milliseconds> clockDifference(const TransportReply &reply, Instant sentAt, Instant receivedAt);
+std::optional<Milliseconds> clockOffset(const TransportReply &reply, Instant sentAt, Instant receivedAt);
 
 } // namespace daybook

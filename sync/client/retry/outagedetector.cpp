@@ -2,21 +2,21 @@
 
 namespace daybook {
 
-bool OutageDetector::recordPush(const QList<EndedAttempt> &attempts)
+bool OutageDetector::recordPush(const QList<FinishedAttempt> &attempts)
 {
     bool isAmbiguous = false;
-    for (const EndedAttempt &attempt : attempts) {
-        switch (attempt.verdict.kind) {
-        case Verdict::Kind::Confirmed:
-        case Verdict::Kind::DoneOnServer:
-        case Verdict::Kind::Conflict:
-        case Verdict::Kind::Refused: m_failedEntries.clear(); break;
-        case Verdict::Kind::ServerError:
-        case Verdict::Kind::Unknown:
-        case Verdict::Kind::Unexpected:
+    for (const FinishedAttempt &attempt : attempts) {
+        switch (attempt.response.kind) {
+        case ClassifiedResponse::Kind::Acknowledged:
+        case ClassifiedResponse::Kind::AlreadyDeleted:
+        case ClassifiedResponse::Kind::Conflict:
+        case ClassifiedResponse::Kind::Rejected: m_failedEntries.clear(); break;
+        case ClassifiedResponse::Kind::ServerError:
+        case ClassifiedResponse::Kind::Unknown:
+        case ClassifiedResponse::Kind::Unexpected:
             isAmbiguous = true;
             // After an unexpected response to a batch, its operations are retried singly and counted then.
-            if (attempts.size() == 1 || attempt.verdict.kind != Verdict::Kind::Unexpected)
+            if (attempts.size() == 1 || attempt.response.kind != ClassifiedResponse::Kind::Unexpected)
                 m_failedEntries.insert(attempt.lease.operation.entryId);
             break;
         default: break;
@@ -25,11 +25,11 @@ bool OutageDetector::recordPush(const QList<EndedAttempt> &attempts)
     return isAmbiguous;
 }
 
-bool OutageDetector::recordPull(const Verdict &verdict)
+bool OutageDetector::recordPull(const ClassifiedResponse &response)
 {
-    const bool isProcessed =
-        verdict.kind == Verdict::Kind::Confirmed || verdict.kind == Verdict::Kind::Refused;
-    m_isPullFailing = !isProcessed && verdict.kind != Verdict::Kind::SessionExpired;
+    const bool isProcessed = response.kind == ClassifiedResponse::Kind::Acknowledged ||
+                             response.kind == ClassifiedResponse::Kind::Rejected;
+    m_isPullFailing = !isProcessed && response.kind != ClassifiedResponse::Kind::SessionExpired;
     return isProcessed;
 }
 

@@ -13,10 +13,10 @@ class OutageDetector
 public:
     /// Records the \p attempts of one push request.
     /// \returns true if an attempt failed in a way that either its content or an outage can explain.
-    bool recordPush(const QList<EndedAttempt> &attempts);
+    bool recordPush(const QList<FinishedAttempt> &attempts);
     /// Records the result of one pull request.
     /// \returns true if the server processed the request, even if it rejected it.
-    bool recordPull(const Verdict &verdict);
+    bool recordPull(const ClassifiedResponse &response);
 
     /// Returns true if the latest pull request indicated an outage.
     bool isPullFailing() const { return m_isPullFailing; }

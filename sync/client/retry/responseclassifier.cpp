@@ -11,153 +11,164 @@ namespace daybook {
 
 namespace {
 
-using Kind = Verdict::Kind;
-using End = TransportReply::End;
+using Kind = ClassifiedResponse::Kind;
+using Completion = TransportReply::Completion;
 
-constexpr qsizetype maximumDetail = 500;
+constexpr qsizetype maxErrorDetailLength = 500;
 
 bool isReplayed(const TransportReply &reply) { return reply.header(header::idempotentReplayed) == "true"; }
 
 bool isSuccess(const TransportReply &reply)
 {
-    return reply.end == End::Complete && reply.status >= 200 && reply.status < 300;
+    return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300;
 }
 
 /// These block the account whoever says them: a gateway is as overloaded as the server behind it.
-bool isBlockingStatus(int status)
+bool isThrottlingStatus(int status)
 {
     return status == 408 || status == 425 || status == 429 || status == 502 || status == 503 || status == 504;
 }
 
-Verdict verdict(Kind kind, AttemptResult result, const TransportReply &reply, QString code,
-                const QString &detail)
+ClassifiedResponse makeResponse(Kind kind, AttemptResult result, const TransportReply &reply, QString code,
+                                const QString &detail)
 {
-    Verdict verdict;
-    verdict.kind = kind;
-    verdict.end.result = result;
-    verdict.end.httpStatus = reply.status;
-    verdict.end.errorCode = std::move(code);
-    verdict.end.errorDetail = detail.left(maximumDetail);
-    verdict.end.replayed = isReplayed(reply);
-    return verdict;
+    ClassifiedResponse response;
+    response.kind = kind;
+    response.outcome.result = result;
+    response.outcome.httpStatus = reply.status;
+    response.outcome.errorCode = std::move(code);
+    response.outcome.errorDetail = detail.left(maxErrorDetailLength);
+    response.outcome.replayed = isReplayed(reply);
+    return response;
 }
 
-Verdict uncharged(Verdict verdict)
+ClassifiedResponse withoutBackoff(ClassifiedResponse response)
 {
-    verdict.end.charged = false;
-    return verdict;
+    response.outcome.countsTowardBackoff = false;
+    return response;
 }
 
-Verdict confirmed(Kind kind, const TransportReply &reply, std::optional<ServerState> server)
+ClassifiedResponse acknowledgedResponse(Kind kind, const TransportReply &reply,
+                                        std::optional<ServerState> serverState)
 {
-    Verdict result = verdict(kind, AttemptResult::Confirmed, reply, {}, {});
-    result.server = std::move(server);
+    ClassifiedResponse result = makeResponse(kind, AttemptResult::Acknowledged, reply, {}, {});
+    result.serverState = std::move(serverState);
     return result;
 }
 
-QLatin1StringView whyNotReachable(const TransportReply &reply)
+QLatin1StringView notReachableErrorCode(const TransportReply &reply)
 {
-    if (!reply.untrusted)
+    if (!reply.untrustedCertificate)
         return clientcode::notReachable;
-    return reply.untrusted->hasChanged ? clientcode::certificateChanged : clientcode::certificateUntrusted;
+    return reply.untrustedCertificate->hasChanged ? clientcode::certificateChanged
+                                                  : clientcode::certificateUntrusted;
 }
 
-Verdict incomplete(const TransportReply &reply)
+ClassifiedResponse classifyIncomplete(const TransportReply &reply)
 {
-    switch (reply.end) {
-    case End::NotConnected:
-        return uncharged(verdict(Kind::NotReachable, AttemptResult::NotReachable, reply,
-                                 whyNotReachable(reply), reply.errorText));
-    case End::Aborted:
-        return uncharged(
-            verdict(Kind::Aborted, AttemptResult::Aborted, reply, clientcode::aborted, reply.errorText));
-    case End::NoReply:
-    case End::Complete: break;
+    switch (reply.completion) {
+    case Completion::NotConnected:
+        return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
+                                           notReachableErrorCode(reply), reply.errorText));
+    case Completion::Aborted:
+        return withoutBackoff(
+            makeResponse(Kind::Aborted, AttemptResult::Aborted, reply, clientcode::aborted, reply.errorText));
+    case Completion::NoReply:
+    case Completion::Complete: break;
     }
     if (reply.status != 0) // it began to answer: what is cut or endless is no answer of this server
-        return verdict(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
-                       reply.errorText);
-    return verdict(Kind::Unknown, AttemptResult::Unknown, reply, clientcode::noReply, reply.errorText);
+        return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
+                            reply.errorText);
+    return makeResponse(Kind::Unknown, AttemptResult::Unknown, reply, clientcode::noReply, reply.errorText);
 }
 
-Verdict foreign(const TransportReply &reply)
+ClassifiedResponse unexpectedResponse(const TransportReply &reply)
 {
     QString detail = QStringLiteral("HTTP %1, not an answer of a Daybook server").arg(reply.status);
     if (reply.status >= 300 && reply.status < 400)
         detail = QStringLiteral("HTTP %1, a redirect, which is not followed").arg(reply.status);
-    else if (speaksProtocol(reply))
+    else if (hasProtocolHeader(reply))
         detail = QStringLiteral("HTTP %1, the response does not match the request").arg(reply.status);
-    return verdict(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply, detail);
+    return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
+                        detail);
 }
 
-QString describe(const QString &detail, const QList<ProblemMember> &members)
+QString formatProblemDetail(const QString &detail, const QList<ValidationError> &members)
 {
     QStringList parts{detail};
-    for (const ProblemMember &member : members)
+    for (const ValidationError &member : members)
         parts.append(member.pointer + QStringLiteral(": ") + member.detail);
     return parts.join(QStringLiteral("; "));
 }
 
 /// Refusals that mean the same for every request; what is left is Refused.
-Verdict refusal(const TransportReply &reply, const QString &code, const QString &detail, bool isRetryable)
+ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString &code, const QString &detail,
+                                     bool isRetryable)
 {
-    if (code == info(ProblemCode::AccountMismatch).name)
-        return uncharged(verdict(Kind::AccountMismatch, AttemptResult::Refused, reply, code, detail));
+    if (code == problemInfo(ProblemCode::AccountMismatch).name)
+        return withoutBackoff(
+            makeResponse(Kind::AccountMismatch, AttemptResult::Rejected, reply, code, detail));
     if (reply.status == 401)
-        return uncharged(verdict(Kind::SessionExpired, AttemptResult::SessionRefused, reply, code, detail));
+        return withoutBackoff(
+            makeResponse(Kind::SessionExpired, AttemptResult::AuthenticationFailed, reply, code, detail));
     if (reply.status == 424)
-        return uncharged(verdict(Kind::NotExecuted, AttemptResult::NotNow, reply, code, detail));
+        return withoutBackoff(
+            makeResponse(Kind::DependencyFailed, AttemptResult::Deferred, reply, code, detail));
     if (reply.status >= 500 || isRetryable)
-        return verdict(Kind::ServerError, AttemptResult::ServerError, reply, code, detail);
-    return verdict(Kind::Refused, AttemptResult::Refused, reply, code, detail);
+        return makeResponse(Kind::ServerError, AttemptResult::ServerError, reply, code, detail);
+    return makeResponse(Kind::Rejected, AttemptResult::Rejected, reply, code, detail);
 }
 
 /// Classifies a complete error response. \p problem is its decoded body if the error code is known.
 /// \returns no value if the response is not an error from a Daybook server.
-std::optional<Verdict> serverRejection(const TransportReply &reply, const std::optional<Problem> &problem)
+std::optional<ClassifiedResponse> serverRejection(const TransportReply &reply,
+                                                  const std::optional<Problem> &problem)
 {
     if (problem) {
-        const ProblemInfo &known = info(problem->code);
-        return refusal(reply, known.name, describe(problem->detail, problem->members), known.retryable);
+        const ProblemInfo &codeInfo = problemInfo(problem->code);
+        return classifyErrorCode(reply, codeInfo.name, formatProblemDetail(problem->detail, problem->errors),
+                                 codeInfo.retryable);
     }
     const auto unknown =
-        speaksProtocol(reply) ? decodeUnknownProblem(reply.body, reply.status) : std::nullopt;
+        hasProtocolHeader(reply) ? decodeUnknownProblem(reply.body, reply.status) : std::nullopt;
     if (!unknown)
         return std::nullopt;
-    return refusal(reply, unknown->code, describe(unknown->detail, unknown->members), unknown->retryable);
+    return classifyErrorCode(reply, unknown->code, formatProblemDetail(unknown->detail, unknown->errors),
+                             unknown->retryable);
 }
 
-std::optional<Problem> ownProblem(const TransportReply &reply)
+std::optional<Problem> decodeServerProblem(const TransportReply &reply)
 {
-    if (isMutant(Mutant::ForeignRefusalBelieved) && reply.status == 403)
+    if (isMutant(Mutant::ProxyRejectionTrusted) && reply.status == 403)
         return Problem{ProblemCode::Forbidden};
-    if (reply.end != End::Complete || !speaksProtocol(reply))
+    if (reply.completion != Completion::Complete || !hasProtocolHeader(reply))
         return std::nullopt;
     return decodeProblem(reply.body, reply.status);
 }
 
-Verdict failure(const TransportReply &reply, const std::optional<Problem> &problem, Instant now)
+ClassifiedResponse classifyError(const TransportReply &reply, const std::optional<Problem> &problem,
+                                 Instant now)
 {
-    if (reply.end != End::Complete)
-        return incomplete(reply);
+    if (reply.completion != Completion::Complete)
+        return classifyIncomplete(reply);
     if (reply.status == 407)
-        return uncharged(verdict(Kind::NotReachable, AttemptResult::NotReachable, reply,
-                                 clientcode::notReachable,
-                                 QStringLiteral("HTTP 407, the proxy asks for a sign-in")));
+        return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
+                                           clientcode::notReachable,
+                                           QStringLiteral("HTTP 407, the proxy asks for a sign-in")));
 
-    const std::optional<Milliseconds> wait = retryAfter(reply, now);
-    const std::optional<Verdict> rejection = serverRejection(reply, problem);
+    const std::optional<Milliseconds> delay = retryAfter(reply, now);
+    const std::optional<ClassifiedResponse> rejection = serverRejection(reply, problem);
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
-    if (inProgress || isBlockingStatus(reply.status) || (rejection && wait)) {
-        Verdict notNow = rejection ? *rejection : foreign(reply);
-        notNow.kind = inProgress ? Kind::InProgress : Kind::AccountBlocked;
-        notNow.end.result = AttemptResult::NotNow;
-        notNow.end.charged = true;
-        if (wait > Milliseconds(0))
-            notNow.retryAfter = wait;
-        return notNow;
+    if (inProgress || isThrottlingStatus(reply.status) || (rejection && delay)) {
+        ClassifiedResponse deferred = rejection ? *rejection : unexpectedResponse(reply);
+        deferred.kind = inProgress ? Kind::InProgress : Kind::Throttled;
+        deferred.outcome.result = AttemptResult::Deferred;
+        deferred.outcome.countsTowardBackoff = true;
+        if (delay > Milliseconds(0))
+            deferred.retryAfter = delay;
+        return deferred;
     }
-    return rejection ? *rejection : foreign(reply);
+    return rejection ? *rejection : unexpectedResponse(reply);
 }
 
 /// Returns the ETag without the weakness prefix (RFC 9110, section 8.8.3), which a proxy may add.
@@ -188,16 +199,17 @@ bool hasSameContent(EntryFields received, const EntryFields &expected)
 std::optional<ServerState> entryState(const Operation &operation, const TransportReply &reply)
 {
     const std::optional<EntryResource> entry = decodeEntry(reply.body);
-    const auto sent = payloadFields(operation);
-    if (!entry || !sent || entry->clientEntryId != operation.entryId ||
+    const auto sentFields = payloadFields(operation);
+    if (!entry || !sentFields || entry->clientEntryId != operation.entryId ||
         entityTag(reply) != versionTag(entry->version))
         return std::nullopt;
     // After an entry is deleted, the server clears its value, category and note in stored responses.
     const bool isBlankReplay =
-        isReplayed(reply) && hasSameContent(entry->fields, {{}, sent->recordedAt, {}, {}});
-    if (!isBlankReplay && !hasSameContent(entry->fields, *sent))
+        isReplayed(reply) && hasSameContent(entry->fields, {{}, sentFields->recordedAt, {}, {}});
+    if (!isBlankReplay && !hasSameContent(entry->fields, *sentFields))
         return std::nullopt;
-    return ServerState{entry->entryId, entry->version, isReplayed(reply) ? *sent : entry->fields, false};
+    return ServerState{entry->entryId, entry->version, isReplayed(reply) ? *sentFields : entry->fields,
+                       false};
 }
 
 /// 204 has no body to tell a Daybook server by; its two headers do instead.
@@ -205,28 +217,28 @@ std::optional<ServerState> deletedState(const TransportReply &reply)
 {
     const QByteArray tag = entityTag(reply);
     const qint64 version = tag.size() > 2 ? tag.mid(1, tag.size() - 2).toLongLong() : 0;
-    const bool isStored = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
-    if (!isStored || tag != versionTag(version))
+    const bool hasReplayHeader = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
+    if (!hasReplayHeader || tag != versionTag(version))
         return std::nullopt;
     return ServerState{{}, version, {}, true};
 }
 
 /// What the operation made of its entry.
-ServerState stateAfter(const Operation &operation, qint64 version)
+ServerState stateAfterOperation(const Operation &operation, qint64 version)
 {
     const bool deletes = operation.type == OperationType::DeleteEntry;
     return {{}, version, deletes ? EntryFields() : payloadFields(operation).value(), deletes};
 }
 
 /// What the server has now, in an answer that reports success.
-std::optional<ServerState> confirmedState(const Operation &operation, const TransportReply &reply)
+std::optional<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
 {
     const auto state =
         operation.type == OperationType::DeleteEntry ? deletedState(reply) : entryState(operation, reply);
     return state && isPossibleSuccess(operation, reply.status, state->version) ? state : std::nullopt;
 }
 
-ServerState stateOf(const CurrentEntry &current)
+ServerState toServerState(const CurrentEntry &current)
 {
     return {current.entryId, current.version, current.fields, current.deleted};
 }
@@ -235,7 +247,7 @@ ServerState stateOf(const CurrentEntry &current)
 ServerState tombstone(const Operation &operation, const Problem &problem)
 {
     if (problem.current && problem.current->deleted)
-        return stateOf(*problem.current);
+        return toServerState(*problem.current);
     return {{}, operation.baseVersion.value_or(0) + 1, {}, true};
 }
 
@@ -256,80 +268,85 @@ bool isPossibleRejection(const Operation &operation, const Problem &problem)
     }
 }
 
-Verdict conflict(Verdict refused, std::optional<ServerState> server)
+ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerState> serverState)
 {
-    refused.kind = Kind::Conflict;
-    refused.end.result = AttemptResult::Conflict;
-    refused.server = std::move(server);
-    return refused;
+    rejected.kind = Kind::Conflict;
+    rejected.outcome.result = AttemptResult::Conflict;
+    rejected.serverState = std::move(serverState);
+    return rejected;
 }
 
 /// The refusals that mean something of their own to an operation on an entry.
-Verdict judge(const Operation &operation, const TransportReply &reply, const Problem &problem,
-              Verdict refused)
+ClassifiedResponse classifyEntryRejection(const Operation &operation, const TransportReply &reply,
+                                          const Problem &problem, ClassifiedResponse rejected)
 {
     const bool isDelete = operation.type == OperationType::DeleteEntry;
     switch (problem.code) {
-    case ProblemCode::OperationResultExpired: return confirmed(Kind::AskReceipt, reply, std::nullopt);
+    case ProblemCode::OperationResultExpired:
+        return acknowledgedResponse(Kind::ReceiptRequired, reply, std::nullopt);
     case ProblemCode::EntryNotFound:
         if (isDelete)
-            return confirmed(Kind::DoneOnServer, reply, tombstone(operation, problem));
-        return operation.type == OperationType::UpdateEntry ? conflict(refused, std::nullopt) : refused;
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
+        return operation.type == OperationType::UpdateEntry ? asConflict(rejected, std::nullopt) : rejected;
     case ProblemCode::EntryDeleted:
         if (isDelete)
-            return confirmed(Kind::DoneOnServer, reply, tombstone(operation, problem));
-        return conflict(refused, tombstone(operation, problem));
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
+        return asConflict(rejected, tombstone(operation, problem));
     case ProblemCode::VersionConflict:
     case ProblemCode::ClientEntryIdTaken:
         // Without the entry as it is now nothing can be merged or decided.
-        return problem.current ? conflict(refused, stateOf(*problem.current)) : foreign(reply);
-    default: return refused;
+        return problem.current ? asConflict(rejected, toServerState(*problem.current))
+                               : unexpectedResponse(reply);
+    default: return rejected;
     }
 }
 
 } // namespace
 
-bool speaksProtocol(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
+bool hasProtocolHeader(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
 
-Verdict classifyFailure(const TransportReply &reply, Instant now)
+ClassifiedResponse classifyFailure(const TransportReply &reply, Instant now)
 {
-    return failure(reply, ownProblem(reply), now);
+    return classifyError(reply, decodeServerProblem(reply), now);
 }
 
-Verdict classify(const Operation &operation, const TransportReply &reply, Instant now)
+ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now)
 {
-    if (operation.discardWanted)
+    if (operation.cancelRequested)
         return classifyReceipt(operation, reply, now);
-    if (isSuccess(reply) && speaksProtocol(reply)) {
-        if (const std::optional<ServerState> server = confirmedState(operation, reply))
-            return confirmed(Kind::Confirmed, reply, server);
+    if (isSuccess(reply) && hasProtocolHeader(reply)) {
+        if (const std::optional<ServerState> serverState = acknowledgedState(operation, reply))
+            return acknowledgedResponse(Kind::Acknowledged, reply, serverState);
     }
-    const std::optional<Problem> problem = ownProblem(reply);
+    const std::optional<Problem> problem = decodeServerProblem(reply);
     if (problem && !isPossibleRejection(operation, *problem))
-        return foreign(reply);
-    const Verdict result = failure(reply, problem, now);
-    return problem && result.kind == Kind::Refused ? judge(operation, reply, *problem, result) : result;
+        return unexpectedResponse(reply);
+    const ClassifiedResponse result = classifyError(reply, problem, now);
+    return problem && result.kind == Kind::Rejected
+               ? classifyEntryRejection(operation, reply, *problem, result)
+               : result;
 }
 
-Verdict classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
+ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
 {
-    const bool isAnswer = isSuccess(reply) && speaksProtocol(reply);
-    const std::optional<Receipt> receipt = isAnswer ? decodeReceipt(reply.body) : std::nullopt;
+    const bool isServerResponse = isSuccess(reply) && hasProtocolHeader(reply);
+    const std::optional<Receipt> receipt = isServerResponse ? decodeReceipt(reply.body) : std::nullopt;
     if (receipt && receipt->clientEntryId == operation.entryId && receipt->operationType == operation.type) {
         if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
-            Verdict success = confirmed(Kind::Confirmed, reply, stateAfter(operation, receipt->version));
-            success.end.receiptStatus = receipt->status;
+            ClassifiedResponse success = acknowledgedResponse(
+                Kind::Acknowledged, reply, stateAfterOperation(operation, receipt->version));
+            success.outcome.receiptStatus = receipt->status;
             return success;
         }
         if (receipt->status >= 400)
-            return verdict(Kind::Refused, AttemptResult::Absent, reply, {}, {});
+            return makeResponse(Kind::Rejected, AttemptResult::NotExecuted, reply, {}, {});
     }
-    const std::optional<Problem> problem = ownProblem(reply);
-    Verdict result = failure(reply, problem, now);
-    if (result.kind != Kind::Refused)
+    const std::optional<Problem> problem = decodeServerProblem(reply);
+    ClassifiedResponse result = classifyError(reply, problem, now);
+    if (result.kind != Kind::Rejected)
         return result;
     if (problem && problem->code == ProblemCode::OperationUnknown)
-        result.end.result = AttemptResult::Absent;
+        result.outcome.result = AttemptResult::NotExecuted;
     else // a refused question is no answer
         result.kind = Kind::ServerError;
     return result;

@@ -8,40 +8,40 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr Milliseconds firstWait = seconds(1);
-constexpr Milliseconds longestOperationWait = std::chrono::hours(1);
-constexpr Milliseconds longestProbeWait = seconds(300);
-constexpr int jitterShareOfRetryAfter = 10; ///< a tenth
+constexpr Milliseconds initialBackoff = seconds(1);
+constexpr Milliseconds maxOperationBackoff = std::chrono::hours(1);
+constexpr Milliseconds maxProbeBackoff = seconds(300);
+constexpr int retryAfterJitterDivisor = 10; ///< a tenth
 
 /// 1 s, 2 s, 4 s ... \p longest.
-Milliseconds doubled(int step, Milliseconds longest)
+Milliseconds exponentialBackoff(int step, Milliseconds max)
 {
     const int doublings = std::clamp(step - 1, 0, 20); // far beyond the longest wait, far below an overflow
-    return std::min(firstWait * (1 << doublings), longest);
+    return std::min(initialBackoff * (1 << doublings), max);
 }
 
-Milliseconds upTo(Milliseconds longest, Random &random)
+Milliseconds randomDurationUpTo(Milliseconds max, Random &random)
 {
     return Milliseconds(
-        static_cast<Milliseconds::rep>(random.unit() * static_cast<double>(longest.count() + 1)));
+        static_cast<Milliseconds::rep>(random.nextDouble() * static_cast<double>(max.count() + 1)));
 }
 
 } // namespace
 
-Milliseconds operationWait(int chargedAttempts, Random &random)
+Milliseconds operationBackoff(int failedAttempts, Random &random)
 {
-    return upTo(doubled(chargedAttempts, longestOperationWait), random);
+    return randomDurationUpTo(exponentialBackoff(failedAttempts, maxOperationBackoff), random);
 }
 
-Milliseconds probeWait(int step, Random &random)
+Milliseconds probeBackoff(int step, Random &random)
 {
-    const Milliseconds half = doubled(step, longestProbeWait) / 2;
-    return half + upTo(half, random);
+    const Milliseconds half = exponentialBackoff(step, maxProbeBackoff) / 2;
+    return half + randomDurationUpTo(half, random);
 }
 
-Milliseconds blockedWait(Milliseconds retryAfter, Random &random)
+Milliseconds retryAfterWithJitter(Milliseconds retryAfter, Random &random)
 {
-    return retryAfter + upTo(retryAfter / jitterShareOfRetryAfter, random);
+    return retryAfter + randomDurationUpTo(retryAfter / retryAfterJitterDivisor, random);
 }
 
 } // namespace daybook

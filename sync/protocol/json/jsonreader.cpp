@@ -26,15 +26,18 @@ public:
 
     bool on_document_begin(error_code &) { return true; }
     bool on_document_end(error_code &) { return true; }
-    bool on_object_begin(error_code &) { return open({JsonObject()}); }
-    bool on_object_end(std::size_t, error_code &) { return close(); }
-    bool on_array_begin(error_code &) { return open({JsonArray()}); }
-    bool on_array_end(std::size_t, error_code &) { return close(); }
-    bool on_key_part(string_view part, std::size_t, error_code &) { return collect(part); }
+    bool on_object_begin(error_code &) { return openContainer({JsonObject()}); }
+    bool on_object_end(std::size_t, error_code &) { return closeContainer(); }
+    bool on_array_begin(error_code &) { return openContainer({JsonArray()}); }
+    bool on_array_end(std::size_t, error_code &) { return closeContainer(); }
+    bool on_key_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
     bool on_key(string_view part, std::size_t, error_code &error);
-    bool on_string_part(string_view part, std::size_t, error_code &) { return collect(part); }
-    bool on_string(string_view part, std::size_t, error_code &) { return collect(part) && add({takeText()}); }
-    bool on_number_part(string_view part, error_code &) { return collect(part); }
+    bool on_string_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
+    bool on_string(string_view part, std::size_t, error_code &)
+    {
+        return appendPart(part) && add({takeText()});
+    }
+    bool on_number_part(string_view part, error_code &) { return appendPart(part); }
     // The parser's own numbers are rounded to 64 bits; only the digits count.
     bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_uint64(std::uint64_t, string_view part, error_code &) { return addNumber(part); }
@@ -46,9 +49,9 @@ public:
 
     JsonValue takeRoot() { return std::move(m_root); }
     /// The member that stood twice; empty when that was not what ended the reading.
-    const std::optional<QString> &duplicate() const { return m_duplicate; }
+    const std::optional<QString> &duplicateKey() const { return m_duplicateKey; }
     /// Whether that was what ended the reading.
-    bool isTooMuch() const { return m_values > maximumJsonValues; }
+    bool hasTooManyValues() const { return m_valueCount > maximumJsonValues; }
     /// Where the value that was being read stands.
     QString pointer() const;
 
@@ -60,37 +63,40 @@ private:
         QString name; ///< of the member being read
     };
 
-    bool open(JsonValue empty)
+    bool openContainer(JsonValue empty)
     {
-        m_open.push_back({std::move(empty), {}});
+        m_stack.push_back({std::move(empty), {}});
         return true;
     }
 
-    bool close()
+    bool closeContainer()
     {
-        JsonValue value = std::move(m_open.back().value);
-        m_open.pop_back();
+        JsonValue value = std::move(m_stack.back().value);
+        m_stack.pop_back();
         return add(std::move(value));
     }
 
-    bool collect(string_view part)
+    bool appendPart(string_view part)
     {
-        m_part.append(part.data(), part.size());
+        m_buffer.append(part.data(), part.size());
         return true;
     }
 
-    static bool isTwice(const Container &object);
+    static bool hasDuplicateKey(const Container &object);
     QString takeText();
 
-    bool addNumber(string_view part) { return collect(part) && add({JsonNumber{std::exchange(m_part, {})}}); }
+    bool addNumber(string_view part)
+    {
+        return appendPart(part) && add({JsonNumber{std::exchange(m_buffer, {})}});
+    }
 
     bool add(JsonValue value);
 
     JsonValue m_root;
-    std::vector<Container> m_open;
-    std::string m_part; ///< what has come so far of a string, a name or a number
-    std::optional<QString> m_duplicate;
-    int m_values = 0;
+    std::vector<Container> m_stack;
+    std::string m_buffer; ///< what has come so far of a string, a name or a number
+    std::optional<QString> m_duplicateKey;
+    int m_valueCount = 0;
 };
 
 /// Not QString::fromUtf8(), which takes a leading U+FEFF for a byte order mark and drops it.
@@ -98,13 +104,13 @@ QString TreeBuilder::takeText()
 {
     using Flag = QStringDecoder::Flag;
     QStringDecoder decoder(QStringDecoder::Utf8, Flag::Stateless | Flag::ConvertInitialBom);
-    QString text = decoder.decode(QByteArrayView(m_part));
-    m_part.clear();
+    QString text = decoder.decode(QByteArrayView(m_buffer));
+    m_buffer.clear();
     return text;
 }
 
 /// Whether the object has the member that is being read already.
-bool TreeBuilder::isTwice(const Container &object)
+bool TreeBuilder::hasDuplicateKey(const Container &object)
 {
     const auto &members = std::get<JsonObject>(object.value.content);
     return std::any_of(members.begin(), members.end(),
@@ -113,45 +119,45 @@ bool TreeBuilder::isTwice(const Container &object)
 
 bool TreeBuilder::on_key(string_view part, std::size_t, error_code &error)
 {
-    collect(part);
-    Container &object = m_open.back();
+    appendPart(part);
+    Container &object = m_stack.back();
     object.name = takeText();
-    if (!isTwice(object))
+    if (!hasDuplicateKey(object))
         return true;
-    m_duplicate = object.name;
+    m_duplicateKey = object.name;
     error = boost::json::error::syntax;
     return false;
 }
 
 bool TreeBuilder::add(JsonValue value)
 {
-    if (m_open.empty())
+    if (m_stack.empty())
         m_root = std::move(value);
-    else if (auto *array = std::get_if<JsonArray>(&m_open.back().value.content))
+    else if (auto *array = std::get_if<JsonArray>(&m_stack.back().value.content))
         array->push_back(std::move(value));
-    else if (auto *object = std::get_if<JsonObject>(&m_open.back().value.content))
-        object->push_back({m_open.back().name, std::move(value)});
-    return ++m_values <= maximumJsonValues;
+    else if (auto *object = std::get_if<JsonObject>(&m_stack.back().value.content))
+        object->push_back({m_stack.back().name, std::move(value)});
+    return ++m_valueCount <= maximumJsonValues;
 }
 
 QString TreeBuilder::pointer() const
 {
     QString pointer;
-    for (const Container &container : m_open) {
+    for (const Container &container : m_stack) {
         const auto *array = std::get_if<JsonArray>(&container.value.content);
-        pointer += pointerStep(array ? QString::number(array->size()) : container.name);
+        pointer += jsonPointerSegment(array ? QString::number(array->size()) : container.name);
     }
     return pointer;
 }
 
-Problem malformed(const QString &detail)
+Problem malformedJsonProblem(const QString &detail)
 {
     return {.code = ProblemCode::MalformedJson, .detail = QStringLiteral("The body is not JSON: ") + detail};
 }
 
 } // namespace
 
-QString pointerStep(const QString &name)
+QString jsonPointerSegment(const QString &name)
 {
     QString step = name;
     step.replace(QLatin1Char('~'), QLatin1String("~0")).replace(QLatin1Char('/'), QLatin1String("~1"));
@@ -165,18 +171,19 @@ Decoded<JsonValue> readJson(const QByteArray &text)
     boost::json::basic_parser<TreeBuilder> parser(options);
     error_code error;
     const auto size = static_cast<std::size_t>(text.size());
-    const std::size_t read = parser.write_some(false, text.constData(), size, error);
+    const std::size_t consumed = parser.write_some(false, text.constData(), size, error);
     TreeBuilder &builder = parser.handler();
-    if (builder.duplicate())
-        return malformed(QStringLiteral("the member \"%1\" stands twice.").arg(*builder.duplicate()));
-    if (builder.isTooMuch())
-        return malformed(QStringLiteral("it has more than %1 values.").arg(maximumJsonValues));
+    if (builder.duplicateKey())
+        return malformedJsonProblem(
+            QStringLiteral("the member \"%1\" stands twice.").arg(*builder.duplicateKey()));
+    if (builder.hasTooManyValues())
+        return malformedJsonProblem(QStringLiteral("it has more than %1 values.").arg(maximumJsonValues));
     if (error == boost::json::error::exponent_overflow)
         return validationFailed({{builder.pointer(), QStringLiteral("the exponent is out of range")}});
     if (error)
-        return malformed(QString::fromStdString(error.message()) + QLatin1Char('.'));
-    if (read != size)
-        return malformed(QStringLiteral("there is text behind it."));
+        return malformedJsonProblem(QString::fromStdString(error.message()) + QLatin1Char('.'));
+    if (consumed != size)
+        return malformedJsonProblem(QStringLiteral("there is text behind it."));
     return builder.takeRoot();
 }
 

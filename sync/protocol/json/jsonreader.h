@@ -50,6 +50,6 @@ struct JsonMember
 Decoded<JsonValue> readJson(const QByteArray &text);
 
 /// \p name as one step of a JSON Pointer (RFC 6901), with the slash before it.
-QString pointerStep(const QString &name);
+QString jsonPointerSegment(const QString &name);
 
 } // namespace daybook

@@ -11,26 +11,26 @@ namespace daybook {
 
 namespace {
 
-bool isEscaped(char c) { return static_cast<unsigned char>(c) < ' ' || c == '"' || c == '\\'; }
+bool needsJsonEscape(char c) { return static_cast<unsigned char>(c) < ' ' || c == '"' || c == '\\'; }
 
-struct JsonTextOf
+struct JsonSerializer
 {
     QByteArray operator()(std::nullptr_t) const { return "null"; }
-    QByteArray operator()(bool flag) const { return flag ? "true" : "false"; }
+    QByteArray operator()(bool value) const { return value ? "true" : "false"; }
     QByteArray operator()(const JsonNumber &number) const { return QByteArray::fromStdString(number.text); }
     QByteArray operator()(const QString &text) const { return jsonString(text); }
     QByteArray operator()(const JsonArray &array) const
     {
         QList<QByteArray> elements;
         for (const JsonValue &element : array)
-            elements.append(jsonText(element));
+            elements.append(serializeJson(element));
         return jsonArray(elements);
     }
     QByteArray operator()(const JsonObject &object) const
     {
         QList<QByteArray> members;
         for (const JsonMember &member : object)
-            members.append(jsonString(member.name) + ':' + jsonText(member.value));
+            members.append(jsonString(member.name) + ':' + serializeJson(member.value));
         return '{' + members.join(',') + '}';
     }
 };
@@ -39,30 +39,30 @@ struct JsonTextOf
 
 JsonWriter &JsonWriter::text(QLatin1StringView name, const QString &value)
 {
-    return json(name, jsonString(value));
+    return rawJson(name, jsonString(value));
 }
 
 JsonWriter &JsonWriter::number(QLatin1StringView name, qint64 value)
 {
-    return json(name, QByteArray::number(value));
+    return rawJson(name, QByteArray::number(value));
 }
 
-JsonWriter &JsonWriter::number(QLatin1StringView name, const DecimalValue &value)
+JsonWriter &JsonWriter::number(QLatin1StringView name, const Decimal &value)
 {
-    return json(name, value.toString().toLatin1());
+    return rawJson(name, value.toString().toLatin1());
 }
 
-JsonWriter &JsonWriter::flag(QLatin1StringView name, bool value)
+JsonWriter &JsonWriter::boolean(QLatin1StringView name, bool value)
 {
-    return json(name, value ? QByteArrayLiteral("true") : QByteArrayLiteral("false"));
+    return rawJson(name, value ? QByteArrayLiteral("true") : QByteArrayLiteral("false"));
 }
 
 JsonWriter &JsonWriter::time(QLatin1StringView name, Instant value)
 {
-    return text(name, RecordedAt{value, {}}.toRfc3339());
+    return text(name, OffsetDateTime{value, {}}.toRfc3339());
 }
 
-JsonWriter &JsonWriter::json(QLatin1StringView name, const QByteArray &value)
+JsonWriter &JsonWriter::rawJson(QLatin1StringView name, const QByteArray &value)
 {
     if (!m_members.isEmpty())
         m_members += ',';
@@ -73,13 +73,13 @@ JsonWriter &JsonWriter::json(QLatin1StringView name, const QByteArray &value)
 QByteArray jsonString(const QString &text)
 {
     const QByteArray utf8 = text.toUtf8();
-    if (std::none_of(utf8.begin(), utf8.end(), isEscaped))
+    if (std::none_of(utf8.begin(), utf8.end(), needsJsonEscape))
         return '"' + utf8 + '"';
     return QByteArray::fromStdString(boost::json::serialize(
         boost::json::string_view(utf8.constData(), static_cast<std::size_t>(utf8.size()))));
 }
 
-QByteArray jsonText(const JsonValue &value) { return std::visit(JsonTextOf(), value.content); }
+QByteArray serializeJson(const JsonValue &value) { return std::visit(JsonSerializer(), value.content); }
 
 QByteArray jsonArray(const QList<QByteArray> &elements) { return '[' + elements.join(',') + ']'; }
 

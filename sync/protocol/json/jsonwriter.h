@@ -18,12 +18,12 @@ class JsonWriter
 public:
     JsonWriter &text(QLatin1StringView name, const QString &value);
     JsonWriter &number(QLatin1StringView name, qint64 value);
-    JsonWriter &number(QLatin1StringView name, const DecimalValue &value);
-    JsonWriter &flag(QLatin1StringView name, bool value);
+    JsonWriter &number(QLatin1StringView name, const Decimal &value);
+    JsonWriter &boolean(QLatin1StringView name, bool value);
     /// RFC 3339 in UTC.
     JsonWriter &time(QLatin1StringView name, Instant value);
     /// \p value is JSON already.
-    JsonWriter &json(QLatin1StringView name, const QByteArray &value);
+    JsonWriter &rawJson(QLatin1StringView name, const QByteArray &value);
 
     QByteArray object() const { return '{' + m_members + '}'; }
 
@@ -33,7 +33,7 @@ private:
 
 QByteArray jsonString(const QString &text);
 /// Without white space, every number with the digits it was read with.
-QByteArray jsonText(const JsonValue &value);
+QByteArray serializeJson(const JsonValue &value);
 /// \p elements are JSON already.
 QByteArray jsonArray(const QList<QByteArray> &elements);
 

@@ -9,11 +9,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A full list would let a small request ask for a large reply.
-constexpr qsizetype maximumRefusedListed = 32;
+constexpr qsizetype maxReportedErrors = 32;
 
-std::optional<qint64> wholeNumber(const JsonNumber &number)
+std::optional<qint64> toInteger(const JsonNumber &number)
 {
-    const auto value = DecimalValue::fromJsonNumber(number.text);
+    const auto value = Decimal::fromJsonNumber(number.text);
     if (!value || value->thousandths() % 1000 != 0)
         return std::nullopt;
     return value->thousandths() / 1000;
@@ -21,13 +21,13 @@ std::optional<qint64> wholeNumber(const JsonNumber &number)
 
 } // namespace
 
-MemberReader::MemberReader(const JsonValue &value) : m_members(std::get_if<JsonObject>(&value.content))
+ObjectReader::ObjectReader(const JsonValue &value) : m_members(std::get_if<JsonObject>(&value.content))
 {
     if (!m_members)
-        note(QString(), QStringLiteral("must be an object"));
+        addError(QString(), QStringLiteral("must be an object"));
 }
 
-const JsonValue *MemberReader::find(QLatin1StringView name) const
+const JsonValue *ObjectReader::find(QLatin1StringView name) const
 {
     if (!m_members)
         return nullptr;
@@ -36,182 +36,182 @@ const JsonValue *MemberReader::find(QLatin1StringView name) const
     return member == m_members->end() ? nullptr : &member->value;
 }
 
-bool MemberReader::has(QLatin1StringView name) const
+bool ObjectReader::has(QLatin1StringView name) const
 {
     const JsonValue *value = find(name);
     return value && !value->isNull();
 }
 
 template<typename T>
-const T *MemberReader::required(QLatin1StringView name, QLatin1StringView kind)
+const T *ObjectReader::required(QLatin1StringView name, QLatin1StringView typeName)
 {
-    m_asked.append(name);
+    m_knownNames.append(name);
     const JsonValue *value = find(name);
     const T *content = value ? std::get_if<T>(&value->content) : nullptr;
     if (!content)
-        refuse(name, value ? QStringLiteral("must be %1").arg(kind) : QStringLiteral("is required"));
+        reject(name, value ? QStringLiteral("must be %1").arg(typeName) : QStringLiteral("is required"));
     return content;
 }
 
-QString MemberReader::text(QLatin1StringView name, int maximumCodePoints)
+QString ObjectReader::text(QLatin1StringView name, int maximumCodePoints)
 {
     const QString *text = required<QString>(name, "a string"_L1);
     if (!text)
         return {};
     if (const auto checked = checkText(*text, maximumCodePoints, name); !checked)
-        refuse(name, checked.error().detail);
+        reject(name, checked.error().detail);
     return *text;
 }
 
-QString MemberReader::text(QLatin1StringView name, Result<void> (*rule)(const QString &))
+QString ObjectReader::text(QLatin1StringView name, Result<void> (*validate)(const QString &))
 {
     const QString *text = required<QString>(name, "a string"_L1);
     if (!text)
         return {};
-    if (const auto checked = rule(*text); !checked)
-        refuse(name, checked.error().detail);
+    if (const auto checked = validate(*text); !checked)
+        reject(name, checked.error().detail);
     return *text;
 }
 
-QString MemberReader::optionalText(QLatin1StringView name, int maximumCodePoints)
+QString ObjectReader::optionalText(QLatin1StringView name, int maximumCodePoints)
 {
     if (has(name))
         return text(name, maximumCodePoints);
-    m_asked.append(name);
+    m_knownNames.append(name);
     return {};
 }
 
-DecimalValue MemberReader::decimal(QLatin1StringView name)
+Decimal ObjectReader::decimal(QLatin1StringView name)
 {
     const auto *number = required<JsonNumber>(name, "a number"_L1);
     if (!number)
         return {};
-    const auto value = DecimalValue::fromJsonNumber(number->text);
+    const auto value = Decimal::fromJsonNumber(number->text);
     if (value)
         return *value;
-    refuse(name, value.error().detail);
+    reject(name, value.error().detail);
     return {};
 }
 
-RecordedAt MemberReader::time(QLatin1StringView name)
+OffsetDateTime ObjectReader::time(QLatin1StringView name)
 {
     const auto *text = required<QString>(name, "a string"_L1);
     if (!text)
         return {};
-    const auto time = RecordedAt::fromRfc3339(text->toStdString());
+    const auto time = OffsetDateTime::fromRfc3339(text->toStdString());
     if (time)
         return *time;
-    refuse(name, time.error().detail);
+    reject(name, time.error().detail);
     return {};
 }
 
-bool MemberReader::flag(QLatin1StringView name)
+bool ObjectReader::boolean(QLatin1StringView name)
 {
-    const bool *flag = required<bool>(name, "true or false"_L1);
-    return flag && *flag;
+    const bool *value = required<bool>(name, "true or false"_L1);
+    return value && *value;
 }
 
-qint64 MemberReader::integer(QLatin1StringView name, qint64 minimum, qint64 maximum)
+qint64 ObjectReader::integer(QLatin1StringView name, qint64 minimum, qint64 maximum)
 {
     const auto *number = required<JsonNumber>(name, "a number"_L1);
     if (!number)
         return minimum;
-    const std::optional<qint64> whole = wholeNumber(*number);
+    const std::optional<qint64> whole = toInteger(*number);
     if (whole && *whole >= minimum && *whole <= maximum)
         return *whole;
-    refuse(name, QStringLiteral("must be a whole number of at least %1").arg(minimum));
+    reject(name, QStringLiteral("must be a whole number of at least %1").arg(minimum));
     return minimum;
 }
 
-ClientEntryId MemberReader::entryId(QLatin1StringView name)
+ClientEntryId ObjectReader::entryId(QLatin1StringView name)
 {
     const auto *text = required<QString>(name, "a string"_L1);
     if (!text)
         return {};
     const auto id = ClientEntryId::fromString(*text);
     if (!id)
-        refuse(name, QStringLiteral("must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
+        reject(name, QStringLiteral("must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     return id.value_or(ClientEntryId());
 }
 
-const JsonValue *MemberReader::object(QLatin1StringView name)
+const JsonValue *ObjectReader::object(QLatin1StringView name)
 {
     return required<JsonObject>(name, "an object"_L1) ? find(name) : nullptr;
 }
 
-const JsonArray &MemberReader::array(QLatin1StringView name)
+const JsonArray &ObjectReader::array(QLatin1StringView name)
 {
-    static const JsonArray none;
+    static const JsonArray empty;
     const auto *array = required<JsonArray>(name, "an array"_L1);
-    return array ? *array : none;
+    return array ? *array : empty;
 }
 
-const JsonValue *MemberReader::any(QLatin1StringView name)
+const JsonValue *ObjectReader::any(QLatin1StringView name)
 {
-    m_asked.append(name);
+    m_knownNames.append(name);
     return has(name) ? find(name) : nullptr;
 }
 
-QList<int> MemberReader::integers(QLatin1StringView name)
+QList<int> ObjectReader::integers(QLatin1StringView name)
 {
     QList<int> integers;
     for (const JsonValue &element : array(name)) {
         const auto *number = std::get_if<JsonNumber>(&element.content);
-        const std::optional<qint64> whole = number ? wholeNumber(*number) : std::nullopt;
+        const std::optional<qint64> whole = number ? toInteger(*number) : std::nullopt;
         if (whole && *whole >= 0 && *whole <= std::numeric_limits<int>::max())
             integers.append(static_cast<int>(*whole));
         else
-            refuse(name, QStringLiteral("must hold whole numbers"));
+            reject(name, QStringLiteral("must hold whole numbers"));
     }
     return integers;
 }
 
-QStringList MemberReader::texts(QLatin1StringView name)
+QStringList ObjectReader::texts(QLatin1StringView name)
 {
     QStringList texts;
     for (const JsonValue &element : array(name)) {
         if (const auto *text = std::get_if<QString>(&element.content))
             texts.append(*text);
         else
-            refuse(name, QStringLiteral("must hold strings"));
+            reject(name, QStringLiteral("must hold strings"));
     }
     return texts;
 }
 
-void MemberReader::schemaVersion(int supported)
+void ObjectReader::requireSchemaVersion(int supported)
 {
     const auto *number = required<JsonNumber>("schemaVersion"_L1, "a number"_L1);
-    m_otherSchema = number && wholeNumber(*number) != supported;
+    m_isSchemaUnsupported = number && toInteger(*number) != supported;
 }
 
-void MemberReader::refuse(QLatin1StringView name, const QString &detail)
+void ObjectReader::reject(QLatin1StringView name, const QString &detail)
 {
     if (m_members)
-        note(pointerStep(name), detail);
+        addError(jsonPointerSegment(name), detail);
 }
 
-void MemberReader::refuseOthers()
+void ObjectReader::rejectUnknownMembers()
 {
     if (!m_members)
         return;
     for (const JsonMember &member : *m_members)
-        if (std::find(m_asked.begin(), m_asked.end(), member.name) == m_asked.end())
-            note(pointerStep(member.name), QStringLiteral("is not known"));
+        if (std::find(m_knownNames.begin(), m_knownNames.end(), member.name) == m_knownNames.end())
+            addError(jsonPointerSegment(member.name), QStringLiteral("is not known"));
 }
 
-void MemberReader::note(const QString &pointer, const QString &detail)
+void ObjectReader::addError(const QString &pointer, const QString &detail)
 {
-    if (m_refused.size() < maximumRefusedListed)
-        m_refused.append({pointer, detail});
+    if (m_errors.size() < maxReportedErrors)
+        m_errors.append({pointer, detail});
 }
 
-Problem MemberReader::problem() const
+Problem ObjectReader::problem() const
 {
-    if (m_otherSchema)
+    if (m_isSchemaUnsupported)
         return {.code = ProblemCode::SchemaVersionUnsupported,
                 .detail = QStringLiteral("This server does not know that schemaVersion; see /v1/config."),
-                .members = {{QStringLiteral("/schemaVersion"), QStringLiteral("is not supported")}}};
-    return validationFailed(m_refused);
+                .errors = {{QStringLiteral("/schemaVersion"), QStringLiteral("is not supported")}}};
+    return validationFailed(m_errors);
 }
 
 } // namespace daybook

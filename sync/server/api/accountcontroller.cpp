@@ -4,99 +4,106 @@
 #include "sync/server/records/entryoperation.h"
 #include "sync/testhooks/failpoint.h"
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// The message in a JSON body, or what is wrong with it.
 template<typename T>
-Decoded<T> readJson(const ServerRequest &request, Decoded<T> (*decode)(const QByteArray &))
+Decoded<T> decodeJsonBody(const ServerRequest &request, Decoded<T> (*decode)(const QByteArray &))
 {
-    if (const auto refused = checkJsonContent(request))
-        return *refused;
+    if (const auto problem = checkJsonContent(request))
+        return *problem;
     return decode(request.body);
 }
 
 } // namespace
 
-AccountRequests::AccountRequests(Storage &storage, Entrance &entrance, Accounts &accounts, const Clock &clock,
-                                 std::chrono::seconds accessTokenLifetime)
-    : m_storage(storage),
-      m_entrance(entrance),
+AccountController::AccountController(TransactionExecutor &executor, Authenticator &authenticator,
+                                     AccountService &accounts, const Clock &clock,
+                                     std::chrono::seconds accessTokenLifetime)
+    : m_executor(executor),
+      m_authenticator(authenticator),
       m_accounts(accounts),
       m_clock(clock),
       m_accessTokenLifetime(accessTokenLifetime),
-      m_passwords(clock)
+      m_passwordWorker(clock)
 {
 }
 
-void AccountRequests::signUp(const ServerRequest &request, ReplyHandler done)
+void AccountController::signUp(const ServerRequest &request, ResponseCallback respond)
 {
-    const Decoded<SignUpRequest> read = readJson(request, decodeSignUp);
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return done(problemReply(*problem));
-    const auto &asked = std::get<SignUpRequest>(read);
-    const auto check = [this, asked] { return m_accounts.signUp(asked); };
-    m_passwords.put(asked.username, request, check, std::move(done));
+    const Decoded<SignUpRequest> decoded = decodeJsonBody(request, decodeSignUp);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    const auto &signUpRequest = std::get<SignUpRequest>(decoded);
+    const auto check = [this, signUpRequest] { return m_accounts.signUp(signUpRequest); };
+    m_passwordWorker.enqueue(signUpRequest.username, request, check, std::move(respond));
 }
 
-void AccountRequests::signIn(const ServerRequest &request, ReplyHandler done)
+void AccountController::signIn(const ServerRequest &request, ResponseCallback respond)
 {
-    const Decoded<SignInRequest> read = readJson(request, decodeSignIn);
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return done(problemReply(*problem));
-    const auto &asked = std::get<SignInRequest>(read);
-    const auto check = [this, asked] { return m_accounts.signIn(asked); };
-    m_passwords.put(asked.username, request, check, std::move(done));
+    const Decoded<SignInRequest> decoded = decodeJsonBody(request, decodeSignIn);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    const auto &signInRequest = std::get<SignInRequest>(decoded);
+    const auto check = [this, signInRequest] { return m_accounts.signIn(signInRequest); };
+    m_passwordWorker.enqueue(signInRequest.username, request, check, std::move(respond));
 }
 
-void AccountRequests::refresh(const ServerRequest &request, ReplyHandler done)
+void AccountController::refresh(const ServerRequest &request, ResponseCallback respond)
 {
-    const Decoded<QString> token = readJson(request, decodeRefresh);
+    const Decoded<QString> token = decodeJsonBody(request, decodeRefresh);
     if (const auto *problem = std::get_if<Problem>(&token))
-        return done(problemReply(*problem));
-    const auto rotate = [this, token = std::get<QString>(token)](StorageTransaction &transaction) {
+        return respond(problemResponse(*problem));
+    const auto rotate = [this, token = std::get<QString>(token)](Transaction &transaction) {
         const Decoded<SessionResource> session = sessions(transaction).refresh(token);
         if (const auto *problem = std::get_if<Problem>(&session))
-            return problemReply(*problem);
-        return jsonReply(200, encodeSession(std::get<SessionResource>(session)));
+            return problemResponse(*problem);
+        return jsonResponse(200, encodeSession(std::get<SessionResource>(session)));
     };
-    const auto committed = [done = std::move(done)](ServerReply reply) {
-        crashPoint(CrashPoint::ServerCommitted);
-        done(std::move(reply));
+    const auto onCommitted = [respond = std::move(respond)](ServerResponse response) {
+        failpoint(Failpoint::ServerCommitted);
+        respond(std::move(response));
     };
-    m_storage.write(workFor(rotate, committed));
+    m_executor.write(makeTask(rotate, onCommitted));
 }
 
-void AccountRequests::signOut(const ServerRequest &request, ReplyHandler done)
+void AccountController::signOut(const ServerRequest &request, ResponseCallback respond)
 {
-    const auto end = [this](StorageTransaction &transaction, const Actor &actor) {
-        sessions(transaction).end(actor.sessionId);
-        return ServerReply{204, {}, {}, {}};
+    const auto revokeSession = [this](Transaction &transaction, const Actor &actor) {
+        sessions(transaction).revoke(actor.sessionId);
+        return ServerResponse{204, {}, {}, {}};
     };
-    m_storage.write(workFor(m_entrance.admitted(request, AccountHeader::Optional, end), std::move(done)));
+    m_executor.write(
+        makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, revokeSession),
+                 std::move(respond)));
 }
 
 /// Who asks is found on a thread of the storage, which the check of the password then must not hold.
-void AccountRequests::changePassword(const ServerRequest &request, ReplyHandler done)
+void AccountController::changePassword(const ServerRequest &request, ResponseCallback respond)
 {
-    const auto read = std::make_shared<Decoded<PasswordChange>>(readJson(request, decodePasswordChange));
+    const auto decoded =
+        std::make_shared<Decoded<PasswordChange>>(decodeJsonBody(request, decodePasswordChange));
     const auto actor = std::make_shared<Actor>();
-    const auto identify = [actor, read](StorageTransaction &, const Actor &known) {
-        *actor = known;
-        const auto *problem = std::get_if<Problem>(read.get());
-        return problem ? problemReply(*problem) : ServerReply{204, {}, {}, {}};
+    const auto identify = [actor, decoded](Transaction &, const Actor &authenticated) {
+        *actor = authenticated;
+        const auto *problem = std::get_if<Problem>(decoded.get());
+        return problem ? problemResponse(*problem) : ServerResponse{204, {}, {}, {}};
     };
-    const auto change = [this, actor, read, request, done = std::move(done)](const ServerReply &identified) {
-        if (identified.status >= 300)
-            return done(identified);
-        const auto check = [this, actor, asked = std::get<PasswordChange>(*read)] {
-            return m_accounts.changePassword(*actor, asked);
+    const auto onAuthenticated = [this, actor, decoded, request,
+                                  respond = std::move(respond)](const ServerResponse &authResponse) {
+        if (authResponse.status >= 300)
+            return respond(authResponse);
+        const auto check = [this, actor, passwordChange = std::get<PasswordChange>(*decoded)] {
+            return m_accounts.changePassword(*actor, passwordChange);
         };
-        m_passwords.put(actor->account.username, request, check, [actor, done](ServerReply reply) {
-            done(withAccount(std::move(reply), actor->account.accountId.toLatin1()));
-        });
+        m_passwordWorker.enqueue(
+            actor->account.username, request, check, [actor, respond](ServerResponse response) {
+                respond(withAccountHeader(std::move(response), actor->account.accountId.toLatin1()));
+            });
     };
-    m_storage.read(workFor(m_entrance.admitted(request, AccountHeader::Optional, identify), change));
+    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, identify),
+                             onAuthenticated));
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,35 +4,35 @@
 #include "sync/server/auth/authenticator.h"
 #include "sync/server/auth/passwordworker.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// What people ask about their accounts and sessions. **Thread:** any. **Ends:** stop() before the storage,
 /// the destructor behind it.
-class AccountRequests
+class AccountController
 {
 public:
-    AccountRequests(Storage &storage, Entrance &entrance, Accounts &accounts, const Clock &clock,
-                    std::chrono::seconds accessTokenLifetime);
+    AccountController(TransactionExecutor &executor, Authenticator &authenticator, AccountService &accounts,
+                      const Clock &clock, std::chrono::seconds accessTokenLifetime);
 
-    void signUp(const ServerRequest &request, ReplyHandler done);
-    void signIn(const ServerRequest &request, ReplyHandler done);
-    void refresh(const ServerRequest &request, ReplyHandler done);
-    void signOut(const ServerRequest &request, ReplyHandler done);
-    void changePassword(const ServerRequest &request, ReplyHandler done);
-    void stop() { m_passwords.stop(); }
+    void signUp(const ServerRequest &request, ResponseCallback respond);
+    void signIn(const ServerRequest &request, ResponseCallback respond);
+    void refresh(const ServerRequest &request, ResponseCallback respond);
+    void signOut(const ServerRequest &request, ResponseCallback respond);
+    void changePassword(const ServerRequest &request, ResponseCallback respond);
+    void stop() { m_passwordWorker.stop(); }
 
 private:
-    Sessions sessions(StorageTransaction &transaction) const
+    SessionRepository sessions(Transaction &transaction) const
     {
         return {transaction, m_clock.now(), m_accessTokenLifetime};
     }
 
-    Storage &m_storage;
-    Entrance &m_entrance;
-    Accounts &m_accounts;
+    TransactionExecutor &m_executor;
+    Authenticator &m_authenticator;
+    AccountService &m_accounts;
     const Clock &m_clock;
     const std::chrono::seconds m_accessTokenLifetime;
-    PasswordQueue m_passwords;
+    PasswordWorker m_passwordWorker;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -7,13 +7,14 @@
 
 #include <QSet>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// The request that \p operation would be if it came alone; its body cannot be anything but JSON.
-ServerRequest requestOf(const BatchOperation &operation)
+ServerRequest toStandaloneRequest(const BatchOperation &operation)
 {
-    ServerRequest request{operation.method, operation.path, {{"Content-Type", jsonType}}, operation.body, {}};
+    ServerRequest request{
+        operation.method, operation.path, {{"Content-Type", jsonMediaType}}, operation.body, {}};
     if (!operation.operationId.isNull())
         request.headers.emplaceBack(header::idempotencyKey, operation.operationId.toUtf8());
     if (!operation.ifMatch.isNull())
@@ -31,44 +32,44 @@ std::optional<OperationType> operationType(Endpoint endpoint)
     }
 }
 
-Decoded<EntryOperation> readOperation(const Route &route, const ServerRequest &request)
+Decoded<EntryOperation> parseOperation(const Route &route, const ServerRequest &request)
 {
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
         return validationFailed(
             {{QStringLiteral("/path"), QStringLiteral("must be that of an operation on an entry")}});
-    if (request.body.size() > maximumBodyBytes)
+    if (request.body.size() > maxRequestBodyBytes)
         return Problem{ProblemCode::PayloadTooLarge,
                        QStringLiteral("The body of this operation is too long.")};
-    return readEntryOperation(*type, route.entryId, request);
+    return parseEntryOperation(*type, route.entryId, request);
 }
 
-BatchResult resultOf(const QString &operationId, const ServerReply &reply)
+BatchResult toBatchResult(const QString &operationId, const ServerResponse &response)
 {
-    BatchResult result{operationId, reply.status, reply.headers, reply.body};
-    if (!reply.contentType.isEmpty())
-        result.headers.emplaceBack("Content-Type", reply.contentType);
+    BatchResult result{operationId, response.status, response.headers, response.body};
+    if (!response.contentType.isEmpty())
+        result.headers.emplaceBack("Content-Type", response.contentType);
     return result;
 }
 
-ServerReply executeOne(const EntryOperation &operation, bool isBehindRefusal, StorageTransaction &transaction,
-                       IdempotencyGate &gate)
+ServerResponse executeInSavepoint(const EntryOperation &operation, bool dependencyFailed,
+                                  Transaction &transaction, IdempotencyGate &gate)
 {
-    std::optional<Problem> obstacle;
-    if (isBehindRefusal)
-        obstacle = {ProblemCode::DependencyFailed,
-                    QStringLiteral("An earlier operation of this batch on the same entry was refused.")};
-    ServerReply reply;
-    const auto failure = transaction.attempt([&] { reply = gate.execute(operation, obstacle); });
-    return failure ? notDone(Storage::outcomeOf(failure)) : reply;
+    std::optional<Problem> blocker;
+    if (dependencyFailed)
+        blocker = {ProblemCode::DependencyFailed,
+                   QStringLiteral("An earlier operation of this batch on the same entry was refused.")};
+    ServerResponse response;
+    const auto failure = transaction.withSavepoint([&] { response = gate.execute(operation, blocker); });
+    return failure ? storageErrorResponse(TransactionExecutor::toOutcome(failure)) : response;
 }
 
 } // namespace
 
-Decoded<Batch> Batch::read(const ServerRequest &request)
+Decoded<Batch> Batch::parse(const ServerRequest &request)
 {
-    if (const auto refused = checkJsonContent(request))
-        return *refused;
+    if (const auto problem = checkJsonContent(request))
+        return *problem;
     if (request.body.size() > maximumBatchBytes)
         return Problem{ProblemCode::PayloadTooLarge, QStringLiteral("A batch has at most 1 MiB.")};
     const Decoded<std::vector<BatchElement>> elements = decodeBatch(request.body);
@@ -76,56 +77,58 @@ Decoded<Batch> Batch::read(const ServerRequest &request)
         return *problem;
     Batch batch;
     for (const BatchElement &element : std::get<std::vector<BatchElement>>(elements))
-        batch.m_elements.push_back(readElement(element));
+        batch.m_elements.push_back(parseElement(element));
     return batch;
 }
 
-Batch::Element Batch::readElement(const BatchElement &element)
+Batch::Element Batch::parseElement(const BatchElement &element)
 {
-    const ServerRequest request = requestOf(element.operation);
+    const ServerRequest request = toStandaloneRequest(element.operation);
     const auto routed = route(request);
-    const auto *found = std::get_if<Route>(&routed);
-    Element read{element.operation.operationId, element.entryId, {}};
-    if (const ClientEntryId inPath = entryIdIn(request.target); !inPath.isNull())
-        read.entryId = inPath;
-    if (!found || element.problem) {
-        read.operation = element.problem ? problemReply(*element.problem) : std::get<ServerReply>(routed);
-        return read;
+    const auto *matchedRoute = std::get_if<Route>(&routed);
+    Element parsed{element.operation.operationId, element.entryId, {}};
+    if (const ClientEntryId pathId = entryIdFromTarget(request.target); !pathId.isNull())
+        parsed.entryId = pathId;
+    if (!matchedRoute || element.problem) {
+        parsed.operation =
+            element.problem ? problemResponse(*element.problem) : std::get<ServerResponse>(routed);
+        return parsed;
     }
-    Decoded<EntryOperation> operation = readOperation(*found, request);
+    Decoded<EntryOperation> operation = parseOperation(*matchedRoute, request);
     if (const auto *problem = std::get_if<Problem>(&operation))
-        read.operation = problemReply(*problem);
+        parsed.operation = problemResponse(*problem);
     else
-        read.operation = std::get<EntryOperation>(std::move(operation));
-    return read;
+        parsed.operation = std::get<EntryOperation>(std::move(operation));
+    return parsed;
 }
 
-ServerReply Batch::execute(StorageTransaction &transaction, IdempotencyGate &gate, const Limit &limit,
-                           const Answered &answered) const
+ServerResponse Batch::execute(Transaction &transaction, IdempotencyGate &gate,
+                              const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const
 {
     std::vector<BatchResult> results;
-    QSet<ClientEntryId> refused;
+    QSet<ClientEntryId> failedEntries;
     for (const auto &[operationId, entryId, operation] : m_elements) {
-        const auto *known = std::get_if<EntryOperation>(&operation);
-        std::optional<ServerReply> reply = limit();
-        if (!reply)
-            reply = known ? executeOne(*known, refused.contains(entryId), transaction, gate)
-                          : std::get<ServerReply>(operation);
-        if (reply->status >= 400)
-            refused.insert(entryId);
-        if (known)
-            answered(known->type, *reply);
-        results.push_back(resultOf(operationId, *reply));
+        const auto *entryOperation = std::get_if<EntryOperation>(&operation);
+        std::optional<ServerResponse> response = checkRateLimit();
+        if (!response)
+            response = entryOperation ? executeInSavepoint(*entryOperation, failedEntries.contains(entryId),
+                                                           transaction, gate)
+                                      : std::get<ServerResponse>(operation);
+        if (response->status >= 400)
+            failedEntries.insert(entryId);
+        if (entryOperation)
+            observer(entryOperation->type, *response);
+        results.push_back(toBatchResult(operationId, *response));
     }
-    return jsonReply(200, encodeBatchResults(results));
+    return jsonResponse(200, encodeBatchResults(results));
 }
 
-ServerReply Batch::answerAll(const ServerReply &reply) const
+ServerResponse Batch::respondToAll(const ServerResponse &response) const
 {
     std::vector<BatchResult> results;
     for (const Element &element : m_elements)
-        results.push_back(resultOf(element.operationId, reply));
-    return jsonReply(200, encodeBatchResults(results));
+        results.push_back(toBatchResult(element.operationId, response));
+    return jsonResponse(200, encodeBatchResults(results));
 }
 
 QByteArrayList Batch::operationIds() const
@@ -137,4 +140,4 @@ QByteArrayList Batch::operationIds() const
     return ids;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -3,7 +3,7 @@
 #include "sync/protocol/batchmessages.h"
 #include "sync/server/records/idempotencygate.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// The operations of one `POST /v1/batch`, each of them judged as if it had come alone. Those on one entry
 /// are a chain: behind a refused one nothing new is done.
@@ -11,19 +11,19 @@ class Batch
 {
 public:
     /// Empty: one more operation may go on.
-    using Limit = std::function<std::optional<ServerReply>()>;
+    using RateLimitCheck = std::function<std::optional<ServerResponse>()>;
 
     /// Told of each operation that could be read; it is durable only when the whole transaction is.
-    using Answered = std::function<void(OperationType, const ServerReply &)>;
+    using OperationObserver = std::function<void(OperationType, const ServerResponse &)>;
 
     /// Reads what can be read before anything is looked up. A problem is one of the whole frame.
-    static Decoded<Batch> read(const ServerRequest &request);
+    static Decoded<Batch> parse(const ServerRequest &request);
 
     /// In the order given, within one transaction; a fault in one operation undoes that one alone.
-    ServerReply execute(StorageTransaction &transaction, IdempotencyGate &gate, const Limit &limit,
-                        const Answered &answered) const;
+    ServerResponse execute(Transaction &transaction, IdempotencyGate &gate,
+                           const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const;
     /// The same reply to each operation.
-    ServerReply answerAll(const ServerReply &reply) const;
+    ServerResponse respondToAll(const ServerResponse &response) const;
     /// Of the operations that could be read.
     QByteArrayList operationIds() const;
 
@@ -32,12 +32,12 @@ private:
     {
         QString operationId; ///< as it was sent; null where there was none
         ClientEntryId entryId;
-        std::variant<EntryOperation, ServerReply> operation; ///< or what it is refused with
+        std::variant<EntryOperation, ServerResponse> operation; ///< or what it is refused with
     };
 
-    static Element readElement(const BatchElement &element);
+    static Element parseElement(const BatchElement &element);
 
     std::vector<Element> m_elements;
 };
 
-} // namespace daybook
+} // namespace daybook::server

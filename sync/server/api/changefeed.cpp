@@ -8,45 +8,46 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr int mostEntries = 500;
-constexpr int longestWait = 30; // seconds
+constexpr int maxPageSize = 500;
+constexpr int maxLongPollSeconds = 30; // seconds
 /// Of one account at a time: each change makes all of them look.
-constexpr qsizetype mostWaiting = 64;
+constexpr qsizetype maxLongPollsPerAccount = 64;
 
-struct Query
+struct ChangeQuery
 {
     std::optional<ChangeCursor> cursor; ///< empty: from the beginning
-    int limit = mostEntries;
+    int limit = maxPageSize;
     std::chrono::seconds wait{};
 };
 
 /// A number from \p least on; more than \p most counts as that.
-std::optional<int> readNumber(const QString &text, int least, int most)
+std::optional<int> parseClampedNumber(const QString &text, int min, int max)
 {
     const bool isNumber = !text.isEmpty() && std::all_of(text.begin(), text.end(), [](QChar c) {
         return c >= QLatin1Char('0') && c <= QLatin1Char('9');
     });
-    const int number = text.size() > 9 ? most : std::min(text.toInt(), most);
-    return isNumber && number >= least ? std::optional(number) : std::nullopt;
+    const int number = text.size() > 9 ? max : std::min(text.toInt(), max);
+    return isNumber && number >= min ? std::optional(number) : std::nullopt;
 }
 
-Decoded<Query> readQuery(const ServerRequest &request)
+Decoded<ChangeQuery> parseChangeQuery(const ServerRequest &request)
 {
     const QUrlQuery items(QString::fromLatin1(request.target.mid(request.target.indexOf('?') + 1)));
     const auto text = [&items](const char *name) { return items.queryItemValue(QLatin1StringView(name)); };
-    Query query;
+    ChangeQuery query;
     if (const QString cursor = text("cursor"); !cursor.isEmpty()) {
         query.cursor = ChangeCursor::fromString(cursor);
         if (!query.cursor)
             return Problem{ProblemCode::InvalidCursor,
                            QStringLiteral("This server gave out no such cursor.")};
     }
-    const auto limit =
-        readNumber(text("limit").isEmpty() ? QString::number(mostEntries) : text("limit"), 1, mostEntries);
-    const auto wait = readNumber(text("wait").isEmpty() ? QStringLiteral("0") : text("wait"), 0, longestWait);
+    const auto limit = parseClampedNumber(
+        text("limit").isEmpty() ? QString::number(maxPageSize) : text("limit"), 1, maxPageSize);
+    const auto wait = parseClampedNumber(text("wait").isEmpty() ? QStringLiteral("0") : text("wait"), 0,
+                                         maxLongPollSeconds);
     if (!limit || !wait)
         return Problem{ProblemCode::MalformedRequest, QStringLiteral("limit and wait are whole numbers.")};
     query.limit = *limit;
@@ -57,146 +58,149 @@ Decoded<Query> readQuery(const ServerRequest &request)
 } // namespace
 
 /// Who asks, and how long there is time.
-struct ChangeFeed::Reader
+struct ChangeFeed::Poll
 {
-    Reader(const ServerRequest &asked, ReplyHandler done)
-        : request(asked),
-          query(readQuery(asked)),
-          answer(std::move(done))
+    Poll(const ServerRequest &httpRequest, ResponseCallback respond)
+        : request(httpRequest),
+          query(parseChangeQuery(httpRequest)),
+          responder(std::move(respond))
     {
-        if (const auto *understood = std::get_if<Query>(&query))
-            waitsUntil = std::chrono::steady_clock::now() + understood->wait;
+        if (const auto *parsed = std::get_if<ChangeQuery>(&query))
+            deadline = std::chrono::steady_clock::now() + parsed->wait;
     }
 
     const ServerRequest request;
-    const Decoded<Query> query;
-    std::chrono::steady_clock::time_point waitsUntil;
-    Answer answer;
-    QByteArray accountId;      ///< known when the first look has ended
-    std::atomic_flag isToLook; ///< a look that has not begun sees whatever is committed until it does
+    const Decoded<ChangeQuery> query;
+    std::chrono::steady_clock::time_point deadline;
+    OnceResponder responder;
+    QByteArray accountId;           ///< known when the first look has ended
+    std::atomic_flag isCheckQueued; ///< a look that has not begun sees whatever is committed until it does
 };
 
-ChangeFeed::ChangeFeed(Storage &storage, Entrance &entrance, const Clock &clock, Timer &timer)
-    : m_storage(storage),
-      m_entrance(entrance),
+ChangeFeed::ChangeFeed(TransactionExecutor &executor, Authenticator &authenticator, const Clock &clock,
+                       TimerThread &timer)
+    : m_executor(executor),
+      m_authenticator(authenticator),
       m_clock(clock),
       m_timer(timer)
 {
-    if (isPostgres(storage.where()))
-        m_announcements.emplace(storage.where(),
-                                [this](const QByteArray &accountId) { lookAgain(accountId); });
+    if (isPostgres(executor.location()))
+        m_notifier.emplace(executor.location(),
+                           [this](const QByteArray &accountId) { wakeLongPolls(accountId); });
 }
 
-void ChangeFeed::read(const ServerRequest &request, ReplyHandler done)
+void ChangeFeed::handle(const ServerRequest &request, ResponseCallback respond)
 {
-    look(std::make_shared<Reader>(request, std::move(done)), Look::First);
+    check(std::make_shared<Poll>(request, std::move(respond)), Pass::First);
 }
 
-void ChangeFeed::look(const ReaderPointer &reader, Look which)
+void ChangeFeed::check(const PollPointer &poll, Pass pass)
 {
-    const auto hasFound = std::make_shared<bool>(true);
-    const auto find = [this, reader, which, hasFound](StorageTransaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&reader->query))
-            return problemReply(*problem);
-        if (which == Look::First)
-            reader->accountId = actor.account.accountId.toLatin1();
-        const auto &query = std::get<Query>(reader->query);
-        const auto found = findChanges(transaction, actor, query.cursor, query.limit, m_clock.now());
-        if (const auto *problem = std::get_if<Problem>(&found))
-            return problemReply(*problem);
-        *hasFound = !std::get<ChangePage>(found).changes.empty();
-        return jsonReply(200, encodeChangePage(std::get<ChangePage>(found)));
+    const auto hasResult = std::make_shared<bool>(true);
+    const auto findPage = [this, poll, pass, hasResult](Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&poll->query))
+            return problemResponse(*problem);
+        if (pass == Pass::First)
+            poll->accountId = actor.account.accountId.toLatin1();
+        const auto &query = std::get<ChangeQuery>(poll->query);
+        const auto changes = findChanges(transaction, actor, query.cursor, query.limit, m_clock.now());
+        if (const auto *problem = std::get_if<Problem>(&changes))
+            return problemResponse(*problem);
+        *hasResult = !std::get<ChangePage>(changes).changes.empty();
+        return jsonResponse(200, encodeChangePage(std::get<ChangePage>(changes)));
     };
-    const auto identified = which == Look::First
-                                ? m_entrance.admitted(reader->request, AccountHeader::Optional, find)
-                                : m_entrance.identified(reader->request, AccountHeader::Optional, find);
-    const auto begin = [reader, identified](StorageTransaction &transaction) {
-        reader->isToLook.clear();
-        return identified(transaction);
+    const auto handler =
+        pass == Pass::First
+            ? m_authenticator.withAuthAndRateLimit(poll->request, AccountHeader::Optional, findPage)
+            : m_authenticator.withAuth(poll->request, AccountHeader::Optional, findPage);
+    const auto run = [poll, handler](Transaction &transaction) {
+        poll->isCheckQueued.clear();
+        return handler(transaction);
     };
-    const auto found = [this, reader, which, hasFound](ServerReply reply) {
-        if (*hasFound || !mayWait(*reader))
-            give(reader, std::move(reply));
-        else if (which == Look::First)
-            wait(reader);
+    const auto onFinished = [this, poll, pass, hasResult](ServerResponse response) {
+        if (*hasResult || !canWait(*poll))
+            finish(poll, std::move(response));
+        else if (pass == Pass::First)
+            startLongPoll(poll);
     };
-    m_storage.read(workFor(begin, found));
+    m_executor.read(makeTask(run, onFinished));
 }
 
-void ChangeFeed::wait(const ReaderPointer &reader)
+void ChangeFeed::startLongPoll(const PollPointer &poll)
 {
-    if (!enter(reader))
-        return reader->answer.give(
-            withAccount(rateLimited(QStringLiteral("Too many wait for changes of this account."),
-                                    std::chrono::seconds(5)),
-                        reader->accountId));
-    const auto left = reader->waitsUntil - std::chrono::steady_clock::now();
+    if (!registerLongPoll(poll))
+        return poll->responder.respond(withAccountHeader(
+            rateLimitedResponse(QStringLiteral("Too many wait for changes of this account."),
+                                std::chrono::seconds(5)),
+            poll->accountId));
+    const auto remaining = poll->deadline - std::chrono::steady_clock::now();
     // Weak: whoever has been answered is not kept until then.
-    m_timer.after(std::chrono::ceil<std::chrono::milliseconds>(left), [this, weak = std::weak_ptr(reader)] {
-        if (const auto waiting = weak.lock(); waiting && !waiting->answer.isGiven())
-            look(waiting, Look::Again);
-    });
-    look(reader, Look::Again); // something may have changed before it was known to wait
+    m_timer.schedule(std::chrono::ceil<std::chrono::milliseconds>(remaining),
+                     [this, weak = std::weak_ptr(poll)] {
+                         if (const auto pending = weak.lock(); pending && !pending->responder.hasResponded())
+                             check(pending, Pass::Recheck);
+                     });
+    check(poll, Pass::Recheck); // something may have changed before it was known to wait
 }
 
 /// False: there are too many.
-bool ChangeFeed::enter(const ReaderPointer &reader)
+bool ChangeFeed::registerLongPoll(const PollPointer &poll)
 {
     const std::lock_guard lock(m_mutex);
-    const bool hasRoom = m_waiting.count(reader->accountId) < mostWaiting;
-    if (hasRoom)
-        m_waiting.insert(reader->accountId, reader);
-    return hasRoom;
+    const bool hasCapacity = m_longPolls.count(poll->accountId) < maxLongPollsPerAccount;
+    if (hasCapacity)
+        m_longPolls.insert(poll->accountId, poll);
+    return hasCapacity;
 }
 
-void ChangeFeed::give(const ReaderPointer &reader, ServerReply reply)
+void ChangeFeed::finish(const PollPointer &poll, ServerResponse response)
 {
     {
         const std::lock_guard lock(m_mutex);
-        m_waiting.remove(reader->accountId, reader);
+        m_longPolls.remove(poll->accountId, poll);
     }
-    reader->answer.give(std::move(reply));
+    poll->responder.respond(std::move(response));
 }
 
-bool ChangeFeed::mayWait(const Reader &reader)
+bool ChangeFeed::canWait(const Poll &poll)
 {
     const std::lock_guard lock(m_mutex);
-    return m_mayWait && std::chrono::steady_clock::now() < reader.waitsUntil;
+    return m_longPollsEnabled && std::chrono::steady_clock::now() < poll.deadline;
 }
 
-void ChangeFeed::changed(const QByteArray &accountId)
+void ChangeFeed::notifyChanged(const QByteArray &accountId)
 {
-    lookAgain(accountId);
-    if (m_announcements)
-        m_announcements->tell(accountId);
+    wakeLongPolls(accountId);
+    if (m_notifier)
+        m_notifier->publish(accountId);
 }
 
-void ChangeFeed::lookAgain(const QByteArray &accountId)
+void ChangeFeed::wakeLongPolls(const QByteArray &accountId)
 {
-    QList<ReaderPointer> readers;
+    QList<PollPointer> polls;
     {
         const std::lock_guard lock(m_mutex);
-        if (m_waiting.isEmpty())
+        if (m_longPolls.isEmpty())
             return;
-        readers = accountId.isEmpty() ? m_waiting.values() : m_waiting.values(accountId);
+        polls = accountId.isEmpty() ? m_longPolls.values() : m_longPolls.values(accountId);
     }
-    for (const ReaderPointer &reader : readers)
-        if (!reader->isToLook.test_and_set())
-            look(reader, Look::Again);
+    for (const PollPointer &poll : polls)
+        if (!poll->isCheckQueued.test_and_set())
+            check(poll, Pass::Recheck);
 }
 
-void ChangeFeed::stopWaiting()
+void ChangeFeed::stopLongPolls()
 {
-    if (m_announcements)
-        m_announcements->stopHearing();
-    QList<ReaderPointer> readers;
+    if (m_notifier)
+        m_notifier->unsubscribe();
+    QList<PollPointer> polls;
     {
         const std::lock_guard lock(m_mutex);
-        m_mayWait = false;
-        readers = m_waiting.values();
+        m_longPollsEnabled = false;
+        polls = m_longPolls.values();
     }
-    for (const ReaderPointer &reader : readers)
-        look(reader, Look::Again);
+    for (const PollPointer &poll : polls)
+        check(poll, Pass::Recheck);
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -7,44 +7,45 @@
 
 #include <QMultiHash>
 
-namespace daybook {
+namespace daybook::server {
 
 /// `GET /v1/changes`: what has become of an account's entries since a cursor. A request may wait for the next
-/// change. **Thread:** any. **Ends:** stopWaiting() before the storage.
+/// change. **Thread:** any. **Ends:** stopLongPolls() before the storage.
 class ChangeFeed
 {
 public:
-    ChangeFeed(Storage &storage, Entrance &entrance, const Clock &clock, Timer &timer);
+    ChangeFeed(TransactionExecutor &executor, Authenticator &authenticator, const Clock &clock,
+               TimerThread &timer);
 
-    void read(const ServerRequest &request, ReplyHandler done);
+    void handle(const ServerRequest &request, ResponseCallback respond);
     /// Something of the account has changed, durably: whoever waits for it looks again, in every process.
-    void changed(const QByteArray &accountId);
+    void notifyChanged(const QByteArray &accountId);
     /// Who waits gets what there is, and so does who comes later.
-    void stopWaiting();
+    void stopLongPolls();
 
 private:
-    struct Reader;
-    using ReaderPointer = std::shared_ptr<Reader>;
+    struct Poll;
+    using PollPointer = std::shared_ptr<Poll>;
 
-    enum class Look { First, Again };
+    enum class Pass { First, Recheck };
 
     /// Answers if there is something, or no time left to wait for it.
-    void look(const ReaderPointer &reader, Look which);
+    void check(const PollPointer &poll, Pass pass);
     /// Those of the account, or all where \p accountId is empty.
-    void lookAgain(const QByteArray &accountId);
-    void wait(const ReaderPointer &reader);
-    bool enter(const ReaderPointer &reader);
-    void give(const ReaderPointer &reader, ServerReply reply);
-    bool mayWait(const Reader &reader);
+    void wakeLongPolls(const QByteArray &accountId);
+    void startLongPoll(const PollPointer &poll);
+    bool registerLongPoll(const PollPointer &poll);
+    void finish(const PollPointer &poll, ServerResponse response);
+    bool canWait(const Poll &poll);
 
-    Storage &m_storage;
-    Entrance &m_entrance;
+    TransactionExecutor &m_executor;
+    Authenticator &m_authenticator;
     const Clock &m_clock;
-    Timer &m_timer;
+    TimerThread &m_timer;
     std::mutex m_mutex;
-    QMultiHash<QByteArray, ReaderPointer> m_waiting; ///< by account id
-    bool m_mayWait = true;
-    std::optional<Announcements> m_announcements; ///< where others may work on the same database
+    QMultiHash<QByteArray, PollPointer> m_longPolls; ///< by account id
+    bool m_longPollsEnabled = true;
+    std::optional<PostgresNotifier> m_notifier; ///< where others may work on the same database
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -8,18 +8,18 @@
 #include "sync/server/common/response.h"
 #include "sync/testhooks/failpoint.h"
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr std::chrono::seconds patience(2);
+constexpr std::chrono::seconds duplicateTimeout(2);
 
 } // namespace
 
-EntryRequests::EntryRequests(Storage &storage, Entrance &entrance, const Clock &clock,
-                             IdempotencyGate::Retention retention, Metrics &metrics, Timer &timer,
-                             ChangeFeed &changes)
-    : m_storage(storage),
-      m_entrance(entrance),
+EntryController::EntryController(TransactionExecutor &executor, Authenticator &authenticator,
+                                 const Clock &clock, IdempotencyGate::Retention retention, Metrics &metrics,
+                                 TimerThread &timer, ChangeFeed &changes)
+    : m_executor(executor),
+      m_authenticator(authenticator),
       m_clock(clock),
       m_retention(retention),
       m_metrics(metrics),
@@ -28,140 +28,152 @@ EntryRequests::EntryRequests(Storage &storage, Entrance &entrance, const Clock &
 {
 }
 
-void EntryRequests::answer(const ServerRequest &request, const GiveReply &answer, ReplyHandler done)
+void EntryController::respondIfAuthenticated(const ServerRequest &request,
+                                             const ResponseFactory &makeResponse, ResponseCallback respond)
 {
-    const auto give = [answer](StorageTransaction &, const Actor &) { return answer(); };
-    m_storage.read(workFor(m_entrance.admitted(request, AccountHeader::Required, give), std::move(done)));
+    const auto handler = [makeResponse](Transaction &, const Actor &) { return makeResponse(); };
+    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Required, handler),
+                             std::move(respond)));
 }
 
-ReplyHandler EntryRequests::whenCommitted(const QByteArrayList &ids, const ServerRequest &request,
-                                          const GiveReply &inProgress, ReplyHandler done)
+ResponseCallback EntryController::trackInFlight(const QByteArrayList &ids, const ServerRequest &request,
+                                                const ResponseFactory &inProgress, ResponseCallback respond)
 {
-    const QByteArray account = request.headerLines(header::account).value(0);
+    const QByteArray account = request.headerValues(header::account).value(0);
     QByteArrayList keys;
     for (const QByteArray &id : ids)
         keys.append(account + ' ' + id);
-    const QByteArrayList first = m_running.add(keys);
-    if (first.isEmpty() && !keys.isEmpty())
-        done = notForEver(request, inProgress, std::move(done));
-    return [this, account, first, done = std::move(done)](ServerReply reply) {
-        m_running.remove(first);
-        if (reply.status < 300) // a refusal changes nothing, and what it calls the account may be anything
-            m_changes.changed(account);
-        done(std::move(reply));
+    const QByteArrayList newKeys = m_inFlight.add(keys);
+    if (newKeys.isEmpty() && !keys.isEmpty())
+        respond = withTimeout(request, inProgress, std::move(respond));
+    return [this, account, newKeys, respond = std::move(respond)](ServerResponse response) {
+        m_inFlight.remove(newKeys);
+        if (response.status < 300) // a refusal changes nothing, and what it calls the account may be anything
+            m_changes.notifyChanged(account);
+        respond(std::move(response));
     };
 }
 
-ReplyHandler EntryRequests::notForEver(const ServerRequest &request, const GiveReply &instead,
-                                       ReplyHandler done)
+ResponseCallback EntryController::withTimeout(const ServerRequest &request,
+                                              const ResponseFactory &timeoutResponse,
+                                              ResponseCallback respond)
 {
-    const auto once = std::make_shared<Answer>(std::move(done));
-    const auto giveUp = std::make_shared<const std::function<void()>>([this, request, instead, once] {
-        if (!once->isGiven())
-            answer(request, instead, [once](ServerReply reply) { once->give(std::move(reply)); });
-    });
+    const auto responder = std::make_shared<OnceResponder>(std::move(respond));
+    const auto onTimeout =
+        std::make_shared<const std::function<void()>>([this, request, timeoutResponse, responder] {
+            if (!responder->hasResponded())
+                respondIfAuthenticated(request, timeoutResponse, [responder](ServerResponse response) {
+                    responder->respond(std::move(response));
+                });
+        });
     // Weak: whoever has been answered is not kept until then.
-    m_timer.after(patience, [weak = std::weak_ptr(giveUp)] {
-        if (const auto waits = weak.lock())
-            (*waits)();
+    m_timer.schedule(duplicateTimeout, [weak = std::weak_ptr(onTimeout)] {
+        if (const auto callback = weak.lock())
+            (*callback)();
     });
-    return [once, giveUp](ServerReply reply) { once->give(std::move(reply)); };
+    return [responder, onTimeout](ServerResponse response) { responder->respond(std::move(response)); };
 }
 
 /// The request is read here, on the caller's thread; who asks comes first all the same, so that a stranger
 /// learns nothing from the other errors.
-void EntryRequests::operate(OperationType type, const ClientEntryId &pathId, const ServerRequest &request,
-                            ReplyHandler answered)
+void EntryController::handleOperation(OperationType type, const ClientEntryId &pathId,
+                                      const ServerRequest &request, ResponseCallback callback)
 {
-    ReplyHandler done = [this, type, answered = std::move(answered)](ServerReply reply) {
-        m_metrics.operationAnswered(type, reply);
-        answered(std::move(reply));
+    ResponseCallback respond = [this, type, callback = std::move(callback)](ServerResponse response) {
+        m_metrics.recordOperation(type, response);
+        callback(std::move(response));
     };
-    Decoded<EntryOperation> read = readEntryOperation(type, pathId, request);
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return answer(
-            request, [problem = *problem] { return problemReply(problem); }, std::move(done));
-    const auto operation = std::make_shared<EntryOperation>(std::get<EntryOperation>(std::move(read)));
-    const auto execute = [this, operation](StorageTransaction &transaction, const Actor &actor) {
+    Decoded<EntryOperation> parsed = parseEntryOperation(type, pathId, request);
+    if (const auto *problem = std::get_if<Problem>(&parsed))
+        return respondIfAuthenticated(
+            request, [problem = *problem] { return problemResponse(problem); }, std::move(respond));
+    const auto operation = std::make_shared<EntryOperation>(std::get<EntryOperation>(std::move(parsed)));
+    const auto execute = [this, operation](Transaction &transaction, const Actor &actor) {
         return gate(transaction, actor).execute(*operation);
     };
-    ReplyHandler committed = [operation, done = std::move(done)](ServerReply reply) {
-        crashPoint(CrashPoint::ServerCommitted);
-        qCDebug(lcServer) << name(operation->type) << reply.status << "key" << shortHash(operation->id);
-        done(std::move(reply));
+    ResponseCallback onCommitted = [operation, respond = std::move(respond)](ServerResponse response) {
+        failpoint(Failpoint::ServerCommitted);
+        qCDebug(lcServer) << name(operation->type) << response.status << "key" << shortHash(operation->id);
+        respond(std::move(response));
     };
-    write(request, m_entrance.admitted(request, AccountHeader::Required, execute),
-          whenCommitted({operation->id}, request, stillInProgress, std::move(committed)));
+    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, AccountHeader::Required, execute),
+                trackInFlight({operation->id}, request, inProgressResponse, std::move(onCommitted)));
 }
 
-void EntryRequests::operateMany(const ServerRequest &request, ReplyHandler done)
+void EntryController::handleBatch(const ServerRequest &request, ResponseCallback respond)
 {
-    Decoded<Batch> read = Batch::read(request);
-    if (const auto *problem = std::get_if<Problem>(&read))
-        return answer(
-            request, [problem = *problem] { return problemReply(problem); }, std::move(done));
-    const auto batch = std::make_shared<const Batch>(std::get<Batch>(std::move(read)));
-    const auto answers = std::make_shared<std::vector<std::pair<OperationType, ServerReply>>>();
-    const auto execute = [this, batch, answers](StorageTransaction &transaction, const Actor &actor) {
-        answers->clear(); // of a run that came to nothing
-        IdempotencyGate theirGate = gate(transaction, actor);
+    Decoded<Batch> parsed = Batch::parse(request);
+    if (const auto *problem = std::get_if<Problem>(&parsed))
+        return respondIfAuthenticated(
+            request, [problem = *problem] { return problemResponse(problem); }, std::move(respond));
+    const auto batch = std::make_shared<const Batch>(std::get<Batch>(std::move(parsed)));
+    const auto results = std::make_shared<std::vector<std::pair<OperationType, ServerResponse>>>();
+    const auto execute = [this, batch, results](Transaction &transaction, const Actor &actor) {
+        results->clear(); // of a run that came to nothing
+        IdempotencyGate accountGate = gate(transaction, actor);
         return batch->execute(
-            transaction, theirGate, [&] { return m_entrance.tooOften(transaction, actor); },
-            [&answers](OperationType type, const ServerReply &reply) { answers->emplace_back(type, reply); });
+            transaction, accountGate, [&] { return m_authenticator.checkRateLimit(transaction, actor); },
+            [&results](OperationType type, const ServerResponse &response) {
+                results->emplace_back(type, response);
+            });
     };
-    ReplyHandler committed = [done = std::move(done)](ServerReply reply) {
-        crashPoint(CrashPoint::ServerCommitted);
-        done(std::move(reply));
+    ResponseCallback onCommitted = [respond = std::move(respond)](ServerResponse response) {
+        failpoint(Failpoint::ServerCommitted);
+        respond(std::move(response));
     };
-    const auto inProgress = [batch] { return batch->answerAll(stillInProgress()); };
-    const auto counted = [this, answers,
-                          answer = whenCommitted(batch->operationIds(), request, inProgress,
-                                                 std::move(committed))](ServerReply reply) {
-        for (const auto &[type, itsReply] : *answers)
-            if (reply.status == 200)
-                m_metrics.operationAnswered(type, itsReply);
-        answer(std::move(reply));
+    const auto inProgress = [batch] { return batch->respondToAll(inProgressResponse()); };
+    const auto recordMetrics = [this, results,
+                                next = trackInFlight(batch->operationIds(), request, inProgress,
+                                                     std::move(onCommitted))](ServerResponse response) {
+        for (const auto &[type, operationResponse] : *results)
+            if (response.status == 200)
+                m_metrics.recordOperation(type, operationResponse);
+        next(std::move(response));
     };
-    write(request, m_entrance.identified(request, AccountHeader::Required, execute), counted);
+    submitWrite(request, m_authenticator.withAuth(request, AccountHeader::Required, execute), recordMetrics);
 }
 
 /// Those of one session wait for each other here, and not in the database for the row of their account.
-void EntryRequests::write(const ServerRequest &request, Handler handler, ReplyHandler done)
+void EntryController::submitWrite(const ServerRequest &request, TransactionalHandler handler,
+                                  ResponseCallback respond)
 {
-    Storage::Work work = workFor(std::move(handler), std::move(done));
-    work.lane = bearerToken(request).toLatin1();
-    m_storage.write(std::move(work));
+    TransactionExecutor::Task task = makeTask(std::move(handler), std::move(respond));
+    task.serialKey = bearerToken(request).toLatin1();
+    m_executor.write(std::move(task));
 }
 
-void EntryRequests::read(const ClientEntryId &id, const ServerRequest &request, ReplyHandler done)
+void EntryController::handleRead(const ClientEntryId &id, const ServerRequest &request,
+                                 ResponseCallback respond)
 {
-    const auto find = [id](StorageTransaction &transaction, const Actor &actor) {
-        return readEntry(EntryLog(transaction, actor.id), id);
+    const auto handler = [id](Transaction &transaction, const Actor &actor) {
+        return readEntry(EntryRepository(transaction, actor.id), id);
     };
-    m_storage.read(workFor(m_entrance.admitted(request, AccountHeader::Optional, find), std::move(done)));
+    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, handler),
+                             std::move(respond)));
 }
 
-void EntryRequests::readReceipt(const ServerRequest &request, ReplyHandler done)
+void EntryController::handleReceipt(const ServerRequest &request, ResponseCallback respond)
 {
-    ask(&IdempotencyGate::receipt, AccountHeader::Optional, request, std::move(done));
+    queryGate(&IdempotencyGate::receipt, AccountHeader::Optional, request, std::move(respond));
 }
 
-void EntryRequests::withdraw(const ServerRequest &request, ReplyHandler done)
+void EntryController::handleWithdraw(const ServerRequest &request, ResponseCallback respond)
 {
-    ask(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(done));
+    queryGate(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(respond));
 }
 
 /// Asked behind all writes that have arrived: an operation still on its way to the disk is not unknown.
-void EntryRequests::ask(Question question, AccountHeader need, const ServerRequest &request,
-                        ReplyHandler done)
+void EntryController::queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
+                                ResponseCallback respond)
 {
-    const Decoded<QByteArray> key = readIdempotencyKey(request);
-    const auto find = [this, question, key](StorageTransaction &transaction, const Actor &actor) {
+    const Decoded<QByteArray> key = parseIdempotencyKey(request);
+    const auto handler = [this, query, key](Transaction &transaction, const Actor &actor) {
         if (const auto *problem = std::get_if<Problem>(&key))
-            return problemReply(*problem);
-        return (gate(transaction, actor).*question)(std::get<QByteArray>(key));
+            return problemResponse(*problem);
+        return (gate(transaction, actor).*query)(std::get<QByteArray>(key));
     };
-    write(request, m_entrance.admitted(request, need, find), std::move(done));
+    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, accountHeader, handler),
+                std::move(respond));
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,10 +5,10 @@
 
 #include <mutex>
 
-namespace daybook {
+namespace daybook::server {
 
 /// The keys of the operations that the writer has been given and that are not answered yet. **Thread:** any.
-class RunningOperations
+class InFlightKeys
 {
 public:
     /// Returns those that were not running yet.
@@ -17,9 +17,9 @@ public:
         const std::lock_guard lock(m_mutex);
         QByteArrayList added;
         for (const QByteArray &key : keys) {
-            const qsizetype before = m_keys.size();
+            const qsizetype oldSize = m_keys.size();
             m_keys.insert(key);
-            if (m_keys.size() > before)
+            if (m_keys.size() > oldSize)
                 added.append(key);
         }
         return added;
@@ -37,4 +37,4 @@ private:
     QSet<QByteArray> m_keys;
 };
 
-} // namespace daybook
+} // namespace daybook::server

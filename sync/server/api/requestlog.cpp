@@ -8,7 +8,7 @@
 
 #include <cstdio>
 
-namespace daybook {
+namespace daybook::server {
 
 using namespace Qt::StringLiterals;
 
@@ -18,9 +18,9 @@ namespace {
 
 using std::chrono::steady_clock;
 
-constexpr const char *nowhere = "none"; ///< the route of what has none
+constexpr const char *noRoute = "none"; ///< the route of what has none
 
-QString levelOf(QtMsgType type)
+QString levelName(QtMsgType type)
 {
     switch (type) {
     case QtDebugMsg: return u"debug"_s;
@@ -33,20 +33,20 @@ QString levelOf(QtMsgType type)
 }
 
 /// In one write, so that the lines of several threads do not mix.
-void writeLine(QtMsgType type, const QMessageLogContext &context, const QString &message)
+void writeJsonLogLine(QtMsgType type, const QMessageLogContext &context, const QString &message)
 {
     const QString category = QString::fromUtf8(context.category);
     JsonWriter line;
-    line.time("time"_L1, SystemClock().now()).text("level"_L1, levelOf(type)).text("category"_L1, category);
+    line.time("time"_L1, SystemClock().now()).text("level"_L1, levelName(type)).text("category"_L1, category);
     if (category == QLatin1StringView(lcRequests().categoryName()))
-        line.json("request"_L1, message.toUtf8());
+        line.rawJson("request"_L1, message.toUtf8());
     else
         line.text("message"_L1, message);
     const QByteArray bytes = line.object() + '\n';
     std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stderr);
 }
 
-void writeRequest(int status, const JsonWriter &line)
+void logRequestLine(int status, const JsonWriter &line)
 {
     if (status >= 500)
         qCWarning(lcRequests, "%s", line.object().constData());
@@ -55,76 +55,79 @@ void writeRequest(int status, const JsonWriter &line)
 }
 
 /// What is known of a request before its reply.
-struct Arrival
+struct RequestLogContext
 {
-    QByteArray route = nowhere;
-    QByteArray key; ///< hashed
+    QByteArray route = noRoute;
+    QByteArray keyHash; ///< hashed
     QString peer;
-    steady_clock::time_point at = steady_clock::now();
+    steady_clock::time_point receivedAt = steady_clock::now();
 };
 
-Arrival arrivalOf(const ServerRequest &request)
+RequestLogContext makeLogContext(const ServerRequest &request)
 {
-    Arrival arrival;
-    arrival.peer = request.peerAddress;
+    RequestLogContext context;
+    context.peer = request.peerAddress;
     const auto routed = route(request);
-    if (const auto *known = std::get_if<Route>(&routed))
-        arrival.route = name(known->endpoint);
-    const Decoded<QByteArray> key = readIdempotencyKey(request);
-    if (const auto *known = std::get_if<QByteArray>(&key))
-        arrival.key = shortHash(*known);
-    return arrival;
+    if (const auto *matched = std::get_if<Route>(&routed))
+        context.route = name(matched->endpoint);
+    const Decoded<QByteArray> key = parseIdempotencyKey(request);
+    if (const auto *parsed = std::get_if<QByteArray>(&key))
+        context.keyHash = shortHash(*parsed);
+    return context;
 }
 
-void note(const Arrival &arrival, const ServerReply &reply, steady_clock::duration took)
+void logRequest(const RequestLogContext &context, const ServerResponse &response,
+                steady_clock::duration elapsed)
 {
     JsonWriter line;
-    line.text("route"_L1, QString::fromLatin1(arrival.route)).number("status"_L1, qint64(reply.status));
-    if (const auto problem = reply.status >= 400 ? decodeProblem(reply.body, reply.status) : std::nullopt)
-        line.text("code"_L1, info(problem->code).name);
-    line.number("microseconds"_L1, std::chrono::duration_cast<std::chrono::microseconds>(took).count());
-    if (!arrival.key.isEmpty())
-        line.text("key"_L1, QString::fromLatin1(arrival.key));
-    for (const auto &[name, value] : reply.headers) {
+    line.text("route"_L1, QString::fromLatin1(context.route)).number("status"_L1, qint64(response.status));
+    if (const auto problem =
+            response.status >= 400 ? decodeProblem(response.body, response.status) : std::nullopt)
+        line.text("code"_L1, problemInfo(problem->code).name);
+    line.number("microseconds"_L1, std::chrono::duration_cast<std::chrono::microseconds>(elapsed).count());
+    if (!context.keyHash.isEmpty())
+        line.text("key"_L1, QString::fromLatin1(context.keyHash));
+    for (const auto &[name, value] : response.headers) {
         if (name == header::idempotentReplayed)
-            line.flag("replayed"_L1, value == "true");
+            line.boolean("replayed"_L1, value == "true");
     }
-    writeRequest(reply.status, line.text("peer"_L1, arrival.peer));
+    logRequestLine(response.status, line.text("peer"_L1, context.peer));
 }
 
 } // namespace
 
-void startLogs(const QString &level)
+void installJsonLogger(const QString &level)
 {
     const auto rule = [&level](const char *type, const char *levels) {
         return QStringLiteral("daybook.*.%1=%2\n")
             .arg(QLatin1StringView(type), QLatin1StringView(levels).contains(level) ? u"true"_s : u"false"_s);
     };
     QLoggingCategory::setFilterRules(rule("debug", "debug") + rule("info", "debug info"));
-    qInstallMessageHandler(writeLine);
+    qInstallMessageHandler(writeJsonLogLine);
 }
 
-ReplyHandler watched(const ServerRequest &request, Metrics &metrics, ReplyHandler done)
+ResponseCallback withAccessLog(const ServerRequest &request, Metrics &metrics, ResponseCallback respond)
 {
-    return [arrival = arrivalOf(request), &metrics, done = std::move(done)](ServerReply reply) {
-        const auto took = steady_clock::now() - arrival.at;
-        metrics.answered(arrival.route, reply.status);
-        metrics.took(arrival.route, took);
-        if (lcRequests().isInfoEnabled() || reply.status >= 500)
-            note(arrival, reply, took);
-        done(std::move(reply));
-    };
+    return
+        [context = makeLogContext(request), &metrics, respond = std::move(respond)](ServerResponse response) {
+            const auto elapsed = steady_clock::now() - context.receivedAt;
+            metrics.recordResponse(context.route, response.status);
+            metrics.recordDuration(context.route, elapsed);
+            if (lcRequests().isInfoEnabled() || response.status >= 500)
+                logRequest(context, response, elapsed);
+            respond(std::move(response));
+        };
 }
 
-void noteRefusal(const Problem &problem, const QString &peer, Metrics &metrics)
+void logRejectedRequest(const Problem &problem, const QString &peer, Metrics &metrics)
 {
-    metrics.answered(nowhere, problem.status());
+    metrics.recordResponse(noRoute, problem.status());
     if (lcRequests().isInfoEnabled())
-        writeRequest(problem.status(), JsonWriter()
-                                           .text("route"_L1, QLatin1StringView(nowhere))
-                                           .number("status"_L1, qint64(problem.status()))
-                                           .text("code"_L1, info(problem.code).name)
-                                           .text("peer"_L1, peer));
+        logRequestLine(problem.status(), JsonWriter()
+                                             .text("route"_L1, QLatin1StringView(noRoute))
+                                             .number("status"_L1, qint64(problem.status()))
+                                             .text("code"_L1, problemInfo(problem.code).name)
+                                             .text("peer"_L1, peer));
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,19 +5,19 @@
 
 #include <QLoggingCategory>
 
-namespace daybook {
+namespace daybook::server {
 
 /// One line for each request, an object of JSON: Info, and Warning where the server itself failed.
 Q_DECLARE_LOGGING_CATEGORY(lcRequests)
 
 /// From now on everything that is logged goes to standard error, one object of JSON a line. \p level is the
 /// least that is written: `debug`, `info` or `warning`; QT_LOGGING_RULES may say otherwise.
-void startLogs(const QString &level);
+void installJsonLogger(const QString &level);
 
 /// \p done, which also counts the request and writes its line. Neither holds what came in the request, but
 /// where it went and a short hash of its key. \p metrics must outlive the reply.
-ReplyHandler watched(const ServerRequest &request, Metrics &metrics, ReplyHandler done);
+ResponseCallback withAccessLog(const ServerRequest &request, Metrics &metrics, ResponseCallback respond);
 /// The same for what was refused before anybody could tell where it was going.
-void noteRefusal(const Problem &problem, const QString &peer, Metrics &metrics);
+void logRejectedRequest(const Problem &problem, const QString &peer, Metrics &metrics);
 
-} // namespace daybook
+} // namespace daybook::server

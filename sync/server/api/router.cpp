@@ -6,92 +6,94 @@
 #include <algorithm>
 #include <array>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-struct Row
+struct RouteDefinition
 {
     const char *method;
     const char *path;
-    bool withEntryId; ///< followed by `/` and the id
+    bool hasEntryId; ///< followed by `/` and the id
     Endpoint endpoint;
 };
 
-constexpr std::array rows = {
-    Row{"POST", path::accounts, false, Endpoint::SignUp},
-    Row{"PUT", path::password, false, Endpoint::ChangePassword},
-    Row{"POST", path::sessions, false, Endpoint::SignIn},
-    Row{"POST", path::sessionRefresh, false, Endpoint::Refresh},
-    Row{"DELETE", path::currentSession, false, Endpoint::SignOut},
-    Row{"POST", path::entries, false, Endpoint::CreateEntry},
-    Row{"GET", path::entries, true, Endpoint::ReadEntry},
-    Row{"PUT", path::entries, true, Endpoint::UpdateEntry},
-    Row{"DELETE", path::entries, true, Endpoint::DeleteEntry},
-    Row{"POST", path::batch, false, Endpoint::Batch},
-    Row{"GET", path::changes, false, Endpoint::ReadChanges},
-    Row{"GET", path::receipts, false, Endpoint::ReadReceipt},
-    Row{"DELETE", path::receipts, false, Endpoint::WithdrawOperation},
-    Row{"GET", path::config, false, Endpoint::ReadConfig},
-    Row{"GET", path::live, false, Endpoint::Live},
-    Row{"GET", path::ready, false, Endpoint::Ready},
-    Row{"GET", path::metrics, false, Endpoint::ReadMetrics},
-    Row{"GET", path::description, false, Endpoint::ReadDescription},
+constexpr std::array routeTable = {
+    RouteDefinition{"POST", path::accounts, false, Endpoint::SignUp},
+    RouteDefinition{"PUT", path::password, false, Endpoint::ChangePassword},
+    RouteDefinition{"POST", path::sessions, false, Endpoint::SignIn},
+    RouteDefinition{"POST", path::sessionRefresh, false, Endpoint::Refresh},
+    RouteDefinition{"DELETE", path::currentSession, false, Endpoint::SignOut},
+    RouteDefinition{"POST", path::entries, false, Endpoint::CreateEntry},
+    RouteDefinition{"GET", path::entries, true, Endpoint::ReadEntry},
+    RouteDefinition{"PUT", path::entries, true, Endpoint::UpdateEntry},
+    RouteDefinition{"DELETE", path::entries, true, Endpoint::DeleteEntry},
+    RouteDefinition{"POST", path::batch, false, Endpoint::Batch},
+    RouteDefinition{"GET", path::changes, false, Endpoint::ReadChanges},
+    RouteDefinition{"GET", path::receipts, false, Endpoint::ReadReceipt},
+    RouteDefinition{"DELETE", path::receipts, false, Endpoint::WithdrawOperation},
+    RouteDefinition{"GET", path::config, false, Endpoint::ReadConfig},
+    RouteDefinition{"GET", path::live, false, Endpoint::Live},
+    RouteDefinition{"GET", path::ready, false, Endpoint::Ready},
+    RouteDefinition{"GET", path::metrics, false, Endpoint::ReadMetrics},
+    RouteDefinition{"GET", path::openApi, false, Endpoint::ReadOpenApi},
 };
 
-QByteArray pathOf(const QByteArray &target) { return target.split('?').first(); }
+QByteArray stripQuery(const QByteArray &target) { return target.split('?').first(); }
 
-QByteArray nameOf(const Row &row)
+QByteArray routeName(const RouteDefinition &definition)
 {
-    return QByteArray(row.method) + ' ' + row.path + (row.withEntryId ? "/{clientEntryId}" : "");
+    return QByteArray(definition.method) + ' ' + definition.path +
+           (definition.hasEntryId ? "/{clientEntryId}" : "");
 }
 
 } // namespace
 
-ClientEntryId entryIdIn(const QByteArray &target)
+ClientEntryId entryIdFromTarget(const QByteArray &target)
 {
-    const QByteArray folder = QByteArray(path::entries) + '/';
-    const QByteArray path = pathOf(target);
-    if (!path.startsWith(folder))
+    const QByteArray prefix = QByteArray(path::entries) + '/';
+    const QByteArray path = stripQuery(target);
+    if (!path.startsWith(prefix))
         return {};
-    return ClientEntryId::fromString(QString::fromLatin1(path.mid(folder.size()))).value_or(ClientEntryId());
+    return ClientEntryId::fromString(QString::fromLatin1(path.mid(prefix.size()))).value_or(ClientEntryId());
 }
 
-std::variant<Route, ServerReply> route(const ServerRequest &request)
+std::variant<Route, ServerResponse> route(const ServerRequest &request)
 {
-    const QByteArray path = pathOf(request.target);
-    const ClientEntryId entryId = entryIdIn(path);
+    const QByteArray path = stripQuery(request.target);
+    const ClientEntryId entryId = entryIdFromTarget(path);
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // `http` leaves the body out
     QByteArrayList allowed;
-    for (const Row &row : rows) {
-        if (row.withEntryId ? entryId.isNull() : path != row.path)
+    for (const RouteDefinition &definition : routeTable) {
+        if (definition.hasEntryId ? entryId.isNull() : path != definition.path)
             continue;
-        if (method == row.method)
-            return Route{row.endpoint, entryId};
-        allowed.append(row.method);
+        if (method == definition.method)
+            return Route{definition.endpoint, entryId};
+        allowed.append(definition.method);
         if (allowed.last() == "GET")
             allowed.append("HEAD");
     }
     if (allowed.isEmpty())
-        return problemReply({ProblemCode::NotFound, QStringLiteral("There is nothing at this path.")});
-    ServerReply reply = problemReply(
+        return problemResponse({ProblemCode::NotFound, QStringLiteral("There is nothing at this path.")});
+    ServerResponse response = problemResponse(
         {ProblemCode::MethodNotAllowed, QStringLiteral("The Allow header says what can be done here.")});
-    reply.headers.emplaceBack("Allow", allowed.join(", "));
-    return reply;
+    response.headers.emplaceBack("Allow", allowed.join(", "));
+    return response;
 }
 
 QByteArray name(Endpoint endpoint)
 {
-    const auto row =
-        std::find_if(rows.begin(), rows.end(), [endpoint](const Row &r) { return r.endpoint == endpoint; });
-    return nameOf(*row);
+    const auto definition =
+        std::find_if(routeTable.begin(), routeTable.end(),
+                     [endpoint](const RouteDefinition &r) { return r.endpoint == endpoint; });
+    return routeName(*definition);
 }
 
 QByteArrayList allEndpoints()
 {
     QByteArrayList names;
-    for (const Row &row : rows)
-        names.append(nameOf(row));
+    for (const RouteDefinition &definition : routeTable)
+        names.append(routeName(definition));
     return names;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,7 +5,7 @@
 
 #include <variant>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What this server can be asked.
 enum class Endpoint {
@@ -26,7 +26,7 @@ enum class Endpoint {
     Live,
     Ready,
     ReadMetrics,
-    ReadDescription,
+    ReadOpenApi,
 };
 
 struct Route
@@ -36,13 +36,13 @@ struct Route
 };
 
 /// The id behind `/v1/entries/`; null for any other path. The query is not looked at.
-ClientEntryId entryIdIn(const QByteArray &target);
+ClientEntryId entryIdFromTarget(const QByteArray &target);
 
 /// The endpoint that method and path name, or 404 or 405 (with Allow). The query is not looked at.
-std::variant<Route, ServerReply> route(const ServerRequest &request);
+std::variant<Route, ServerResponse> route(const ServerRequest &request);
 
 /// As openapi.json describes them: `PUT /v1/entries/{clientEntryId}`.
 QByteArray name(Endpoint endpoint);
 QByteArrayList allEndpoints();
 
-} // namespace daybook
+} // namespace daybook::server

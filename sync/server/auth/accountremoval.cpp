@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <array>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-using Outcome = Storage::Outcome;
+using Outcome = TransactionExecutor::Outcome;
 
 /// Records before entries: an operation that is said to be done has its entry.
-constexpr std::array parts = {
+constexpr std::array batchDeleteStatements = {
     "DELETE FROM outbox WHERE actor_id = ? AND event_number IN"
     " (SELECT event_number FROM outbox WHERE actor_id = ? LIMIT 500)",
     "DELETE FROM idempotency_records WHERE actor_id = ? AND operation_id IN"
@@ -22,7 +22,7 @@ constexpr std::array parts = {
 };
 
 /// Empty: there is no such account. Without a password nobody signs in any more.
-std::optional<qint64> close(StorageTransaction &transaction, const QString &username)
+std::optional<qint64> disableAccount(Transaction &transaction, const QString &username)
 {
     Rows rows = transaction.execute(
         "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id",
@@ -34,7 +34,7 @@ std::optional<qint64> close(StorageTransaction &transaction, const QString &user
 }
 
 /// Whether nothing is left.
-bool removeSome(StorageTransaction &transaction, qint64 actorId)
+bool removeNextBatch(Transaction &transaction, qint64 actorId)
 {
     // What was admitted before the sessions ended may still be writing.
     transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR UPDATE", {actorId});
@@ -42,9 +42,10 @@ bool removeSome(StorageTransaction &transaction, qint64 actorId)
     if (!transaction.execute("SELECT 1 FROM accounts WHERE actor_id = ? AND password_hash = ''", {actorId})
              .next())
         return true;
-    const bool hasMore = std::any_of(parts.begin(), parts.end(), [&](const char *part) {
-        return transaction.execute(part, {actorId, actorId}).changedSomething();
-    });
+    const bool hasMore =
+        std::any_of(batchDeleteStatements.begin(), batchDeleteStatements.end(), [&](const char *sql) {
+            return transaction.execute(sql, {actorId, actorId}).hasAffectedRows();
+        });
     if (hasMore)
         return false;
     transaction.execute("DELETE FROM webhooks WHERE actor_id = ?", {actorId});
@@ -54,24 +55,24 @@ bool removeSome(StorageTransaction &transaction, qint64 actorId)
 
 } // namespace
 
-Result<void> removeAccount(Storage &storage, const QString &username)
+Result<void> removeAccount(TransactionExecutor &executor, const QString &username)
 {
     std::optional<qint64> actorId;
-    Outcome outcome =
-        storage.writeNow([&](StorageTransaction &transaction) { actorId = close(transaction, username); });
-    if (outcome == Outcome::Durable && !actorId)
+    Outcome outcome = executor.writeBlocking(
+        [&](Transaction &transaction) { actorId = disableAccount(transaction, username); });
+    if (outcome == Outcome::Committed && !actorId)
         return Error{ErrorKind::NotFound, QStringLiteral("There is no account with this user name.")};
-    for (bool isDone = false; outcome == Outcome::Durable && !isDone;) {
-        const auto begunAt = std::chrono::steady_clock::now();
-        outcome = storage.writeNow(
-            [&](StorageTransaction &transaction) { isDone = removeSome(transaction, *actorId); });
+    for (bool isDone = false; outcome == Outcome::Committed && !isDone;) {
+        const auto startedAt = std::chrono::steady_clock::now();
+        outcome = executor.writeBlocking(
+            [&](Transaction &transaction) { isDone = removeNextBatch(transaction, *actorId); });
         if (!isDone)
-            restSince(begunAt);
+            pauseBetweenBatches(startedAt);
     }
-    if (outcome == Outcome::Durable)
+    if (outcome == Outcome::Committed)
         return {};
     return Error{ErrorKind::StoreUnavailable,
                  QStringLiteral("The account could not be removed entirely; remove it again.")};
 }
 
-} // namespace daybook
+} // namespace daybook::server

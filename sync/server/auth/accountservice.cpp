@@ -6,156 +6,160 @@
 
 #include <QUuid>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-using Outcome = Storage::Outcome;
+using Outcome = TransactionExecutor::Outcome;
 
-ServerReply usernameTaken()
+ServerResponse usernameTaken()
 {
-    return problemReply({ProblemCode::UsernameTaken, QStringLiteral("Another account has this user name.")});
+    return problemResponse(
+        {ProblemCode::UsernameTaken, QStringLiteral("Another account has this user name.")});
 }
 
-ServerReply invalidCredentials()
+ServerResponse invalidCredentials()
 {
-    return problemReply(
+    return problemResponse(
         {ProblemCode::InvalidCredentials, QStringLiteral("User name or password is not right.")});
 }
 
 } // namespace
 
-Accounts::Accounts(Storage &storage, const Clock &clock, std::chrono::seconds accessTokenLifetime)
-    : m_storage(storage),
+AccountService::AccountService(TransactionExecutor &executor, const Clock &clock,
+                               std::chrono::seconds accessTokenLifetime)
+    : m_executor(executor),
       m_clock(clock),
       m_accessTokenLifetime(accessTokenLifetime)
 {
 }
 
-ServerReply Accounts::signUp(const SignUpRequest &request)
+ServerResponse AccountService::signUp(const SignUpRequest &request)
 {
-    std::optional<Known> known;
-    if (const Outcome outcome = find(request.username, known); outcome != Outcome::Durable)
-        return notDone(outcome);
-    if (!known)
-        return add(request);
-    if (!isPassword(request.password, known->passwordHash))
+    std::optional<StoredAccount> stored;
+    if (const Outcome outcome = findAccount(request.username, stored); outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    if (!stored)
+        return createAccount(request);
+    if (!verifyPassword(request.password, stored->passwordHash))
         return usernameTaken();
-    return jsonReply(200, encodeAccount(known->account));
+    return jsonResponse(200, encodeAccount(stored->account));
 }
 
-ServerReply Accounts::add(const SignUpRequest &request)
+ServerResponse AccountService::createAccount(const SignUpRequest &request)
 {
     const QByteArray passwordHash = hashPassword(request.password);
     if (passwordHash.isEmpty())
-        return notDone(Outcome::Unavailable);
+        return storageErrorResponse(Outcome::Unavailable);
     const AccountResource account{QUuid::createUuid().toString(QUuid::WithoutBraces), request.username,
                                   request.displayName};
     bool added = false;
-    const Outcome outcome = m_storage.writeNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         added = transaction
                     .execute("INSERT INTO accounts (account_id, username, username_key, display_name,"
                              " password_hash, created_at) VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                              {account.accountId, account.username, usernameKey(account.username),
                               account.displayName, QString::fromLatin1(passwordHash),
                               toEpochMilliseconds(m_clock.now())})
-                    .changedSomething();
+                    .hasAffectedRows();
     });
-    if (outcome != Outcome::Durable)
-        return notDone(outcome);
-    return added ? jsonReply(201, encodeAccount(account)) : signUp(request); // somebody was faster
+    if (outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    return added ? jsonResponse(201, encodeAccount(account)) : signUp(request); // somebody was faster
 }
 
-ServerReply Accounts::signIn(const SignInRequest &request)
+ServerResponse AccountService::signIn(const SignInRequest &request)
 {
-    std::optional<Known> known;
-    if (const Outcome outcome = find(request.username, known); outcome != Outcome::Durable)
-        return notDone(outcome);
-    if (!known) {
+    std::optional<StoredAccount> stored;
+    if (const Outcome outcome = findAccount(request.username, stored); outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    if (!stored) {
         hashPassword(request.password); // so that the time does not tell who has an account
         return invalidCredentials();
     }
-    if (!isPassword(request.password, known->passwordHash))
+    if (!verifyPassword(request.password, stored->passwordHash))
         return invalidCredentials();
 
     std::optional<SessionResource> session;
-    const Outcome outcome = m_storage.writeNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         // The password may have been changed while it was checked; who changes it ends the sessions there
         // are.
-        transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {known->actorId});
+        transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {stored->actorId});
         if (!transaction
                  .execute("SELECT 1 FROM accounts WHERE actor_id = ? AND password_hash = ?",
-                          {known->actorId, QString::fromLatin1(known->passwordHash)})
+                          {stored->actorId, QString::fromLatin1(stored->passwordHash)})
                  .next())
             return;
-        session = Sessions(transaction, m_clock.now(), m_accessTokenLifetime)
-                      .start(known->actorId, known->account, request.deviceName);
+        session = SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime)
+                      .create(stored->actorId, stored->account, request.deviceName);
     });
-    if (outcome != Outcome::Durable)
-        return notDone(outcome);
-    return session ? jsonReply(201, encodeSession(*session)) : invalidCredentials();
+    if (outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    return session ? jsonResponse(201, encodeSession(*session)) : invalidCredentials();
 }
 
-ServerReply Accounts::changePassword(const Actor &actor, const PasswordChange &change)
+ServerResponse AccountService::changePassword(const Actor &actor, const PasswordChange &change)
 {
-    const ServerReply done{204, {}, {}, {}};
-    std::optional<Known> known;
-    if (const Outcome outcome = find(actor.account.username, known); outcome != Outcome::Durable)
-        return notDone(outcome);
-    if (!known || !isPassword(change.currentPassword, known->passwordHash))
-        return known && isPassword(change.newPassword, known->passwordHash) ? done : invalidCredentials();
+    const ServerResponse success{204, {}, {}, {}};
+    std::optional<StoredAccount> stored;
+    if (const Outcome outcome = findAccount(actor.account.username, stored); outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    if (!stored || !verifyPassword(change.currentPassword, stored->passwordHash))
+        return stored && verifyPassword(change.newPassword, stored->passwordHash) ? success
+                                                                                  : invalidCredentials();
 
     const QByteArray passwordHash = hashPassword(change.newPassword);
     if (passwordHash.isEmpty())
-        return notDone(Outcome::Unavailable);
+        return storageErrorResponse(Outcome::Unavailable);
     bool changed = false;
-    const Outcome outcome = m_storage.writeNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         changed =
             transaction
                 .execute("UPDATE accounts SET password_hash = ? WHERE actor_id = ? AND password_hash = ?",
-                         {QString::fromLatin1(passwordHash), known->actorId,
-                          QString::fromLatin1(known->passwordHash)})
-                .changedSomething();
+                         {QString::fromLatin1(passwordHash), stored->actorId,
+                          QString::fromLatin1(stored->passwordHash)})
+                .hasAffectedRows();
         if (changed)
-            Sessions(transaction, m_clock.now(), m_accessTokenLifetime)
-                .endAllOf(known->actorId, actor.sessionId);
+            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime)
+                .revokeAll(stored->actorId, actor.sessionId);
     });
-    if (outcome != Outcome::Durable)
-        return notDone(outcome);
-    return changed ? done : changePassword(actor, change); // somebody was faster
+    if (outcome != Outcome::Committed)
+        return storageErrorResponse(outcome);
+    return changed ? success : changePassword(actor, change); // somebody was faster
 }
 
-Result<void> Accounts::changePassword(const QString &username, const QString &newPassword)
+Result<void> AccountService::changePassword(const QString &username, const QString &newPassword)
 {
-    const Error notStored{ErrorKind::StoreUnavailable, QStringLiteral("The password could not be stored.")};
+    const Error storeError{ErrorKind::StoreUnavailable, QStringLiteral("The password could not be stored.")};
     const QByteArray passwordHash = hashPassword(newPassword);
     if (passwordHash.isEmpty())
-        return notStored;
+        return storeError;
     bool changed = false;
-    const Outcome outcome = m_storage.writeNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute(
             "UPDATE accounts SET password_hash = ? WHERE username_key = ? AND password_hash <> ''"
             " RETURNING actor_id", // else it is being removed
             {QString::fromLatin1(passwordHash), usernameKey(username)});
         changed = rows.next();
         if (changed)
-            Sessions(transaction, m_clock.now(), m_accessTokenLifetime).endAllOf(rows.integer(0));
+            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).revokeAll(rows.integer(0));
     });
-    if (outcome != Outcome::Durable)
-        return notStored;
+    if (outcome != Outcome::Committed)
+        return storeError;
     if (!changed)
         return Error{ErrorKind::NotFound, QStringLiteral("There is no account with this user name.")};
     return {};
 }
 
-Storage::Outcome Accounts::find(const QString &username, std::optional<Known> &known)
+TransactionExecutor::Outcome AccountService::findAccount(const QString &username,
+                                                         std::optional<StoredAccount> &stored)
 {
-    return m_storage.readNow([&](StorageTransaction &transaction) {
+    return m_executor.readBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute("SELECT actor_id, account_id, username, display_name, password_hash"
                                         " FROM accounts WHERE username_key = ?",
                                         {usernameKey(username)});
         if (rows.next())
-            known =
-                Known{rows.integer(0), {rows.text(1), rows.text(2), rows.text(3)}, rows.text(4).toLatin1()};
+            stored = StoredAccount{
+                rows.integer(0), {rows.text(1), rows.text(2), rows.text(3)}, rows.text(4).toLatin1()};
     });
 }
 
@@ -166,4 +170,4 @@ QString usernameKey(const QString &username)
         .normalized(QString::NormalizationForm_KC);
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -2,54 +2,59 @@
 
 #include "sync/server/common/response.h"
 
-namespace daybook {
+namespace daybook::server {
 
-Entrance::Entrance(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute)
+Authenticator::Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime,
+                             int requestsPerMinute)
     : m_clock(clock),
       m_accessTokenLifetime(accessTokenLifetime)
 {
     if (requestsPerMinute > 0)
-        m_requests.emplace(requestsPerMinute,
-                           std::chrono::microseconds(std::chrono::minutes(1)) / requestsPerMinute);
+        m_rateLimiter.emplace(requestsPerMinute,
+                              std::chrono::microseconds(std::chrono::minutes(1)) / requestsPerMinute);
 }
 
-Handler Entrance::identified(const ServerRequest &request, AccountHeader need, ActorHandler handler) const
+TransactionalHandler Authenticator::withAuth(const ServerRequest &request, AccountHeader accountHeader,
+                                             ActorHandler handler) const
 {
-    return [this, request, need, handler = std::move(handler)](StorageTransaction &transaction) {
+    return [this, request, accountHeader, handler = std::move(handler)](Transaction &transaction) {
         const Decoded<Actor> actor =
-            Sessions(transaction, m_clock.now(), m_accessTokenLifetime).authenticate(request);
+            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).authenticate(request);
         if (const auto *problem = std::get_if<Problem>(&actor)) {
-            if (transaction.followsLostCommit()) // the session has ended in between
-                transaction.runAgain();
-            return problemReply(*problem);
+            if (transaction.isPreviousCommitInDoubt()) // the session has ended in between
+                transaction.requestRetry();
+            return problemResponse(*problem);
         }
-        if (transaction.isToBeRepeatedAsWrite())
-            return ServerReply{};
-        const auto &known = std::get<Actor>(actor);
-        if (const auto problem = checkAccount(request, known, need))
-            return problemReply(*problem);
-        return withAccount(handler(transaction, known), known.account.accountId.toLatin1());
+        if (transaction.needsRestartAsWrite())
+            return ServerResponse{};
+        const auto &authenticated = std::get<Actor>(actor);
+        if (const auto problem = checkAccount(request, authenticated, accountHeader))
+            return problemResponse(*problem);
+        return withAccountHeader(handler(transaction, authenticated),
+                                 authenticated.account.accountId.toLatin1());
     };
 }
 
-Handler Entrance::admitted(const ServerRequest &request, AccountHeader need, ActorHandler handler)
+TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &request,
+                                                         AccountHeader accountHeader, ActorHandler handler)
 {
-    return identified(
-        request, need,
-        [this, handler = std::move(handler)](StorageTransaction &transaction, const Actor &actor) {
-            const auto refused = tooOften(transaction, actor);
-            return refused ? *refused : handler(transaction, actor);
-        });
+    return withAuth(request, accountHeader,
+                    [this, handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
+                        const auto rejection = checkRateLimit(transaction, actor);
+                        return rejection ? *rejection : handler(transaction, actor);
+                    });
 }
 
-std::optional<ServerReply> Entrance::tooOften(const StorageTransaction &transaction, const Actor &actor)
+std::optional<ServerResponse> Authenticator::checkRateLimit(const Transaction &transaction,
+                                                            const Actor &actor)
 {
-    if (!m_requests || transaction.followsLostCommit()) // it has been counted
+    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt()) // it has been counted
         return std::nullopt;
-    const std::chrono::seconds wait = m_requests->take(QByteArray::number(actor.id), m_clock.steady());
-    if (wait == std::chrono::seconds::zero())
+    const std::chrono::seconds retryAfter =
+        m_rateLimiter->tryAcquire(QByteArray::number(actor.id), m_clock.steady());
+    if (retryAfter == std::chrono::seconds::zero())
         return std::nullopt;
-    return rateLimited(QStringLiteral("This account asks too often."), wait);
+    return rateLimitedResponse(QStringLiteral("This account asks too often."), retryAfter);
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,30 +4,32 @@
 #include "sync/server/auth/sessionrepository.h"
 #include "sync/server/storage/transactionalhandler.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// What comes before everything else in a request of somebody who has signed in: whose token it is, whether
 /// the account is the one the request names, how often that account asks. **Thread:** any.
-class Entrance
+class Authenticator
 {
 public:
-    using ActorHandler = std::function<ServerReply(StorageTransaction &, const Actor &)>;
+    using ActorHandler = std::function<ServerResponse(Transaction &, const Actor &)>;
 
     /// \p requestsPerMinute of one account; 0: as many as it likes.
-    Entrance(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
+    Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
 
     /// Runs \p handler with the actor of the request's token, or answers 401, 400 or 403.
     /// Adds the Daybook-Account header to the handler's response.
-    Handler identified(const ServerRequest &request, AccountHeader need, ActorHandler handler) const;
+    TransactionalHandler withAuth(const ServerRequest &request, AccountHeader accountHeader,
+                                  ActorHandler handler) const;
     /// The same, and 429 where the account asks too often.
-    Handler admitted(const ServerRequest &request, AccountHeader need, ActorHandler handler);
+    TransactionalHandler withAuthAndRateLimit(const ServerRequest &request, AccountHeader accountHeader,
+                                              ActorHandler handler);
     /// Counts one request of the account. Empty: it may go on.
-    std::optional<ServerReply> tooOften(const StorageTransaction &transaction, const Actor &actor);
+    std::optional<ServerResponse> checkRateLimit(const Transaction &transaction, const Actor &actor);
 
 private:
     const Clock &m_clock;
     const std::chrono::seconds m_accessTokenLifetime;
-    std::optional<RateLimit> m_requests;
+    std::optional<RateLimiter> m_rateLimiter;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -2,33 +2,33 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 
-std::chrono::seconds RateLimit::take(const QByteArray &who, Milliseconds now)
+std::chrono::seconds RateLimiter::tryAcquire(const QByteArray &key, Milliseconds now)
 {
     const std::lock_guard lock(m_mutex);
-    forgetTheRested(now);
-    std::chrono::microseconds &restedAt = m_restedAt[who];
-    const std::chrono::microseconds next = std::max<std::chrono::microseconds>(restedAt, now) + m_interval;
-    const std::chrono::microseconds tooEarly = next - now - m_inARow * m_interval;
-    if (tooEarly > std::chrono::microseconds::zero())
-        return std::chrono::ceil<std::chrono::seconds>(tooEarly);
-    restedAt = next;
+    evictIdleKeys(now);
+    std::chrono::microseconds &refilledAt = m_refilledAt[key];
+    const std::chrono::microseconds next = std::max<std::chrono::microseconds>(refilledAt, now) + m_interval;
+    const std::chrono::microseconds delay = next - now - m_burst * m_interval;
+    if (delay > std::chrono::microseconds::zero())
+        return std::chrono::ceil<std::chrono::seconds>(delay);
+    refilledAt = next;
     return {};
 }
 
-void RateLimit::forgive(const QByteArray &who)
+void RateLimiter::reset(const QByteArray &key)
 {
     const std::lock_guard lock(m_mutex);
-    m_restedAt.erase(who);
+    m_refilledAt.erase(key);
 }
 
-void RateLimit::forgetTheRested(Milliseconds now)
+void RateLimiter::evictIdleKeys(Milliseconds now)
 {
-    if (m_restedAt.size() < m_tidyAt)
+    if (m_refilledAt.size() < m_evictionThreshold)
         return;
-    std::erase_if(m_restedAt, [now](const auto &each) { return each.second <= now; });
-    m_tidyAt = std::max<std::size_t>(1024, 2 * m_restedAt.size());
+    std::erase_if(m_refilledAt, [now](const auto &bucket) { return bucket.second <= now; });
+    m_evictionThreshold = std::max<std::size_t>(1024, 2 * m_refilledAt.size());
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,12 +4,12 @@
 #include "sync/protocol/endpoints.h"
 #include "sync/server/common/crypto.h"
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// For so long after the first use of a pair the previous refresh token is a race of two processes of the
 /// same device; later it is a stolen token.
-constexpr std::chrono::seconds raceTolerance{60};
+constexpr std::chrono::seconds refreshGracePeriod{60};
 
 Problem unauthenticated(const char *detail)
 {
@@ -21,16 +21,17 @@ Problem unauthenticated(const char *detail)
 QString bearerToken(const ServerRequest &request)
 {
     const QByteArray scheme = "bearer ";
-    const QList<QByteArray> lines = request.headerLines("Authorization");
+    const QList<QByteArray> lines = request.headerValues("Authorization");
     if (lines.size() != 1 || !lines.first().toLower().startsWith(scheme))
         return {};
     return QString::fromLatin1(lines.first().mid(scheme.size()).trimmed());
 }
 
-std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor, AccountHeader need)
+std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
+                                    AccountHeader accountHeader)
 {
-    const QList<QByteArray> lines = request.headerLines(header::account);
-    if (lines.isEmpty() && need == AccountHeader::Optional)
+    const QList<QByteArray> lines = request.headerValues(header::account);
+    if (lines.isEmpty() && accountHeader == AccountHeader::Optional)
         return std::nullopt;
     if (lines.size() != 1 || lines.first().isEmpty())
         return Problem{ProblemCode::AccountHeaderMissing,
@@ -41,14 +42,15 @@ std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &a
     return std::nullopt;
 }
 
-Sessions::Sessions(StorageTransaction &transaction, Instant now, std::chrono::seconds accessTokenLifetime)
+SessionRepository::SessionRepository(Transaction &transaction, Instant now,
+                                     std::chrono::seconds accessTokenLifetime)
     : m_transaction(transaction),
       m_now(now),
-      m_lifetime(accessTokenLifetime)
+      m_accessTokenLifetime(accessTokenLifetime)
 {
 }
 
-Decoded<Actor> Sessions::authenticate(const ServerRequest &request)
+Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
 {
     const QString token = bearerToken(request);
     if (token.isEmpty())
@@ -70,14 +72,15 @@ Decoded<Actor> Sessions::authenticate(const ServerRequest &request)
         number = rows.integer(1);
         unused = rows.isNull(3);
     }
-    if (unused && !m_transaction.mayWrite())
-        m_transaction.repeatAsWrite();
-    else if (unused && !noteFirstUse(actor.sessionId, number))
+    if (unused && !m_transaction.isWritable())
+        m_transaction.restartAsWrite();
+    else if (unused && !recordFirstUse(actor.sessionId, number))
         return unauthenticated("This session has just been renewed.");
     return actor;
 }
 
-SessionResource Sessions::start(qint64 actorId, const AccountResource &account, const QString &deviceName)
+SessionResource SessionRepository::create(qint64 actorId, const AccountResource &account,
+                                          const QString &deviceName)
 {
     qint64 sessionId = 0;
     {
@@ -90,9 +93,9 @@ SessionResource Sessions::start(qint64 actorId, const AccountResource &account, 
     return addPair(sessionId, 1, account);
 }
 
-Decoded<SessionResource> Sessions::refresh(const QString &refreshToken)
+Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
 {
-    const Problem refused = unauthenticated("This refresh token is not valid any more.");
+    const Problem invalidToken = unauthenticated("This refresh token is not valid any more.");
     m_transaction.lock("SELECT 1 FROM sessions WHERE session_id = (SELECT session_id FROM token_pairs"
                        " WHERE refresh_hash = ?) FOR UPDATE",
                        {tokenHash(refreshToken)});
@@ -106,7 +109,7 @@ Decoded<SessionResource> Sessions::refresh(const QString &refreshToken)
             " WHERE refresh_hash = ?",
             {tokenHash(refreshToken)});
         if (!rows.next())
-            return refused;
+            return invalidToken;
         sessionId = rows.integer(0);
         number = rows.integer(1);
         account = {rows.text(2), rows.text(3), rows.text(4)};
@@ -114,16 +117,16 @@ Decoded<SessionResource> Sessions::refresh(const QString &refreshToken)
     const NewestPairs newest = newestPairs(sessionId);
     if (number == newest.current)
         return addPair(sessionId, newest.current + 1, account);
-    if (number == newest.previous && voidUnused(sessionId, newest.current))
+    if (number == newest.previous && deleteIfUnused(sessionId, newest.current))
         return addPair(sessionId, newest.current + 1, account);
-    if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= raceTolerance)
-        return refused;
+    if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
+        return invalidToken;
     qCWarning(lcServer, "An old refresh token was used: its session ends");
-    end(sessionId);
-    return refused;
+    revoke(sessionId);
+    return invalidToken;
 }
 
-Sessions::NewestPairs Sessions::newestPairs(qint64 sessionId)
+SessionRepository::NewestPairs SessionRepository::newestPairs(qint64 sessionId)
 {
     NewestPairs newest;
     Rows rows = m_transaction.execute("SELECT number, first_used_at FROM token_pairs"
@@ -139,45 +142,46 @@ Sessions::NewestPairs Sessions::newestPairs(qint64 sessionId)
     return newest;
 }
 
-void Sessions::end(qint64 sessionId)
+void SessionRepository::revoke(qint64 sessionId)
 {
     m_transaction.execute("DELETE FROM sessions WHERE session_id = ?", {sessionId});
 }
 
-void Sessions::endAllOf(qint64 actorId, qint64 spared)
+void SessionRepository::revokeAll(qint64 actorId, qint64 exceptSessionId)
 {
-    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND session_id <> ?", {actorId, spared});
+    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND session_id <> ?",
+                          {actorId, exceptSessionId});
 }
 
 /// No pair that was used is deleted while its session lives: only its hash tells a stolen old refresh token,
 /// which ends the session, from one that never was.
-SessionResource Sessions::addPair(qint64 sessionId, qint64 number, const AccountResource &account)
+SessionResource SessionRepository::addPair(qint64 sessionId, qint64 number, const AccountResource &account)
 {
-    const SessionResource session{newToken(), m_lifetime, newToken(), account};
+    const SessionResource session{newToken(), m_accessTokenLifetime, newToken(), account};
     m_transaction.execute("INSERT INTO token_pairs (session_id, number, access_hash, refresh_hash,"
                           " access_expires_at) VALUES (?, ?, ?, ?, ?)",
                           {sessionId, number, tokenHash(session.accessToken), tokenHash(session.refreshToken),
-                           toEpochMilliseconds(m_now + m_lifetime)});
+                           toEpochMilliseconds(m_now + m_accessTokenLifetime)});
     return session;
 }
 
 /// False: it has been voided in the meantime.
-bool Sessions::noteFirstUse(qint64 sessionId, qint64 number)
+bool SessionRepository::recordFirstUse(qint64 sessionId, qint64 number)
 {
     return m_transaction
         .execute("UPDATE token_pairs SET first_used_at = coalesce(first_used_at, ?)"
                  " WHERE session_id = ? AND number = ?",
                  {toEpochMilliseconds(m_now), sessionId, number})
-        .changedSomething();
+        .hasAffectedRows();
 }
 
 /// False: it has been used.
-bool Sessions::voidUnused(qint64 sessionId, qint64 number)
+bool SessionRepository::deleteIfUnused(qint64 sessionId, qint64 number)
 {
     return m_transaction
         .execute("DELETE FROM token_pairs WHERE session_id = ? AND number = ? AND first_used_at IS NULL",
                  {sessionId, number})
-        .changedSomething();
+        .hasAffectedRows();
 }
 
-} // namespace daybook
+} // namespace daybook::server

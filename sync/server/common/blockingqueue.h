@@ -8,35 +8,38 @@
 #include <optional>
 #include <vector>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What threads hand over to the threads that work on it, in the order it arrived. **Thread:** any.
 /// **Ends:** close() first; whoever takes gets all that was put before it.
 template<typename T>
-class Inbox
+class BlockingQueue
 {
 public:
-    explicit Inbox(std::size_t room = std::numeric_limits<std::size_t>::max()) : m_room(room) {}
+    explicit BlockingQueue(std::size_t capacity = std::numeric_limits<std::size_t>::max())
+        : m_capacity(capacity)
+    {
+    }
 
     /// Gives back what there is no room for, or what comes after close().
-    std::optional<T> put(T item)
+    std::optional<T> push(T item)
     {
         {
             const std::lock_guard lock(m_mutex);
-            if (m_closed || m_items.size() >= m_room)
+            if (m_closed || m_items.size() >= m_capacity)
                 return item;
             m_items.push_back(std::move(item));
         }
-        m_changed.notify_one();
+        m_notEmptyOrClosed.notify_one();
         return std::nullopt;
     }
 
     /// Waits for something and takes up to \p most of what is there. Empty: closed, and nothing is left.
-    std::vector<T> take(std::size_t most)
+    std::vector<T> take(std::size_t maxCount)
     {
         std::unique_lock lock(m_mutex);
-        m_changed.wait(lock, [this] { return m_closed || !m_items.empty(); });
-        const auto count = static_cast<std::ptrdiff_t>(std::min(most, m_items.size()));
+        m_notEmptyOrClosed.wait(lock, [this] { return m_closed || !m_items.empty(); });
+        const auto count = static_cast<std::ptrdiff_t>(std::min(maxCount, m_items.size()));
         const auto end = m_items.begin() + count;
         std::vector<T> taken(std::move_iterator(m_items.begin()), std::move_iterator(end));
         m_items.erase(m_items.begin(), end);
@@ -68,15 +71,15 @@ public:
             const std::lock_guard lock(m_mutex);
             m_closed = true;
         }
-        m_changed.notify_all();
+        m_notEmptyOrClosed.notify_all();
     }
 
 private:
-    const std::size_t m_room;
+    const std::size_t m_capacity;
     mutable std::mutex m_mutex;
-    std::condition_variable m_changed;
+    std::condition_variable m_notEmptyOrClosed;
     std::deque<T> m_items;
     bool m_closed = false;
 };
 
-} // namespace daybook
+} // namespace daybook::server

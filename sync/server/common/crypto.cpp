@@ -7,7 +7,7 @@
 
 #include <array>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// One text for all the ways a keyboard may compose it (RFC 8265, OpaqueString).
@@ -16,18 +16,18 @@ QByteArray passwordBytes(const QString &password)
     return password.normalized(QString::NormalizationForm_C).toUtf8();
 }
 
-QByteArray randomBits()
+QByteArray randomKeyBytes()
 {
     QByteArray bits(32, Qt::Uninitialized);
     randombytes_buf(bits.data(), static_cast<std::size_t>(bits.size()));
     return bits;
 }
 
-constexpr QLatin1StringView signingPrefix("whsec_");
+constexpr QLatin1StringView signingSecretPrefix("whsec_");
 
 } // namespace
 
-bool startCryptography() { return sodium_init() >= 0; }
+bool initCrypto() { return sodium_init() >= 0; }
 
 QByteArray hashPassword(const QString &password)
 {
@@ -39,7 +39,7 @@ QByteArray hashPassword(const QString &password)
     return failed != 0 ? QByteArray() : QByteArray(hash.data());
 }
 
-bool isPassword(const QString &password, const QByteArray &hash)
+bool verifyPassword(const QString &password, const QByteArray &hash)
 {
     const QByteArray bytes = passwordBytes(password);
     return crypto_pwhash_str_verify(hash.constData(), bytes.constData(),
@@ -49,7 +49,7 @@ bool isPassword(const QString &password, const QByteArray &hash)
 QString newToken()
 {
     return QString::fromLatin1(
-        randomBits().toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals));
+        randomKeyBytes().toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals));
 }
 
 QByteArray tokenHash(const QString &token)
@@ -57,11 +57,11 @@ QByteArray tokenHash(const QString &token)
     return QCryptographicHash::hash(token.toUtf8(), QCryptographicHash::Sha256);
 }
 
-QString newSigningSecret() { return signingPrefix + QString::fromLatin1(randomBits().toBase64()); }
+QString newSigningSecret() { return signingSecretPrefix + QString::fromLatin1(randomKeyBytes().toBase64()); }
 
-QByteArray signature(const QString &secret, const QByteArray &text)
+QByteArray hmacSignature(const QString &secret, const QByteArray &text)
 {
-    const QByteArray key = QByteArray::fromBase64(secret.mid(signingPrefix.size()).toLatin1());
+    const QByteArray key = QByteArray::fromBase64(secret.mid(signingSecretPrefix.size()).toLatin1());
     return "v1," + QMessageAuthenticationCode::hash(text, key, QCryptographicHash::Sha256).toBase64();
 }
 
@@ -70,4 +70,4 @@ QByteArray shortHash(const QByteArray &key)
     return QCryptographicHash::hash(key, QCryptographicHash::Sha256).toHex().left(8);
 }
 
-} // namespace daybook
+} // namespace daybook::server

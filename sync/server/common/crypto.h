@@ -3,16 +3,16 @@
 #include <QByteArray>
 #include <QString>
 
-namespace daybook {
+namespace daybook::server {
 
 /// Must have succeeded once before anything else here.
-bool startCryptography();
+bool initCrypto();
 
 /// Argon2id with a random salt, in libsodium's text form; empty when there is no memory for it. Takes about a
 /// tenth of a second and 64 MiB: not on a thread that others wait for.
 QByteArray hashPassword(const QString &password);
 /// Takes as long as hashPassword().
-bool isPassword(const QString &password, const QByteArray &hash);
+bool verifyPassword(const QString &password, const QByteArray &hash);
 
 /// 256 random bits as base64url.
 QString newToken();
@@ -22,9 +22,9 @@ QByteArray tokenHash(const QString &token);
 /// For webhooks: 256 random bits as Standard Webhooks spells them, `whsec_` and base64.
 QString newSigningSecret();
 /// `v1,` and the HMAC-SHA256 of \p text in base64.
-QByteArray signature(const QString &secret, const QByteArray &text);
+QByteArray hmacSignature(const QString &secret, const QByteArray &text);
 
 /// What may stand in a log for a key or an id.
 QByteArray shortHash(const QByteArray &key);
 
-} // namespace daybook
+} // namespace daybook::server

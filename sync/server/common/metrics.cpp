@@ -11,7 +11,7 @@
 
 #include <array>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 using prometheus::Counter;
@@ -20,35 +20,35 @@ using prometheus::Gauge;
 using prometheus::Histogram;
 
 /// Seconds: from a read on an idle server to a client that has given up.
-const Histogram::BucketBoundaries durations = {0.001, 0.0025, 0.005, 0.01, 0.025, 0.05,
-                                               0.1,   0.25,   0.5,   1,    2.5,   10};
+const Histogram::BucketBoundaries durationBuckets = {0.001, 0.0025, 0.005, 0.01, 0.025, 0.05,
+                                                     0.1,   0.25,   0.5,   1,    2.5,   10};
 
-constexpr std::array operations = {OperationType::CreateEntry, OperationType::UpdateEntry,
-                                   OperationType::DeleteEntry};
+constexpr std::array operationTypes = {OperationType::CreateEntry, OperationType::UpdateEntry,
+                                       OperationType::DeleteEntry};
 
 /// The value of a header of \p reply; empty where there is none.
-QByteArray headerOf(const ServerReply &reply, const char *name)
+QByteArray headerValue(const ServerResponse &response, const char *name)
 {
-    for (const auto &[lineName, value] : reply.headers) {
+    for (const auto &[lineName, value] : response.headers) {
         if (lineName == name)
             return value;
     }
     return {};
 }
 
-bool isKeyReused(const ServerReply &reply)
+bool isKeyReused(const ServerResponse &response)
 {
-    const auto problem = reply.status == info(ProblemCode::IdempotencyKeyReused).status
-                             ? decodeProblem(reply.body, reply.status)
+    const auto problem = response.status == problemInfo(ProblemCode::IdempotencyKeyReused).status
+                             ? decodeProblem(response.body, response.status)
                              : std::nullopt;
     return problem && problem->code == ProblemCode::IdempotencyKeyReused;
 }
 
-const char *outcomeLabel(const ServerReply &reply)
+const char *outcomeLabel(const ServerResponse &response)
 {
-    const QByteArray replayed = headerOf(reply, header::idempotentReplayed);
+    const QByteArray replayed = headerValue(response, header::idempotentReplayed);
     if (replayed.isEmpty())
-        return isKeyReused(reply) ? "conflict" : "refused";
+        return isKeyReused(response) ? "conflict" : "refused";
     return replayed == "true" ? "replayed" : "executed";
 }
 
@@ -69,10 +69,10 @@ struct Metrics::Private
 
     prometheus::Registry registry;
     Family<Counter> &requests = counters("http_requests_total", "Requests by route and status.");
-    Family<Histogram> &times = prometheus::BuildHistogram()
-                                   .Name("http_request_duration_seconds")
-                                   .Help("From the whole request to its reply, by route.")
-                                   .Register(registry);
+    Family<Histogram> &requestDurations = prometheus::BuildHistogram()
+                                              .Name("http_request_duration_seconds")
+                                              .Help("From the whole request to its reply, by route.")
+                                              .Register(registry);
     Family<Counter> &outcomes = counters(
         "idempotency_requests_total",
         "Operations on entries: executed, replayed, conflict (another payload), refused (not stored).");
@@ -81,8 +81,8 @@ struct Metrics::Private
     Counter &conflicts =
         counters("idempotency_conflicts_total", "Keys that came again with another payload.").Add({});
     Gauge &connections = gauge("http_connections", "Open connections.");
-    Gauge &waiting = gauge("storage_writes_waiting", "Writes that the writer has not begun.");
-    Gauge &group = gauge("storage_group_size", "Writes in the last transaction.");
+    Gauge &pendingWrites = gauge("storage_writes_waiting", "Writes that the writer has not begun.");
+    Gauge &groupSize = gauge("storage_group_size", "Writes in the last transaction.");
     Gauge &outboxDepth = gauge("outbox_events", "Events that webhooks have not taken yet.");
     Gauge &outboxAge = gauge("outbox_oldest_seconds", "How long the oldest of them has waited.");
 };
@@ -92,25 +92,25 @@ Metrics::Metrics() : d(std::make_unique<Private>())
     // From the start, so that a rate can be told from the first one on.
     for (const char *outcome : {"executed", "replayed", "conflict", "refused"})
         d->outcomes.Add({{"outcome", outcome}});
-    for (const OperationType type : operations)
+    for (const OperationType type : operationTypes)
         d->replays.Add({{"operation", label(name(type))}});
 }
 
 Metrics::~Metrics() = default;
 
-void Metrics::answered(const QByteArray &route, int status)
+void Metrics::recordResponse(const QByteArray &route, int status)
 {
     d->requests.Add({{"route", route.toStdString()}, {"status", std::to_string(status)}}).Increment();
 }
 
-void Metrics::took(const QByteArray &route, std::chrono::duration<double> time)
+void Metrics::recordDuration(const QByteArray &route, std::chrono::duration<double> duration)
 {
-    d->times.Add({{"route", route.toStdString()}}, durations).Observe(time.count());
+    d->requestDurations.Add({{"route", route.toStdString()}}, durationBuckets).Observe(duration.count());
 }
 
-void Metrics::operationAnswered(OperationType type, const ServerReply &reply)
+void Metrics::recordOperation(OperationType type, const ServerResponse &response)
 {
-    const std::string outcome = outcomeLabel(reply);
+    const std::string outcome = outcomeLabel(response);
     d->outcomes.Add({{"outcome", outcome}}).Increment();
     if (outcome == "replayed")
         d->replays.Add({{"operation", label(name(type))}}).Increment();
@@ -118,19 +118,19 @@ void Metrics::operationAnswered(OperationType type, const ServerReply &reply)
         d->conflicts.Increment();
 }
 
-void Metrics::connectionsChanged(std::size_t count) { d->connections.Set(static_cast<double>(count)); }
+void Metrics::setConnectionCount(std::size_t count) { d->connections.Set(static_cast<double>(count)); }
 
-void Metrics::outboxChanged(qint64 depth, std::chrono::duration<double> oldest)
+void Metrics::setOutboxStats(qint64 depth, std::chrono::duration<double> oldest)
 {
     d->outboxDepth.Set(static_cast<double>(depth));
     d->outboxAge.Set(oldest.count());
 }
 
-QByteArray Metrics::text(const LoadFigures &load) const
+QByteArray Metrics::serialize(const LoadStats &load) const
 {
-    d->waiting.Set(static_cast<double>(load.writesWaiting));
-    d->group.Set(static_cast<double>(load.lastGroup));
+    d->pendingWrites.Set(static_cast<double>(load.pendingWrites));
+    d->groupSize.Set(static_cast<double>(load.lastGroupSize));
     return QByteArray::fromStdString(prometheus::TextSerializer().Serialize(d->registry.Collect()));
 }
 
-} // namespace daybook
+} // namespace daybook::server

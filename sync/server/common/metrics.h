@@ -6,13 +6,13 @@
 #include <chrono>
 #include <memory>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What changes all the time and is asked for when somebody looks.
-struct LoadFigures
+struct LoadStats
 {
-    std::size_t writesWaiting = 0; ///< for the writer
-    std::size_t lastGroup = 0;     ///< how many writes the last COMMIT held
+    std::size_t pendingWrites = 0; ///< for the writer
+    std::size_t lastGroupSize = 0; ///< how many writes the last COMMIT held
 };
 
 /// The figures for the operator, as `GET /metrics` tells them. No label ever names an account or a key.
@@ -24,20 +24,20 @@ public:
     ~Metrics();
 
     /// Of any request; \p route as the router spells it.
-    void answered(const QByteArray &route, int status);
-    void took(const QByteArray &route, std::chrono::duration<double> time);
+    void recordResponse(const QByteArray &route, int status);
+    void recordDuration(const QByteArray &route, std::chrono::duration<double> duration);
     /// One operation on an entry, whether it came alone or with others.
-    void operationAnswered(OperationType type, const ServerReply &reply);
-    void connectionsChanged(std::size_t count);
+    void recordOperation(OperationType type, const ServerResponse &response);
+    void setConnectionCount(std::size_t count);
     /// \p depth events wait for their receivers, one of them for \p oldest.
-    void outboxChanged(qint64 depth, std::chrono::duration<double> oldest);
+    void setOutboxStats(qint64 depth, std::chrono::duration<double> oldest);
 
     /// Prometheus' text format.
-    QByteArray text(const LoadFigures &load) const;
+    QByteArray serialize(const LoadStats &load) const;
 
 private:
     struct Private;
     const std::unique_ptr<Private> d;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,24 +4,24 @@
 
 #include <atomic>
 
-namespace daybook {
+namespace daybook::server {
 
 /// One reply that several may give: only the first gets through. **Thread:** any.
-class Answer
+class OnceResponder
 {
 public:
-    explicit Answer(ReplyHandler done) : m_done(std::move(done)) {}
+    explicit OnceResponder(ResponseCallback callback) : m_callback(std::move(callback)) {}
 
-    bool isGiven() const { return m_given.test(); }
-    void give(ServerReply reply)
+    bool hasResponded() const { return m_responded.test(); }
+    void respond(ServerResponse response)
     {
-        if (!m_given.test_and_set())
-            std::exchange(m_done, {})(std::move(reply));
+        if (!m_responded.test_and_set())
+            std::exchange(m_callback, {})(std::move(response));
     }
 
 private:
-    std::atomic_flag m_given;
-    ReplyHandler m_done;
+    std::atomic_flag m_responded;
+    ResponseCallback m_callback;
 };
 
-} // namespace daybook
+} // namespace daybook::server

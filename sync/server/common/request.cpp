@@ -1,8 +1,8 @@
 #include "sync/server/common/request.h"
 
-namespace daybook {
+namespace daybook::server {
 
-QList<QByteArray> ServerRequest::headerLines(const char *name) const
+QList<QByteArray> ServerRequest::headerValues(const char *name) const
 {
     QList<QByteArray> values;
     for (const auto &[lineName, value] : headers) {
@@ -12,4 +12,4 @@ QList<QByteArray> ServerRequest::headerLines(const char *name) const
     return values;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -8,10 +8,10 @@
 #include <optional>
 #include <utility>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What a single request may carry; longer ones are 413.
-inline constexpr qint64 maximumBodyBytes = 64 * 1024;
+inline constexpr qint64 maxRequestBodyBytes = 64 * 1024;
 
 /// A request without its socket: what the handlers see.
 struct ServerRequest
@@ -23,12 +23,12 @@ struct ServerRequest
     QString peerAddress; ///< for rate limits only
 
     /// The values of all header lines of that name, case-insensitive.
-    QList<QByteArray> headerLines(const char *name) const;
+    QList<QByteArray> headerValues(const char *name) const;
 };
 
 /// A reply without its socket. `Daybook-Protocol`, `Cache-Control`, `Date` and `Content-Length` are added by
 /// `http`.
-struct ServerReply
+struct ServerResponse
 {
     int status = 200;
     QByteArray contentType; ///< empty where there is no body
@@ -36,6 +36,6 @@ struct ServerReply
     QByteArray body;
 };
 
-using ReplyHandler = std::function<void(ServerReply)>;
+using ResponseCallback = std::function<void(ServerResponse)>;
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,47 +4,50 @@
 
 #include <QLocale>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr std::chrono::seconds usualWait(5);
+constexpr std::chrono::seconds defaultRetryAfter(5);
 
-ServerReply refusal(const Problem &problem, std::chrono::seconds wait)
+ServerResponse makeProblemResponse(const Problem &problem, std::chrono::seconds retryAfter)
 {
-    ServerReply reply{problem.status(), problemType, {}, encodeProblem(problem)};
-    if (reply.status == 401)
-        reply.headers.emplaceBack("WWW-Authenticate", "Bearer");
+    ServerResponse response{problem.status(), problemMediaType, {}, encodeProblem(problem)};
+    if (response.status == 401)
+        response.headers.emplaceBack("WWW-Authenticate", "Bearer");
     if (problem.code == ProblemCode::StorageUnavailable || problem.code == ProblemCode::RateLimited ||
         problem.code == ProblemCode::OperationInProgress)
-        reply.headers.emplaceBack(header::retryAfter, QByteArray::number(qint64(wait.count())));
-    return reply;
+        response.headers.emplaceBack(header::retryAfter, QByteArray::number(qint64(retryAfter.count())));
+    return response;
 }
 
 } // namespace
 
-ServerReply jsonReply(int status, const QByteArray &body) { return {status, jsonType, {}, body}; }
+ServerResponse jsonResponse(int status, const QByteArray &body) { return {status, jsonMediaType, {}, body}; }
 
-ServerReply problemReply(const Problem &problem) { return refusal(problem, usualWait); }
-
-ServerReply rateLimited(const QString &detail, std::chrono::seconds wait)
+ServerResponse problemResponse(const Problem &problem)
 {
-    return refusal({ProblemCode::RateLimited, detail}, wait);
+    return makeProblemResponse(problem, defaultRetryAfter);
 }
 
-ServerReply withAccount(ServerReply reply, const QByteArray &accountId)
+ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds retryAfter)
 {
-    reply.headers.emplaceBack(header::account, accountId);
-    return reply;
+    return makeProblemResponse({ProblemCode::RateLimited, detail}, retryAfter);
 }
 
-ServerReply shuttingDown()
+ServerResponse withAccountHeader(ServerResponse response, const QByteArray &accountId)
 {
-    return problemReply({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});
+    response.headers.emplaceBack(header::account, accountId);
+    return response;
 }
 
-ServerReply stillInProgress()
+ServerResponse shuttingDownResponse()
 {
-    return problemReply(
+    return problemResponse({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});
+}
+
+ServerResponse inProgressResponse()
+{
+    return problemResponse(
         {ProblemCode::OperationInProgress, QStringLiteral("The first copy of this operation still runs.")});
 }
 
@@ -61,4 +64,4 @@ QByteArray httpDate(Instant at)
     return last.second;
 }
 
-} // namespace daybook
+} // namespace daybook::server

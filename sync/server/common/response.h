@@ -3,25 +3,25 @@
 #include "sync/protocol/problem.h"
 #include "sync/server/common/request.h"
 
-namespace daybook {
+namespace daybook::server {
 
-ServerReply jsonReply(int status, const QByteArray &body);
+ServerResponse jsonResponse(int status, const QByteArray &body);
 /// With the headers the code asks for: WWW-Authenticate, Retry-After.
-ServerReply problemReply(const Problem &problem);
+ServerResponse problemResponse(const Problem &problem);
 /// 429, to come again after \p wait.
-ServerReply rateLimited(const QString &detail, std::chrono::seconds wait);
+ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds retryAfter);
 
 /// Returns \p reply with a Daybook-Account header that names \p accountId.
-ServerReply withAccount(ServerReply reply, const QByteArray &accountId);
+ServerResponse withAccountHeader(ServerResponse response, const QByteArray &accountId);
 
 /// 409 to a repeat, while somebody else is at it.
-ServerReply stillInProgress();
+ServerResponse inProgressResponse();
 /// 503 while the server ends.
-ServerReply shuttingDown();
+ServerResponse shuttingDownResponse();
 
 /// An entity tag of this server is the version in quotes.
 QByteArray entityTag(qint64 version);
 /// IMF-fixdate (RFC 9110).
 QByteArray httpDate(Instant at);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -1,41 +1,42 @@
 #include "sync/server/common/timerthread.h"
 
-namespace daybook {
+namespace daybook::server {
 
-Timer::Timer() : m_thread([this](const std::stop_token &stopped) { run(stopped); }) {}
+TimerThread::TimerThread() : m_thread([this](const std::stop_token &stopToken) { run(stopToken); }) {}
 
-void Timer::after(std::chrono::milliseconds delay, std::function<void()> callBack)
+void TimerThread::schedule(std::chrono::milliseconds delay, std::function<void()> callback)
 {
     const std::lock_guard lock(m_mutex);
-    const auto added = m_waiting.emplace(Clock::now() + delay, std::move(callBack));
-    if (added == m_waiting.begin())
-        m_earlier.notify_one();
+    const auto added = m_scheduled.emplace(Clock::now() + delay, std::move(callback));
+    if (added == m_scheduled.begin())
+        m_deadlineChanged.notify_one();
 }
 
-void Timer::stop()
+void TimerThread::stop()
 {
     m_thread.request_stop();
     m_thread.join();
 }
 
-void Timer::run(const std::stop_token &stopped)
+void TimerThread::run(const std::stop_token &stopToken)
 {
     std::unique_lock lock(m_mutex);
-    while (!stopped.stop_requested()) {
-        if (m_waiting.empty()) {
-            m_earlier.wait(lock, stopped, [this] { return !m_waiting.empty(); });
+    while (!stopToken.stop_requested()) {
+        if (m_scheduled.empty()) {
+            m_deadlineChanged.wait(lock, stopToken, [this] { return !m_scheduled.empty(); });
             continue;
         }
-        const Clock::time_point next = m_waiting.begin()->first;
+        const Clock::time_point next = m_scheduled.begin()->first;
         if (Clock::now() < next) {
-            m_earlier.wait_until(lock, stopped, next, [&] { return m_waiting.begin()->first < next; });
+            m_deadlineChanged.wait_until(lock, stopToken, next,
+                                         [&] { return m_scheduled.begin()->first < next; });
             continue;
         }
-        const auto due = m_waiting.extract(m_waiting.begin());
+        const auto due = m_scheduled.extract(m_scheduled.begin());
         lock.unlock();
         due.mapped()();
         lock.lock();
     }
 }
 
-} // namespace daybook
+} // namespace daybook::server

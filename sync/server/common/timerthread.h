@@ -7,27 +7,27 @@
 #include <mutex>
 #include <thread>
 
-namespace daybook {
+namespace daybook::server {
 
 /// Calls back when a time has passed, on a thread of its own: what is called must not take long. **Thread:**
 /// any. **Ends:** after stop() nothing is called any more.
-class Timer
+class TimerThread
 {
 public:
-    Timer();
+    TimerThread();
 
-    void after(std::chrono::milliseconds delay, std::function<void()> callBack);
+    void schedule(std::chrono::milliseconds delay, std::function<void()> callback);
     void stop();
 
 private:
     using Clock = std::chrono::steady_clock;
 
-    void run(const std::stop_token &stopped);
+    void run(const std::stop_token &stopToken);
 
     std::mutex m_mutex;
-    std::multimap<Clock::time_point, std::function<void()>> m_waiting;
-    std::condition_variable_any m_earlier; ///< something is due before all that was
+    std::multimap<Clock::time_point, std::function<void()>> m_scheduled;
+    std::condition_variable_any m_deadlineChanged; ///< something is due before all that was
     std::jthread m_thread;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -8,7 +8,7 @@
 
 namespace http = boost::beast::http;
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 QByteArray toBytes(boost::beast::string_view text)
@@ -24,8 +24,8 @@ boost::beast::string_view toView(const QByteArray &bytes)
 /// The last address is what the proxy wrote itself; those before it came from the client.
 QString forwardedClient(const ServerRequest &request)
 {
-    const QList<QByteArray> lines = request.headerLines("X-Forwarded-For");
-    return lines.isEmpty() ? QString() : clientAt(lines.last().split(',').last().trimmed().toStdString());
+    const QList<QByteArray> lines = request.headerValues("X-Forwarded-For");
+    return lines.isEmpty() ? QString() : clientKey(lines.last().split(',').last().trimmed().toStdString());
 }
 
 } // namespace
@@ -41,26 +41,26 @@ ServerRequest toServerRequest(const http::request_header<> &header, const QStrin
     return request;
 }
 
-HttpReply toHttpReply(ServerReply reply, const ReplyForm &form)
+HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &options)
 {
-    HttpReply out;
-    out.version(form.version);
-    out.result(static_cast<unsigned>(reply.status));
-    out.keep_alive(form.keepAlive);
-    if (!form.keepAlive)
+    HttpResponse out;
+    out.version(options.version);
+    out.result(static_cast<unsigned>(response.status));
+    out.keep_alive(options.keepAlive);
+    if (!options.keepAlive)
         out.set(http::field::connection, "close"); // Beast leaves it out in 1.0
     out.set(header::protocol, protocolVersion);
     out.set(http::field::cache_control, "no-store");
     out.set(http::field::date, toView(httpDate(SystemClock().now())));
-    if (!reply.contentType.isEmpty())
-        out.set(http::field::content_type, toView(reply.contentType));
-    for (const auto &[name, value] : std::as_const(reply.headers))
+    if (!response.contentType.isEmpty())
+        out.set(http::field::content_type, toView(response.contentType));
+    for (const auto &[name, value] : std::as_const(response.headers))
         out.insert(toView(name), toView(value));
     if (out.result() != http::status::no_content)
-        out.content_length(static_cast<std::uint64_t>(reply.body.size()));
-    if (!form.isHead)
-        out.body() = reply.body.toStdString();
+        out.content_length(static_cast<std::uint64_t>(response.body.size()));
+    if (!options.isHead)
+        out.body() = response.body.toStdString();
     return out;
 }
 
-} // namespace daybook
+} // namespace daybook::server

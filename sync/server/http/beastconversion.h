@@ -5,12 +5,12 @@
 #include <boost/beast/http/message.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-namespace daybook {
+namespace daybook::server {
 
-using HttpReply = boost::beast::http::response<boost::beast::http::string_body>;
+using HttpResponse = boost::beast::http::response<boost::beast::http::string_body>;
 
 /// What the client's next bytes depend on: how the reply to its request has to be written.
-struct ReplyForm
+struct ResponseOptions
 {
     unsigned version = 11; ///< as Beast counts: 10 or 11
     bool keepAlive = false;
@@ -21,6 +21,6 @@ struct ReplyForm
 ServerRequest toServerRequest(const boost::beast::http::request_header<> &header, const QString &peerAddress);
 
 /// The reply as it goes out, with what every reply of this server carries.
-HttpReply toHttpReply(ServerReply reply, const ReplyForm &form);
+HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &options);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -6,38 +6,38 @@
 #include <memory>
 #include <mutex>
 
-namespace daybook {
+namespace daybook::server {
 
 /// Places for what takes much memory, for all addresses together. One alone gets half of them, so that others
 /// find one whatever it does. **Thread:** any. **Owner:** outlives whoever holds a place.
-class SharedRoom
+class BufferQuota
 {
 public:
-    explicit SharedRoom(std::size_t places) : m_free(places) {}
+    explicit BufferQuota(std::size_t slotCount) : m_free(slotCount) {}
 
     /// Keeps the place until it is destroyed; null where there is none.
-    std::shared_ptr<SharedRoom> take(const QString &address)
+    std::shared_ptr<BufferQuota> acquire(const QString &address)
     {
         const std::lock_guard lock(m_mutex);
-        if (m_taken.value(address) >= m_free)
+        if (m_usedByAddress.value(address) >= m_free)
             return nullptr;
         --m_free;
-        ++m_taken[address];
-        return {this, [address](SharedRoom *room) { room->giveBack(address); }};
+        ++m_usedByAddress[address];
+        return {this, [address](BufferQuota *quota) { quota->release(address); }};
     }
 
 private:
-    void giveBack(const QString &address)
+    void release(const QString &address)
     {
         const std::lock_guard lock(m_mutex);
         ++m_free;
-        if (--m_taken[address] == 0)
-            m_taken.remove(address);
+        if (--m_usedByAddress[address] == 0)
+            m_usedByAddress.remove(address);
     }
 
     std::mutex m_mutex;
     std::size_t m_free;
-    QHash<QString, std::size_t> m_taken;
+    QHash<QString, std::size_t> m_usedByAddress;
 };
 
-} // namespace daybook
+} // namespace daybook::server

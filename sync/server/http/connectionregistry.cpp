@@ -1,61 +1,62 @@
 #include "sync/server/http/connectionregistry.h"
 
-namespace daybook {
+namespace daybook::server {
 
-bool ConnectionBook::hasRoomFor(const QString &address) const
+bool ConnectionRegistry::canAccept(const QString &address) const
 {
     const std::lock_guard lock(m_mutex);
-    const auto there = m_perAddress.find(address);
-    return m_visitors.size() < m_limits.connections && (address.isEmpty() || there == m_perAddress.end() ||
-                                                        there->second < m_limits.connectionsPerAddress);
+    const auto addressCount = m_countByAddress.find(address);
+    return m_connections.size() < m_limits.maxConnections &&
+           (address.isEmpty() || addressCount == m_countByAddress.end() ||
+            addressCount->second < m_limits.maxConnectionsPerAddress);
 }
 
-void ConnectionBook::enter(const std::shared_ptr<HttpConnection> &connection, const QString &address)
+void ConnectionRegistry::add(const std::shared_ptr<HttpConnection> &connection, const QString &address)
 {
     const std::lock_guard lock(m_mutex);
-    m_visitors.emplace(connection.get(), Visitor{connection, address});
-    ++m_perAddress[address];
-    tellCount();
+    m_connections.emplace(connection.get(), ConnectionInfo{connection, address});
+    ++m_countByAddress[address];
+    notifyCount();
 }
 
-void ConnectionBook::leave(const HttpConnection *connection)
+void ConnectionRegistry::remove(const HttpConnection *connection)
 {
     const std::lock_guard lock(m_mutex);
-    const auto visitor = m_visitors.find(connection);
-    if (visitor == m_visitors.end())
+    const auto info = m_connections.find(connection);
+    if (info == m_connections.end())
         return;
-    const auto there = m_perAddress.find(visitor->second.address);
-    if (--there->second == 0)
-        m_perAddress.erase(there);
-    m_visitors.erase(visitor);
-    tellCount();
-    if (m_visitors.empty())
+    const auto addressCount = m_countByAddress.find(info->second.address);
+    if (--addressCount->second == 0)
+        m_countByAddress.erase(addressCount);
+    m_connections.erase(info);
+    notifyCount();
+    if (m_connections.empty())
         m_becameEmpty.notify_all();
 }
 
 /// Under the lock, so that the last one told is the last count.
-void ConnectionBook::tellCount() const
+void ConnectionRegistry::notifyCount() const
 {
-    if (m_changed)
-        m_changed(m_visitors.size());
+    if (m_countChanged)
+        m_countChanged(m_connections.size());
 }
 
-std::vector<std::shared_ptr<HttpConnection>> ConnectionBook::all() const
+std::vector<std::shared_ptr<HttpConnection>> ConnectionRegistry::connections() const
 {
     const std::lock_guard lock(m_mutex);
-    std::vector<std::shared_ptr<HttpConnection>> connections;
-    connections.reserve(m_visitors.size());
-    for (const auto &[key, visitor] : m_visitors) {
-        if (auto connection = visitor.connection.lock())
-            connections.push_back(std::move(connection));
+    std::vector<std::shared_ptr<HttpConnection>> result;
+    result.reserve(m_connections.size());
+    for (const auto &[key, info] : m_connections) {
+        if (auto connection = info.connection.lock())
+            result.push_back(std::move(connection));
     }
-    return connections;
+    return result;
 }
 
-void ConnectionBook::waitUntilEmpty(std::chrono::milliseconds atMost) const
+void ConnectionRegistry::waitUntilEmpty(std::chrono::milliseconds timeout) const
 {
     std::unique_lock lock(m_mutex);
-    m_becameEmpty.wait_for(lock, atMost, [this] { return m_visitors.empty(); });
+    m_becameEmpty.wait_for(lock, timeout, [this] { return m_connections.empty(); });
 }
 
-} // namespace daybook
+} // namespace daybook::server

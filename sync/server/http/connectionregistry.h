@@ -8,45 +8,45 @@
 #include <unordered_map>
 #include <vector>
 
-namespace daybook {
+namespace daybook::server {
 
 class HttpConnection;
 
 /// Who is connected, and from where: keeps the limits on connections, and reaches all of them when the server
 /// ends. Those of a trusted proxy have no address, and only share the limit for all. **Thread:** any.
-class ConnectionBook
+class ConnectionRegistry
 {
 public:
     /// \p changed is told how many there are; may be empty.
-    ConnectionBook(const HttpLimits &limits, std::function<void(std::size_t)> changed)
+    ConnectionRegistry(const HttpLimits &limits, std::function<void(std::size_t)> countChanged)
         : m_limits(limits),
-          m_changed(std::move(changed))
+          m_countChanged(std::move(countChanged))
     {
     }
 
-    bool hasRoomFor(const QString &address) const;
-    void enter(const std::shared_ptr<HttpConnection> &connection, const QString &address);
+    bool canAccept(const QString &address) const;
+    void add(const std::shared_ptr<HttpConnection> &connection, const QString &address);
     /// Called by every connection when it ends; the second time is nothing.
-    void leave(const HttpConnection *connection);
+    void remove(const HttpConnection *connection);
 
-    std::vector<std::shared_ptr<HttpConnection>> all() const;
-    void waitUntilEmpty(std::chrono::milliseconds atMost) const;
+    std::vector<std::shared_ptr<HttpConnection>> connections() const;
+    void waitUntilEmpty(std::chrono::milliseconds timeout) const;
 
 private:
-    struct Visitor
+    struct ConnectionInfo
     {
         std::weak_ptr<HttpConnection> connection;
         QString address;
     };
 
-    void tellCount() const;
+    void notifyCount() const;
 
     const HttpLimits m_limits;
-    const std::function<void(std::size_t)> m_changed;
+    const std::function<void(std::size_t)> m_countChanged;
     mutable std::mutex m_mutex;
     mutable std::condition_variable m_becameEmpty;
-    std::unordered_map<const HttpConnection *, Visitor> m_visitors;
-    std::unordered_map<QString, std::size_t> m_perAddress;
+    std::unordered_map<const HttpConnection *, ConnectionInfo> m_connections;
+    std::unordered_map<QString, std::size_t> m_countByAddress;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -17,19 +17,19 @@ namespace net = boost::asio;
 namespace http = boost::beast::http;
 using boost::beast::error_code;
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr std::size_t readBytes = 4096;
+constexpr std::size_t readChunkSize = 4096;
 
-std::string_view unread(const boost::beast::flat_buffer &buffer)
+std::string_view bufferedInput(const boost::beast::flat_buffer &buffer)
 {
     return {static_cast<const char *>(buffer.data().data()), buffer.size()};
 }
 
 /// Where a reply goes, from whatever thread and however late. The order of the members matters: the
 /// connection's socket must be gone before the io_context is.
-struct ReplyPath
+struct ResponseTarget
 {
     std::shared_ptr<net::io_context> io;
     std::shared_ptr<HttpConnection> connection;
@@ -44,20 +44,20 @@ HttpConnection::HttpConnection(HttpStream::Socket socket, QString peerAddress,
       m_socket(m_stream.socket()),
       m_deadline(m_socket.get_executor()),
       m_peerAddress(std::move(peerAddress)),
-      m_buffer(m_context->limits.headerBytes + readBytes)
+      m_buffer(m_context->limits.maxHeaderBytes + readChunkSize)
 {
 }
 
-HttpConnection::~HttpConnection() { m_context->book.leave(this); }
+HttpConnection::~HttpConnection() { m_context->registry.remove(this); }
 
 void HttpConnection::start()
 {
     net::dispatch(m_socket.get_executor(), [self = shared_from_this()] {
         error_code ignored;
         self->m_socket.set_option(net::ip::tcp::no_delay(true), ignored);
-        self->startDeadline(self->m_context->limits.request);
+        self->startDeadline(self->m_context->limits.requestTimeout);
         self->m_stream.async_handshake([self](error_code error) {
-            error || self->m_deadlinePassed ? self->close() : self->awaitRequest();
+            error || self->m_deadlineExpired ? self->close() : self->awaitRequest();
         });
     });
 }
@@ -78,35 +78,35 @@ void HttpConnection::abort()
 
 void HttpConnection::awaitRequest()
 {
-    m_form = {};
+    m_responseOptions = {};
     m_client = m_peerAddress;
     m_phase = Phase::Idle;
-    startDeadline(m_context->limits.idle);
+    startDeadline(m_context->limits.idleTimeout);
     readHeader();
 }
 
 void HttpConnection::readHeader()
 {
-    while (unread(m_buffer).substr(0, 2) == "\r\n")
+    while (bufferedInput(m_buffer).substr(0, 2) == "\r\n")
         m_buffer.consume(2); // empty lines before a request do not count (RFC 9112, 2.2)
-    if (m_phase == Phase::Idle && m_buffer.size() > 0 && unread(m_buffer) != "\r") {
+    if (m_phase == Phase::Idle && m_buffer.size() > 0 && bufferedInput(m_buffer) != "\r") {
         m_phase = Phase::Reading;
-        startDeadline(m_context->limits.request);
+        startDeadline(m_context->limits.requestTimeout);
     }
     if (m_phase == Phase::Idle && m_finishing)
         return close();
-    const HeaderScan scan = scanHeader(unread(m_buffer), m_context->limits);
-    if (scan.refusal)
-        return refuse(*scan.refusal);
-    scan.complete ? parseHeader() : receive(readBytes, &HttpConnection::readHeader);
+    const HeaderScan scan = scanHeader(bufferedInput(m_buffer), m_context->limits);
+    if (scan.problem)
+        return reject(*scan.problem);
+    scan.complete ? parseHeader() : receive(readChunkSize, &HttpConnection::readHeader);
 }
 
 /// \p next looks at what has come, and at all that was there before.
-void HttpConnection::receive(std::size_t most, void (HttpConnection::*next)())
+void HttpConnection::receive(std::size_t maxBytes, void (HttpConnection::*next)())
 {
-    m_stream.async_read_some(m_buffer.prepare(most),
+    m_stream.async_read_some(m_buffer.prepare(maxBytes),
                              [self = shared_from_this(), next](error_code error, std::size_t bytes) {
-                                 if (self->isTooSlow())
+                                 if (self->handleReadTimeout())
                                      return;
                                  if (error || !self->m_socket.is_open())
                                      return self->close();
@@ -118,71 +118,72 @@ void HttpConnection::receive(std::size_t most, void (HttpConnection::*next)())
 void HttpConnection::parseHeader()
 {
     m_parser.emplace();
-    m_parser->header_limit(static_cast<std::uint32_t>(m_context->limits.headerBytes));
-    const std::size_t longest = bodyLimit(unread(m_buffer), m_context->limits);
-    m_parser->body_limit(longest);
+    m_parser->header_limit(static_cast<std::uint32_t>(m_context->limits.maxHeaderBytes));
+    const std::size_t maxBodySize = bodyLimit(bufferedInput(m_buffer), m_context->limits);
+    m_parser->body_limit(maxBodySize);
     error_code error;
     m_buffer.consume(m_parser->put(m_buffer.data(), error));
     if (error)
-        return refuse(problemFromParser(error).value_or(Problem{}));
+        return reject(problemFromParser(error).value_or(Problem{}));
     const auto &header = m_parser->get();
-    m_form = {header.version(), m_parser->keep_alive(), header.method() == http::verb::head};
-    if (const auto problem = framingRefusal(header))
-        return refuse(*problem);
+    m_responseOptions = {header.version(), m_parser->keep_alive(), header.method() == http::verb::head};
+    if (const auto problem = checkFraming(header))
+        return reject(*problem);
 
     // Taken before the body, so that fields behind a chunked body cannot change what the request says.
     m_request = toServerRequest(header, m_peerAddress);
     m_client = m_request.peerAddress;
     if (m_parser->is_done())
         return handle();
-    if (!hasRoomForBody(longest))
-        return refuse({ProblemCode::RateLimited, QStringLiteral("Too many long requests at the moment.")});
-    const bool asksFirst =
+    if (!reserveBodyBuffer(maxBodySize))
+        return reject({ProblemCode::RateLimited, QStringLiteral("Too many long requests at the moment.")});
+    const bool expectsContinue =
         header.version() == 11 && boost::beast::iequals(header[http::field::expect], "100-continue");
-    if (asksFirst && m_buffer.size() == 0)
+    if (expectsContinue && m_buffer.size() == 0)
         return sendContinue();
     readBody();
 }
 
 /// Strangers may send as much as anybody: what all of them may hold in memory has a bound.
-bool HttpConnection::hasRoomForBody(std::size_t limit)
+bool HttpConnection::reserveBodyBuffer(std::size_t limit)
 {
-    const std::size_t usual = m_context->limits.bodyBytes;
-    if (std::min<std::size_t>(limit, m_parser->content_length().value_or(limit)) <= usual)
+    const std::size_t smallBodyLimit = m_context->limits.maxBodyBytes;
+    if (std::min<std::size_t>(limit, m_parser->content_length().value_or(limit)) <= smallBodyLimit)
         return true;
-    m_longBody = m_context->longBodies.take(m_client);
-    return m_longBody != nullptr;
+    m_largeBodySlot = m_context->largeBodies.acquire(m_client);
+    return m_largeBodySlot != nullptr;
 }
 
 void HttpConnection::sendContinue()
 {
     m_phase = Phase::Writing;
-    static constexpr std::string_view goOn = "HTTP/1.1 100 Continue\r\n\r\n";
-    net::async_write(m_stream, net::buffer(goOn), [self = shared_from_this()](error_code error, std::size_t) {
-        if (self->isTooSlow())
-            return;
-        if (error)
-            return self->close();
-        self->m_phase = Phase::Reading;
-        self->readBody();
-    });
+    static constexpr std::string_view continueResponse = "HTTP/1.1 100 Continue\r\n\r\n";
+    net::async_write(m_stream, net::buffer(continueResponse),
+                     [self = shared_from_this()](error_code error, std::size_t) {
+                         if (self->handleReadTimeout())
+                             return;
+                         if (error)
+                             return self->close();
+                         self->m_phase = Phase::Reading;
+                         self->readBody();
+                     });
 }
 
 /// Part by part, each of which looks at the deadline: one that has ended cannot be cancelled.
 void HttpConnection::readBody()
 {
     error_code error;
-    m_buffer.consume(parseBody(*m_parser, unread(m_buffer), error));
-    const std::size_t room = m_buffer.max_size() - m_buffer.size();
-    if (!error && room == 0)
+    m_buffer.consume(parseBody(*m_parser, bufferedInput(m_buffer), error));
+    const std::size_t freeSpace = m_buffer.max_size() - m_buffer.size();
+    if (!error && freeSpace == 0)
         error = http::error::buffer_overflow; // the part that is not complete will never be
     if (error)
-        return refuse(problemFromParser(error).value_or(Problem{}));
+        return reject(problemFromParser(error).value_or(Problem{}));
     if (m_parser->is_done()) {
         m_request.body = QByteArray::fromStdString(m_parser->get().body());
         return handle();
     }
-    receive(room, &HttpConnection::readBody);
+    receive(freeSpace, &HttpConnection::readBody);
 }
 
 void HttpConnection::handle()
@@ -190,50 +191,50 @@ void HttpConnection::handle()
     stopDeadline();
     m_phase = Phase::Handling;
     m_parser.reset();
-    ReplyPath path{m_context->io.lock(), shared_from_this()};
-    m_context->handler(std::exchange(m_request, {}), [path = std::move(path)](ServerReply reply) {
-        net::post(path.connection->m_socket.get_executor(),
-                  [connection = path.connection, reply = std::move(reply)]() mutable {
+    ResponseTarget target{m_context->io.lock(), shared_from_this()};
+    m_context->handler(std::exchange(m_request, {}), [target = std::move(target)](ServerResponse response) {
+        net::post(target.connection->m_socket.get_executor(),
+                  [connection = target.connection, response = std::move(response)]() mutable {
                       if (connection->m_socket.is_open())
-                          connection->write(std::move(reply));
+                          connection->write(std::move(response));
                   });
     });
 }
 
-void HttpConnection::refuse(const Problem &problem)
+void HttpConnection::reject(const Problem &problem)
 {
-    m_form.keepAlive = false;
+    m_responseOptions.keepAlive = false;
     m_parser.reset();
-    if (m_context->refused)
-        m_context->refused(problem, m_client);
-    write(problemReply(problem));
+    if (m_context->requestRejected)
+        m_context->requestRejected(problem, m_client);
+    write(problemResponse(problem));
 }
 
 /// Whoever asks for much and reads nothing holds it in this server's memory.
-bool HttpConnection::hasRoomForReply(const ServerReply &reply)
+bool HttpConnection::reserveResponseBuffer(const ServerResponse &response)
 {
-    if (static_cast<std::size_t>(reply.body.size()) <= m_context->limits.bodyBytes)
+    if (static_cast<std::size_t>(response.body.size()) <= m_context->limits.maxBodyBytes)
         return true;
-    m_longReply = m_context->longReplies.take(m_client);
-    return m_longReply != nullptr;
+    m_largeResponseSlot = m_context->largeResponses.acquire(m_client);
+    return m_largeResponseSlot != nullptr;
 }
 
-void HttpConnection::write(ServerReply reply)
+void HttpConnection::write(ServerResponse response)
 {
     m_phase = Phase::Writing;
-    m_longBody.reset();
-    if (!hasRoomForReply(reply))
+    m_largeBodySlot.reset();
+    if (!reserveResponseBuffer(response))
         return close(); // as if lost on the way: any status would say that nothing was done, and much may be
     if (m_finishing)
-        m_form.keepAlive = false;
-    m_reply = toHttpReply(std::move(reply), m_form);
-    startDeadline(m_context->limits.write);
-    http::async_write(m_stream, m_reply, [self = shared_from_this()](error_code error, std::size_t) {
-        if (error || self->m_deadlinePassed)
+        m_responseOptions.keepAlive = false;
+    m_response = toHttpResponse(std::move(response), m_responseOptions);
+    startDeadline(m_context->limits.writeTimeout);
+    http::async_write(m_stream, m_response, [self = shared_from_this()](error_code error, std::size_t) {
+        if (error || self->m_deadlineExpired)
             return self->close();
-        self->m_reply = {};
-        self->m_longReply.reset();
-        self->m_form.keepAlive ? self->awaitRequest() : self->linger();
+        self->m_response = {};
+        self->m_largeResponseSlot.reset();
+        self->m_responseOptions.keepAlive ? self->awaitRequest() : self->linger();
     });
 }
 
@@ -242,9 +243,9 @@ void HttpConnection::write(ServerReply reply)
 void HttpConnection::linger()
 {
     m_phase = Phase::Lingering;
-    startDeadline(m_context->limits.linger);
+    startDeadline(m_context->limits.lingerTimeout);
     m_stream.async_shutdown([self = shared_from_this()](error_code) {
-        self->m_deadlinePassed ? self->close() : self->discardInput();
+        self->m_deadlineExpired ? self->close() : self->discardInput();
     });
     error_code ignored; // the farewell of TLS is on its way; an answer to it is not waited for
     m_socket.shutdown(HttpStream::Socket::shutdown_send, ignored);
@@ -253,72 +254,72 @@ void HttpConnection::linger()
 void HttpConnection::discardInput()
 {
     m_buffer.clear();
-    m_socket.async_read_some(m_buffer.prepare(readBytes),
+    m_socket.async_read_some(m_buffer.prepare(readChunkSize),
                              [self = shared_from_this()](error_code error, std::size_t) {
-                                 error || self->m_deadlinePassed ? self->close() : self->discardInput();
+                                 error || self->m_deadlineExpired ? self->close() : self->discardInput();
                              });
 }
 
 void HttpConnection::close()
 {
     stopDeadline();
-    m_longBody.reset();
-    m_longReply.reset();
+    m_largeBodySlot.reset();
+    m_largeResponseSlot.reset();
     error_code ignored;
     m_socket.close(ignored);
-    m_context->book.leave(this); // not only in the destructor: the handler may keep its reply function
+    m_context->registry.remove(this); // not only in the destructor: the handler may keep its reply function
 }
 
-void HttpConnection::startDeadline(std::chrono::milliseconds after)
+void HttpConnection::startDeadline(std::chrono::milliseconds timeout)
 {
-    m_deadlinePassed = false;
-    awaitDeadline(after);
+    m_deadlineExpired = false;
+    awaitDeadline(timeout);
 }
 
-void HttpConnection::awaitDeadline(std::chrono::milliseconds after)
+void HttpConnection::awaitDeadline(std::chrono::milliseconds timeout)
 {
-    m_deadline.expires_after(after);
+    m_deadline.expires_after(timeout);
     // Weak: a connection without a pending read or write is over, whatever its deadline.
     m_deadline.async_wait([weak = weak_from_this()](error_code error) {
         if (const auto self = weak.lock(); self && !error)
-            self->deadlinePassed();
+            self->handleDeadline();
     });
 }
 
 void HttpConnection::stopDeadline()
 {
-    m_deadlinePassed = false;
+    m_deadlineExpired = false;
     m_deadline.expires_at(net::steady_timer::time_point::max());
 }
 
 /// Ends the pending read or write; its handler finds out why. A write is made of parts, and the one after a
 /// part that has just ended would not be cancelled: only closing ends them all. A wait that had ended before
 /// it was replaced by a later one does not count.
-void HttpConnection::deadlinePassed()
+void HttpConnection::handleDeadline()
 {
     if (m_deadline.expiry() > net::steady_timer::clock_type::now())
         return;
-    const bool isCancelled = std::exchange(m_deadlinePassed, true);
+    const bool isCancelled = std::exchange(m_deadlineExpired, true);
     error_code ignored;
     if (m_phase == Phase::Writing || isCancelled) {
         m_socket.close(ignored);
         return;
     }
     m_socket.cancel(ignored);
-    awaitDeadline(m_context->limits.linger); // TLS may have begun another read in between
+    awaitDeadline(m_context->limits.lingerTimeout); // TLS may have begun another read in between
 }
 
 /// True, and dealt with, when the time for reading is over: silence is closed, half a request is told so.
-bool HttpConnection::isTooSlow()
+bool HttpConnection::handleReadTimeout()
 {
-    if (!m_deadlinePassed)
+    if (!m_deadlineExpired)
         return false;
     if (m_phase == Phase::Idle)
         close();
     else
-        refuse({ProblemCode::RequestTimeout, QStringLiteral("The whole request must arrive within %1 ms.")
-                                                 .arg(m_context->limits.request.count())});
+        reject({ProblemCode::RequestTimeout, QStringLiteral("The whole request must arrive within %1 ms.")
+                                                 .arg(m_context->limits.requestTimeout.count())});
     return true;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -14,7 +14,7 @@
 #include <memory>
 #include <optional>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What the connections of one server share.
 struct HttpContext
@@ -22,24 +22,24 @@ struct HttpContext
     HttpContext(const HttpOptions &options, std::optional<boost::asio::ssl::context> tlsContext,
                 HttpHandler httpHandler, std::weak_ptr<boost::asio::io_context> ioContext)
         : limits(options.limits),
-          refused(options.refused),
+          requestRejected(options.requestRejected),
           handler(std::move(httpHandler)),
           io(std::move(ioContext)),
           tls(std::move(tlsContext)),
-          book(options.limits, options.connectionsChanged),
-          longBodies(options.limits.longBodies),
-          longReplies(options.limits.longReplies)
+          registry(options.limits, options.connectionsChanged),
+          largeBodies(options.limits.maxLargeBodies),
+          largeResponses(options.limits.maxLargeResponses)
     {
     }
 
     const HttpLimits limits;
-    const std::function<void(const Problem &, const QString &)> refused;
+    const std::function<void(const Problem &, const QString &)> requestRejected;
     const HttpHandler handler;
     const std::weak_ptr<boost::asio::io_context> io;
     std::optional<boost::asio::ssl::context> tls; ///< empty: plain HTTP
-    ConnectionBook book;
-    SharedRoom longBodies;
-    SharedRoom longReplies;
+    ConnectionRegistry registry;
+    BufferQuota largeBodies;
+    BufferQuota largeResponses;
 };
 
 /// One client's connection: reads a request, hands it over, writes the reply, and only then looks at the
@@ -67,24 +67,24 @@ private:
 
     void awaitRequest();
     void readHeader();
-    void receive(std::size_t most, void (HttpConnection::*next)());
+    void receive(std::size_t maxBytes, void (HttpConnection::*next)());
     void parseHeader();
-    bool hasRoomForBody(std::size_t limit);
+    bool reserveBodyBuffer(std::size_t limit);
     void sendContinue();
     void readBody();
     void handle();
-    void refuse(const Problem &problem);
-    bool hasRoomForReply(const ServerReply &reply);
-    void write(ServerReply reply);
+    void reject(const Problem &problem);
+    bool reserveResponseBuffer(const ServerResponse &response);
+    void write(ServerResponse response);
     void linger();
     void discardInput();
     void close();
 
-    void startDeadline(std::chrono::milliseconds after);
-    void awaitDeadline(std::chrono::milliseconds after);
+    void startDeadline(std::chrono::milliseconds timeout);
+    void awaitDeadline(std::chrono::milliseconds timeout);
     void stopDeadline();
-    void deadlinePassed();
-    bool isTooSlow();
+    void handleDeadline();
+    bool handleReadTimeout();
 
     const std::shared_ptr<HttpContext> m_context;
     HttpStream m_stream;
@@ -95,13 +95,13 @@ private:
     boost::beast::flat_buffer m_buffer;
     std::optional<BodyParser> m_parser;
     ServerRequest m_request;
-    ReplyForm m_form;
-    HttpReply m_reply;
-    std::shared_ptr<SharedRoom> m_longBody; ///< the place that it takes
-    std::shared_ptr<SharedRoom> m_longReply;
+    ResponseOptions m_responseOptions;
+    HttpResponse m_response;
+    std::shared_ptr<BufferQuota> m_largeBodySlot; ///< the place that it takes
+    std::shared_ptr<BufferQuota> m_largeResponseSlot;
     Phase m_phase = Phase::Idle;
-    bool m_deadlinePassed = false;
+    bool m_deadlineExpired = false;
     bool m_finishing = false;
 };
 
-} // namespace daybook
+} // namespace daybook::server

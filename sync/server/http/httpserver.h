@@ -10,24 +10,25 @@
 #include <memory>
 #include <optional>
 
-namespace daybook {
+namespace daybook::server {
 
 /// What one client may take of the server, in bytes, time and connections.
 struct HttpLimits
 {
-    std::size_t uriBytes = 2 * 1024;
-    std::size_t headerBytes = 8 * 1024; ///< request line included
-    std::size_t bodyBytes = maximumBodyBytes;
-    std::size_t batchBytes = maximumBatchBytes;                   ///< the same for `POST /v1/batch`
-    std::size_t longBodies = 100;                                 ///< at a time, over bodyBytes each; half
-                                                                  ///< of them from one address
-    std::size_t longReplies = 300;                                ///< the same, until they are read
-    std::chrono::milliseconds request = std::chrono::seconds(10); ///< from its first byte to its last
-    std::chrono::milliseconds idle = std::chrono::seconds(30);    ///< between two requests
-    std::chrono::milliseconds write = std::chrono::seconds(30);   ///< for one whole reply
-    std::chrono::milliseconds linger = std::chrono::seconds(2);   ///< after the last reply, for it to be read
-    std::size_t connections = 10'000;
-    std::size_t connectionsPerAddress = 2'000;
+    std::size_t maxUriBytes = 2 * 1024;
+    std::size_t maxHeaderBytes = 8 * 1024; ///< request line included
+    std::size_t maxBodyBytes = maxRequestBodyBytes;
+    std::size_t maxBatchBytes = maximumBatchBytes; ///< the same for `POST /v1/batch`
+    std::size_t maxLargeBodies = 100;              ///< at a time, over maxBodyBytes each; half
+                                                   ///< of them from one address
+    std::size_t maxLargeResponses = 300;           ///< the same, until they are read
+    std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< from its first byte to its last
+    std::chrono::milliseconds idleTimeout = std::chrono::seconds(30);    ///< between two requests
+    std::chrono::milliseconds writeTimeout = std::chrono::seconds(30);   ///< for one whole reply
+    std::chrono::milliseconds lingerTimeout =
+        std::chrono::seconds(2); ///< after the last reply, for it to be read
+    std::size_t maxConnections = 10'000;
+    std::size_t maxConnectionsPerAddress = 2'000;
 };
 
 struct HttpOptions
@@ -40,7 +41,8 @@ struct HttpOptions
     HttpLimits limits = {};
 
     // Called from the server's threads; may be empty.
-    std::function<void(const Problem &, const QString &peer)> refused = {}; ///< answered without the handler
+    std::function<void(const Problem &, const QString &peer)> requestRejected =
+        {}; ///< answered without the handler
     std::function<void(std::size_t count)> connectionsChanged = {};
 };
 
@@ -48,7 +50,7 @@ struct HttpOptions
 std::optional<bool> isLoopback(const QString &host);
 
 /// What answers the requests: called from the server's threads, and answers from any thread, once.
-using HttpHandler = std::function<void(ServerRequest, ReplyHandler)>;
+using HttpHandler = std::function<void(ServerRequest, ResponseCallback)>;
 
 /// The HTTP/1.1 front: sockets, framing, limits and deadlines; what a request means is the handler's matter.
 /// Requests of one connection are handed over one at a time and answered in their order. Whatever is
@@ -76,4 +78,4 @@ private:
     std::unique_ptr<Private> d;
 };
 
-} // namespace daybook
+} // namespace daybook::server

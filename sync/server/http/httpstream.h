@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-namespace daybook {
+namespace daybook::server {
 
 /// A client's socket, inside TLS where the server has a certificate; read and written alike.
 class HttpStream
@@ -68,4 +68,4 @@ private:
     std::optional<boost::asio::ssl::stream<Socket &>> m_tls;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -9,14 +9,17 @@
 
 namespace http = boost::beast::http;
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-Problem malformed(const char *detail) { return {ProblemCode::MalformedRequest, QString::fromLatin1(detail)}; }
-
-Problem tooMuch(ProblemCode code, const char *what, std::size_t bytes)
+Problem malformedRequest(const char *detail)
 {
-    return {code, QStringLiteral("%1 may have at most %2 bytes.").arg(QLatin1StringView(what)).arg(bytes)};
+    return {ProblemCode::MalformedRequest, QString::fromLatin1(detail)};
+}
+
+Problem sizeLimitExceeded(ProblemCode code, const char *subject, std::size_t bytes)
+{
+    return {code, QStringLiteral("%1 may have at most %2 bytes.").arg(QLatin1StringView(subject)).arg(bytes)};
 }
 
 /// The target of a request line that may still be incomplete.
@@ -50,51 +53,51 @@ std::string_view originForm(std::string_view target)
 std::size_t bodyLimit(std::string_view received, const HttpLimits &limits)
 {
     const std::string_view target = originForm(requestTarget(received));
-    return target.substr(0, target.find('?')) == path::batch ? limits.batchBytes : limits.bodyBytes;
+    return target.substr(0, target.find('?')) == path::batch ? limits.maxBatchBytes : limits.maxBodyBytes;
 }
 
 HeaderScan scanHeader(std::string_view received, const HttpLimits &limits)
 {
-    if (requestTarget(received).size() > limits.uriBytes)
-        return {false, tooMuch(ProblemCode::UriTooLong, "The request target", limits.uriBytes)};
+    if (requestTarget(received).size() > limits.maxUriBytes)
+        return {false, sizeLimitExceeded(ProblemCode::UriTooLong, "The request target", limits.maxUriBytes)};
 
-    const std::string_view header = received.substr(0, limits.headerBytes);
+    const std::string_view header = received.substr(0, limits.maxHeaderBytes);
     std::size_t begin = 0;
     for (std::size_t end = header.find('\n'); end != std::string_view::npos; end = header.find('\n', begin)) {
         if (end == begin || header[end - 1] != '\r')
-            return {false, malformed("Every line of the header must end with CR and LF.")};
+            return {false, malformedRequest("Every line of the header must end with CR and LF.")};
         if (end == begin + 1)
             return {true, {}};
         if (header[begin] == ' ' || header[begin] == '\t')
-            return {false, malformed("A line of the header must not begin with white space.")};
+            return {false, malformedRequest("A line of the header must not begin with white space.")};
         begin = end + 1;
     }
-    if (received.size() >= limits.headerBytes)
-        return {false, tooMuch(ProblemCode::HeadersTooLarge, "The header", limits.headerBytes)};
+    if (received.size() >= limits.maxHeaderBytes)
+        return {false, sizeLimitExceeded(ProblemCode::HeadersTooLarge, "The header", limits.maxHeaderBytes)};
     return {};
 }
 
-std::optional<Problem> framingRefusal(const http::request_header<> &header)
+std::optional<Problem> checkFraming(const http::request_header<> &header)
 {
     const bool isHttp11 = header.version() == 11;
     const auto hosts = header.count(http::field::host);
     if (hosts > 1 || (isHttp11 && hosts == 0))
-        return malformed("A request must have exactly one Host line.");
+        return malformedRequest("A request must have exactly one Host line.");
     if (hosts == 1 && (header[http::field::host].empty() ||
                        header[http::field::host].find_first_of(" \t,/?#@\\") != std::string_view::npos))
-        return malformed("The Host line must name one host.");
+        return malformedRequest("The Host line must name one host.");
 
     const auto lengths = header.count(http::field::content_length);
     if (lengths > 1 || (lengths == 1 && !isDigits(header[http::field::content_length])))
-        return malformed("Content-Length must be one number in one line.");
+        return malformedRequest("Content-Length must be one number in one line.");
 
     const auto encodings = header.count(http::field::transfer_encoding);
     if (encodings > 0 && lengths > 0)
-        return malformed("Content-Length and Transfer-Encoding exclude each other.");
+        return malformedRequest("Content-Length and Transfer-Encoding exclude each other.");
     if (encodings > 1 ||
         (encodings == 1 &&
          (!isHttp11 || !boost::beast::iequals(header[http::field::transfer_encoding], "chunked"))))
-        return malformed("Transfer-Encoding must be absent, or exactly chunked in HTTP/1.1.");
+        return malformedRequest("Transfer-Encoding must be absent, or exactly chunked in HTTP/1.1.");
     return {};
 }
 
@@ -118,7 +121,7 @@ std::optional<Problem> problemFromParser(const boost::beast::error_code &error)
     if (error.category() != httpErrors || error == http::error::end_of_stream ||
         error == http::error::partial_message)
         return {};
-    Problem problem = malformed("The request is not well-formed HTTP/1.1.");
+    Problem problem = malformedRequest("The request is not well-formed HTTP/1.1.");
     if (error == http::error::body_limit) {
         problem.code = ProblemCode::PayloadTooLarge;
         problem.detail = QStringLiteral("The body of the request is too large.");
@@ -129,4 +132,4 @@ std::optional<Problem> problemFromParser(const boost::beast::error_code &error)
     return problem;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string_view>
 
-namespace daybook {
+namespace daybook::server {
 
 using BodyParser = boost::beast::http::request_parser<boost::beast::http::string_body>;
 
@@ -19,7 +19,7 @@ using BodyParser = boost::beast::http::request_parser<boost::beast::http::string
 struct HeaderScan
 {
     bool complete = false;          ///< the empty line is there
-    std::optional<Problem> refusal; ///< nothing more has to be read to refuse it
+    std::optional<Problem> problem; ///< nothing more has to be read to refuse it
 };
 
 /// Looks at the raw header before Beast does, for what Beast joins, waits for in vain or has no word for:
@@ -35,7 +35,7 @@ std::size_t bodyLimit(std::string_view received, const HttpLimits &limits);
 
 /// Why a header that Beast accepts is refused all the same: anything about where the request ends, or whom it
 /// is for, that another program on the way might read differently (RFC 9112, 3.2 and 6.3).
-std::optional<Problem> framingRefusal(const boost::beast::http::request_header<> &header);
+std::optional<Problem> checkFraming(const boost::beast::http::request_header<> &header);
 
 /// Gives the parser, which has read the header, what there is of the body; returns how much of it is used up.
 /// What it waits for is no error: it is done, or wants more.
@@ -44,4 +44,4 @@ std::size_t parseBody(BodyParser &parser, std::string_view received, boost::beas
 /// The problem to answer with when Beast refuses a request; empty when the connection itself has failed.
 std::optional<Problem> problemFromParser(const boost::beast::error_code &error);
 
-} // namespace daybook
+} // namespace daybook::server

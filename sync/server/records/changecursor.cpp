@@ -5,54 +5,54 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// Clients take no reply of more than 1 MiB.
-constexpr qsizetype mostBytes = 900'000;
+constexpr qsizetype maxPageBytes = 900'000;
 
 /// At most so many bytes as JSON: a control character takes six.
-qsizetype bytesOf(const StoredEntry &entry)
+qsizetype maxEncodedSize(const StoredEntry &entry)
 {
     return 400 + 6 * (entry.resource.fields.category.size() + entry.resource.fields.note.size());
 }
 
-QString hashOf(const QByteArray &id) { return QString::fromLatin1(shortHash(id)); }
+QString shortHashString(const QByteArray &id) { return QString::fromLatin1(shortHash(id)); }
 
 /// Whether the cursor's number was given to another change, or to none yet: then the database is a copy from
 /// before, and nobody has said so. Not known where that entry has changed again.
-bool hasGoneBack(const EntryLog &log, const ChangeCursor &cursor, qint64 latest)
+bool wasRestored(const EntryRepository &entries, const ChangeCursor &cursor, qint64 latest)
 {
     if (cursor.number == 0 || cursor.number > latest)
         return cursor.number > latest;
-    const std::vector<StoredEntry> next = log.changedAfter(cursor.number - 1, 1);
+    const std::vector<StoredEntry> next = entries.changedAfter(cursor.number - 1, 1);
     return !next.empty() && next.front().changeNumber == cursor.number &&
-           hashOf(next.front().lastOperationId) != cursor.operation;
+           shortHashString(next.front().lastOperationId) != cursor.operationHash;
 }
 
 /// As `restored` does for all accounts: the others who read this one begin anew as well, and no version is
 /// given twice.
-void beginEpoch(StorageTransaction &transaction, const Actor &actor, qint64 lowestVersion, Instant now)
+void beginAccountEpoch(Transaction &transaction, const Actor &actor, qint64 lowestVersion, Instant now)
 {
-    if (!transaction.mayWrite())
-        return transaction.repeatAsWrite();
+    if (!transaction.isWritable())
+        return transaction.restartAsWrite();
     transaction.execute(
         "UPDATE accounts SET lowest_version = ? WHERE actor_id = ? AND lowest_version = ?",
         {std::max(lowestVersion + 1, toEpochMilliseconds(now) / 1000), actor.id, lowestVersion});
 }
 
-ChangePage pageAfter(ChangeCursor cursor, const EntryLog &log, int limit)
+ChangePage pageAfter(ChangeCursor cursor, const EntryRepository &entries, int limit)
 {
     ChangePage page;
     qsizetype bytes = 0;
-    for (const StoredEntry &entry : log.changedAfter(cursor.number, limit + 1)) {
-        bytes += bytesOf(entry);
-        page.hasMore = static_cast<int>(page.changes.size()) == limit || bytes > mostBytes;
+    for (const StoredEntry &entry : entries.changedAfter(cursor.number, limit + 1)) {
+        bytes += maxEncodedSize(entry);
+        page.hasMore = static_cast<int>(page.changes.size()) == limit || bytes > maxPageBytes;
         if (page.hasMore)
             break;
         page.changes.push_back({entry.resource, entry.deleted});
         cursor.number = entry.changeNumber;
-        cursor.operation = hashOf(entry.lastOperationId);
+        cursor.operationHash = shortHashString(entry.lastOperationId);
     }
     page.nextCursor = cursor.toString();
     return page;
@@ -63,9 +63,9 @@ ChangePage pageAfter(ChangeCursor cursor, const EntryLog &log, int limit)
 /// With a checksum: a cursor that was mangled on its way must not pass for one of a restored database.
 QString ChangeCursor::toString() const
 {
-    const QString place =
-        QStringList{epoch, owner, operation, QString::number(number)}.join(QLatin1Char('.'));
-    return place + QLatin1Char('.') + hashOf(place.toLatin1());
+    const QString position =
+        QStringList{epoch, accountHash, operationHash, QString::number(number)}.join(QLatin1Char('.'));
+    return position + QLatin1Char('.') + shortHashString(position.toLatin1());
 }
 
 std::optional<ChangeCursor> ChangeCursor::fromString(const QString &text)
@@ -77,10 +77,10 @@ std::optional<ChangeCursor> ChangeCursor::fromString(const QString &text)
     return cursor.number >= 0 && cursor.toString() == text ? std::optional(cursor) : std::nullopt;
 }
 
-Decoded<ChangePage> findChanges(StorageTransaction &transaction, const Actor &actor,
+Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
                                 const std::optional<ChangeCursor> &after, int limit, Instant now)
 {
-    ChangeCursor beginning;
+    ChangeCursor start;
     qint64 latest = 0;
     qint64 lowestVersion = 0;
     {
@@ -90,23 +90,23 @@ Decoded<ChangePage> findChanges(StorageTransaction &transaction, const Actor &ac
         if (rows.next()) {
             latest = rows.integer(1);
             lowestVersion = rows.integer(2);
-            beginning.epoch = rows.text(0) + QLatin1Char('-') + QString::number(lowestVersion);
-            beginning.owner = hashOf(actor.account.accountId.toLatin1());
+            start.epoch = rows.text(0) + QLatin1Char('-') + QString::number(lowestVersion);
+            start.accountHash = shortHashString(actor.account.accountId.toLatin1());
         }
     }
-    const EntryLog log(transaction, actor.id);
+    const EntryRepository entries(transaction, actor.id);
     if (!after)
-        return pageAfter(beginning, log, limit);
-    const bool isOfThisEpoch = after->epoch == beginning.epoch;
-    if (isOfThisEpoch && after->owner != beginning.owner)
+        return pageAfter(start, entries, limit);
+    const bool isCurrentEpoch = after->epoch == start.epoch;
+    if (isCurrentEpoch && after->accountHash != start.accountHash)
         return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor is that of another account.")};
-    const bool isNews = isOfThisEpoch && hasGoneBack(log, *after, latest);
-    if (isNews)
-        beginEpoch(transaction, actor, lowestVersion, now);
-    if (isNews || !isOfThisEpoch)
+    const bool isRestoreDetected = isCurrentEpoch && wasRestored(entries, *after, latest);
+    if (isRestoreDetected)
+        beginAccountEpoch(transaction, actor, lowestVersion, now);
+    if (isRestoreDetected || !isCurrentEpoch)
         return Problem{ProblemCode::CursorExpired,
                        QStringLiteral("The database has been restored since: read everything anew.")};
-    return pageAfter(*after, log, limit);
+    return pageAfter(*after, entries, limit);
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr int maximumKeyLength = 255;
-constexpr int maximumVersionDigits = 18; // fits a qint64
+constexpr int maxKeyLength = 255;
+constexpr int maxVersionDigits = 18; // fits a qint64
 
-Problem problem(ProblemCode code, const char *detail) { return {code, QString::fromLatin1(detail)}; }
+Problem makeProblem(ProblemCode code, const char *detail) { return {code, QString::fromLatin1(detail)}; }
 
 bool isKeyCharacter(char c)
 {
@@ -27,46 +27,46 @@ QByteArray unquoted(const QByteArray &text)
 }
 
 /// `"3"`: one entity tag as this server makes them.
-Decoded<qint64> readIfMatch(const ServerRequest &request)
+Decoded<qint64> parseIfMatch(const ServerRequest &request)
 {
-    const QList<QByteArray> lines = request.headerLines("If-Match");
+    const QList<QByteArray> lines = request.headerValues("If-Match");
     if (lines.isEmpty())
-        return problem(ProblemCode::PreconditionRequired,
-                       "If-Match with the version that is to be replaced is needed.");
+        return makeProblem(ProblemCode::PreconditionRequired,
+                           "If-Match with the version that is to be replaced is needed.");
     const QByteArray digits = unquoted(lines.first());
     const bool canonical = lines.size() == 1 && digits.size() + 2 == lines.first().size() &&
-                           digits.size() <= maximumVersionDigits &&
+                           digits.size() <= maxVersionDigits &&
                            QByteArray::number(digits.toLongLong()) == digits;
     if (!canonical || digits.startsWith('-'))
-        return problem(ProblemCode::MalformedRequest,
-                       "If-Match must be one version in quotes, such as \"3\".");
+        return makeProblem(ProblemCode::MalformedRequest,
+                           "If-Match must be one version in quotes, such as \"3\".");
     return digits.toLongLong();
 }
 
-Decoded<EntryRequest> readBody(OperationType type, const ServerRequest &request)
+Decoded<EntryRequest> parseEntryBody(OperationType type, const ServerRequest &request)
 {
     if (type == OperationType::DeleteEntry) {
         if (!request.body.isEmpty())
-            return problem(ProblemCode::MalformedRequest, "A DELETE has no body.");
+            return makeProblem(ProblemCode::MalformedRequest, "A DELETE has no body.");
         return EntryRequest{};
     }
-    if (const auto refused = checkJsonContent(request))
-        return *refused;
+    if (const auto problem = checkJsonContent(request))
+        return *problem;
     return type == OperationType::CreateEntry ? decodeCreateEntry(request.body)
                                               : decodeUpdateEntry(request.body);
 }
 
 } // namespace
 
-Decoded<EntryOperation> readEntryOperation(OperationType type, const ClientEntryId &pathId,
-                                           const ServerRequest &request)
+Decoded<EntryOperation> parseEntryOperation(OperationType type, const ClientEntryId &pathId,
+                                            const ServerRequest &request)
 {
-    const Decoded<QByteArray> key = readIdempotencyKey(request);
-    if (const auto *refused = std::get_if<Problem>(&key))
-        return *refused;
-    const Decoded<EntryRequest> body = readBody(type, request);
-    if (const auto *refused = std::get_if<Problem>(&body))
-        return *refused;
+    const Decoded<QByteArray> key = parseIdempotencyKey(request);
+    if (const auto *problem = std::get_if<Problem>(&key))
+        return *problem;
+    const Decoded<EntryRequest> body = parseEntryBody(type, request);
+    if (const auto *problem = std::get_if<Problem>(&body))
+        return *problem;
 
     const auto &content = std::get<EntryRequest>(body);
     EntryOperation operation;
@@ -77,20 +77,20 @@ Decoded<EntryOperation> readEntryOperation(OperationType type, const ClientEntry
     operation.fingerprint = fingerprint(type, operation.entryId,
                                         type == OperationType::DeleteEntry ? nullptr : &operation.fields);
     if (type != OperationType::CreateEntry)
-        operation.expectedVersion = readIfMatch(request);
+        operation.expectedVersion = parseIfMatch(request);
     return operation;
 }
 
-Decoded<QByteArray> readIdempotencyKey(const ServerRequest &request)
+Decoded<QByteArray> parseIdempotencyKey(const ServerRequest &request)
 {
-    const QList<QByteArray> lines = request.headerLines(header::idempotencyKey);
+    const QList<QByteArray> lines = request.headerValues(header::idempotencyKey);
     if (lines.isEmpty())
-        return problem(ProblemCode::IdempotencyKeyMissing, "An Idempotency-Key header is needed.");
+        return makeProblem(ProblemCode::IdempotencyKeyMissing, "An Idempotency-Key header is needed.");
     const QByteArray key = unquoted(lines.first());
-    const bool valid = lines.size() == 1 && !key.isEmpty() && key.size() <= maximumKeyLength &&
+    const bool valid = lines.size() == 1 && !key.isEmpty() && key.size() <= maxKeyLength &&
                        std::all_of(key.begin(), key.end(), isKeyCharacter);
     if (!valid)
-        return problem(
+        return makeProblem(
             ProblemCode::IdempotencyKeyInvalid,
             "One Idempotency-Key with 1 to 255 of the characters A-Z a-z 0-9 . _ ~ : + / = - is needed.");
     return key;
@@ -98,20 +98,20 @@ Decoded<QByteArray> readIdempotencyKey(const ServerRequest &request)
 
 std::optional<Problem> checkJsonContent(const ServerRequest &request)
 {
-    const Problem refused =
-        problem(ProblemCode::UnsupportedMediaType, "The content must be application/json in UTF-8.");
-    const QList<QByteArray> lines = request.headerLines("Content-Type");
+    const Problem unsupported =
+        makeProblem(ProblemCode::UnsupportedMediaType, "The content must be application/json in UTF-8.");
+    const QList<QByteArray> lines = request.headerValues("Content-Type");
     if (lines.size() != 1)
-        return refused;
+        return unsupported;
     const QByteArrayList parts = lines.first().toLower().split(';');
-    if (parts.first().trimmed() != jsonType)
-        return refused;
+    if (parts.first().trimmed() != jsonMediaType)
+        return unsupported;
     for (qsizetype i = 1; i < parts.size(); ++i) {
         const QByteArray parameter = parts[i].trimmed(); // may be empty (RFC 9110, 5.6.6)
         if (!parameter.isEmpty() && parameter != "charset=utf-8" && parameter != "charset=\"utf-8\"")
-            return refused;
+            return unsupported;
     }
     return std::nullopt;
 }
 
-} // namespace daybook
+} // namespace daybook::server

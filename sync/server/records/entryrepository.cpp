@@ -4,17 +4,17 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 
 namespace {
 
 /// From the columns that find() names.
-StoredEntry storedEntry(const Rows &rows)
+StoredEntry entryFromRow(const Rows &rows)
 {
     return {.resource = {.entryId = rows.text(0),
-                         .clientEntryId = rows.known(ClientEntryId::fromString(rows.text(1))),
+                         .clientEntryId = rows.required(ClientEntryId::fromString(rows.text(1))),
                          .version = rows.integer(2),
-                         .fields = {.value = rows.known(DecimalValue::fromThousandths(rows.integer(4))),
+                         .fields = {.value = rows.required(Decimal::fromThousandths(rows.integer(4))),
                                     .recordedAt = {fromEpochMilliseconds(rows.integer(5)),
                                                    std::chrono::minutes(rows.integer(6))},
                                     .category = rows.text(7),
@@ -28,41 +28,41 @@ StoredEntry storedEntry(const Rows &rows)
 
 } // namespace
 
-void EntryLog::lock()
+void EntryRepository::lock()
 {
     if (!m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {m_actorId}))
-        m_transaction.runAgain(); // the account has been removed since it was known who asks
+        m_transaction.requestRetry(); // the account has been removed since it was known who asks
 }
 
-std::optional<StoredEntry> EntryLog::find(const ClientEntryId &id) const
+std::optional<StoredEntry> EntryRepository::find(const ClientEntryId &id) const
 {
     Rows rows = m_transaction.execute("SELECT entry_id, client_entry_id, version, deleted, value, "
                                       "recorded_at, recorded_offset, category, note,"
                                       " created_at, updated_at, last_operation_id, change_number FROM entries"
                                       " WHERE actor_id = ? AND client_entry_id = ?",
                                       {m_actorId, id.toString()});
-    return rows.next() ? std::optional(storedEntry(rows)) : std::nullopt;
+    return rows.next() ? std::optional(entryFromRow(rows)) : std::nullopt;
 }
 
-std::vector<StoredEntry> EntryLog::changedAfter(qint64 number, int most) const
+std::vector<StoredEntry> EntryRepository::changedAfter(qint64 number, int limit) const
 {
     Rows rows =
         m_transaction.execute("SELECT entry_id, client_entry_id, version, deleted, value, recorded_at, "
                               "recorded_offset, category, note,"
                               " created_at, updated_at, last_operation_id, change_number FROM entries"
                               " WHERE actor_id = ? AND change_number > ? ORDER BY change_number LIMIT ?",
-                              {m_actorId, number, most});
+                              {m_actorId, number, limit});
     std::vector<StoredEntry> entries;
     while (rows.next())
-        entries.push_back(storedEntry(rows));
+        entries.push_back(entryFromRow(rows));
     return entries;
 }
 
-void EntryLog::write(StoredEntry &entry)
+void EntryRepository::write(StoredEntry &entry)
 {
     qint64 changeNumber = 0;
     // The account, where a webhook wants its events: asked along, so that it costs no statement.
-    QString toldOf;
+    QString webhookAccountId;
     {
         Rows rows = m_transaction.execute(
             "UPDATE accounts SET last_change = last_change + 1 WHERE actor_id = ? RETURNING last_change,"
@@ -72,7 +72,7 @@ void EntryLog::write(StoredEntry &entry)
         if (rows.next()) {
             changeNumber = rows.integer(0);
             entry.resource.version = std::max(entry.resource.version, rows.integer(1));
-            toldOf = rows.text(2);
+            webhookAccountId = rows.text(2);
         }
     }
     const EntryResource &resource = entry.resource;
@@ -90,8 +90,8 @@ void EntryLog::write(StoredEntry &entry)
          qint64(resource.fields.recordedAt.utcOffset.count()), resource.fields.category, resource.fields.note,
          toEpochMilliseconds(resource.createdAt), toEpochMilliseconds(resource.updatedAt), changeNumber,
          QString::fromLatin1(entry.lastOperationId)});
-    if (!toldOf.isEmpty())
-        Outbox(m_transaction).add(m_actorId, toldOf, entry);
+    if (!webhookAccountId.isEmpty())
+        Outbox(m_transaction).add(m_actorId, webhookAccountId, entry);
 }
 
 CurrentEntry currentEntry(const StoredEntry &entry)
@@ -101,4 +101,4 @@ CurrentEntry currentEntry(const StoredEntry &entry)
             resource.fields,  resource.createdAt,     resource.updatedAt};
 }
 
-} // namespace daybook
+} // namespace daybook::server

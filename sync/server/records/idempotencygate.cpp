@@ -5,25 +5,25 @@
 #include "sync/server/common/response.h"
 #include "sync/testhooks/failpoint.h"
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// The headers a replay repeats, a line each.
-QByteArray storedHeaders(const ServerReply &reply)
+QByteArray serializeHeaders(const ServerResponse &response)
 {
     QByteArray lines;
-    if (!reply.contentType.isEmpty())
-        lines += "Content-Type: " + reply.contentType + '\n';
-    for (const auto &[name, value] : reply.headers) {
+    if (!response.contentType.isEmpty())
+        lines += "Content-Type: " + response.contentType + '\n';
+    for (const auto &[name, value] : response.headers) {
         if (name == "Location" || name == "ETag")
             lines += name + ": " + value + '\n';
     }
     return lines;
 }
 
-ServerReply storedReply(int status, const QByteArray &headers, const QByteArray &body)
+ServerResponse deserializeResponse(int status, const QByteArray &headers, const QByteArray &body)
 {
-    ServerReply reply{status, {}, {}, body};
+    ServerResponse response{status, {}, {}, body};
     for (const QByteArray &line : headers.split('\n')) {
         const qsizetype colon = line.indexOf(": ");
         if (colon < 0)
@@ -31,27 +31,27 @@ ServerReply storedReply(int status, const QByteArray &headers, const QByteArray 
         const QByteArray name = line.left(colon);
         const QByteArray value = line.mid(colon + 2);
         if (name == "Content-Type")
-            reply.contentType = value;
+            response.contentType = value;
         else
-            reply.headers.emplaceBack(name, value);
+            response.headers.emplaceBack(name, value);
     }
-    return reply;
+    return response;
 }
 
-ServerReply marked(ServerReply reply, bool replayed)
+ServerResponse withReplayHeaders(ServerResponse response, bool replayed)
 {
-    reply.headers.emplaceBack(header::idempotentReplayed, replayed ? "true" : "false");
-    return reply;
+    response.headers.emplaceBack(header::idempotentReplayed, replayed ? "true" : "false");
+    return response;
 }
 
-ServerReply marked(ServerReply reply, bool replayed, Instant expiresAt)
+ServerResponse withReplayHeaders(ServerResponse response, bool replayed, Instant expiresAt)
 {
-    reply.headers.emplaceBack(header::idempotencyExpires, httpDate(expiresAt));
-    return marked(std::move(reply), replayed);
+    response.headers.emplaceBack(header::idempotencyExpires, httpDate(expiresAt));
+    return withReplayHeaders(std::move(response), replayed);
 }
 
 /// No request has its fingerprint.
-EntryOperation nothing(const QByteArray &operationId)
+EntryOperation placeholderOperation(const QByteArray &operationId)
 {
     EntryOperation operation;
     operation.id = operationId;
@@ -59,7 +59,7 @@ EntryOperation nothing(const QByteArray &operationId)
     return operation;
 }
 
-Problem keyReused()
+Problem keyReusedProblem()
 {
     return {ProblemCode::IdempotencyKeyReused,
             QStringLiteral("This Idempotency-Key was used for another request.")};
@@ -67,8 +67,7 @@ Problem keyReused()
 
 } // namespace
 
-IdempotencyGate::IdempotencyGate(StorageTransaction &transaction, qint64 actorId, Instant now,
-                                 Retention retention)
+IdempotencyGate::IdempotencyGate(Transaction &transaction, qint64 actorId, Instant now, Retention retention)
     : m_transaction(transaction),
       m_actorId(actorId),
       m_now(now),
@@ -76,57 +75,59 @@ IdempotencyGate::IdempotencyGate(StorageTransaction &transaction, qint64 actorId
 {
 }
 
-ServerReply IdempotencyGate::execute(const EntryOperation &operation, const std::optional<Problem> &obstacle)
+ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
+                                        const std::optional<Problem> &blocker)
 {
     while (!claim(operation)) {
-        if (const std::optional<Record> record = find(operation.id))
-            return repeat(operation, *record);
-        if (m_transaction.isSpoiled())
+        if (const std::optional<IdempotencyRecord> record = find(operation.id))
+            return replay(operation, *record);
+        if (m_transaction.hasFailed())
             return {};
     } // neither: a purge has forgotten it in between
-    crashPoint(CrashPoint::ServerClaimed);
+    failpoint(Failpoint::ServerClaimed);
     // Only now: whoever repeats a success must not be told off for If-Match.
-    const auto *refused = std::get_if<Problem>(&operation.expectedVersion);
-    if (refused == nullptr && obstacle)
-        refused = &*obstacle;
-    if (refused != nullptr) {
-        forget(operation.id);
-        return problemReply(*refused);
+    const auto *problem = std::get_if<Problem>(&operation.expectedVersion);
+    if (problem == nullptr && blocker)
+        problem = &*blocker;
+    if (problem != nullptr) {
+        removeRecord(operation.id);
+        return problemResponse(*problem);
     }
-    EntryLog log(m_transaction, m_actorId);
-    log.lock();
-    const std::optional<Decision> decision = executeOperation(log, operation, m_now);
-    if (!decision) {
-        forget(operation.id); // a reused key keeps the meaning it had
-        return problemReply(keyReused());
+    EntryRepository entries(m_transaction, m_actorId);
+    entries.lock();
+    const std::optional<OperationResult> result = executeOperation(entries, operation, m_now);
+    if (!result) {
+        removeRecord(operation.id); // a reused key keeps the meaning it had
+        return problemResponse(keyReusedProblem());
     }
-    complete(operation, *decision);
-    crashPoint(CrashPoint::ServerBeforeCommit);
-    return marked(decision->reply, false, m_now + m_retention.response);
+    complete(operation, *result);
+    failpoint(Failpoint::ServerBeforeCommit);
+    return withReplayHeaders(result->response, false, m_now + m_retention.response);
 }
 
 /// Whoever is at the operation holds its claim: what is free to be claimed has not been done, nor is it being
 /// done.
-ServerReply IdempotencyGate::receipt(const QByteArray &operationId)
+ServerResponse IdempotencyGate::receipt(const QByteArray &operationId)
 {
-    std::optional<Record> record = find(operationId);
-    if (!record && claim(nothing(operationId)))
-        forget(operationId);
+    std::optional<IdempotencyRecord> record = find(operationId);
+    if (!record && claim(placeholderOperation(operationId)))
+        removeRecord(operationId);
     else if (!record)
         record = find(operationId);
     if (!record || record->fingerprint.isEmpty()) // withdrawn
-        return problemReply(
+        return problemResponse(
             {ProblemCode::OperationUnknown, QStringLiteral("This account has done no such operation.")});
-    return jsonReply(200, encodeReceipt({record->response.status, record->type, record->entryId,
-                                         record->version, record->completedAt, record->responseExpiresAt}));
+    return jsonResponse(200,
+                        encodeReceipt({record->response.status, record->type, record->entryId,
+                                       record->version, record->completedAt, record->responseExpiresAt}));
 }
 
-ServerReply IdempotencyGate::withdraw(const QByteArray &operationId)
+ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
 {
-    const EntryOperation operation = nothing(operationId);
+    const EntryOperation operation = placeholderOperation(operationId);
     if (claim(operation)) {
-        EntryLog(m_transaction, m_actorId).lock(); // the account may have gone meanwhile
-        complete(operation, refuseOperation(operation.type, std::nullopt));
+        EntryRepository(m_transaction, m_actorId).lock(); // the account may have gone meanwhile
+        complete(operation, rejectOperation(operation.type, std::nullopt));
     }
     return receipt(operationId);
 }
@@ -144,7 +145,7 @@ bool IdempotencyGate::claim(const EntryOperation &operation)
          toEpochMilliseconds(m_now + m_retention.tombstone)});
 }
 
-std::optional<IdempotencyGate::Record> IdempotencyGate::find(const QByteArray &operationId)
+std::optional<IdempotencyGate::IdempotencyRecord> IdempotencyGate::find(const QByteArray &operationId)
 {
     Rows rows = m_transaction.execute(
         "SELECT operation_type, fingerprint, client_entry_id, response_status, response_headers,"
@@ -154,77 +155,79 @@ std::optional<IdempotencyGate::Record> IdempotencyGate::find(const QByteArray &o
     if (!rows.next())
         return std::nullopt;
     const bool isWithdrawn = rows.bytes(1).isEmpty();
-    return Record{.type = static_cast<OperationType>(rows.integer(0)),
-                  .fingerprint = rows.bytes(1),
-                  .entryId =
-                      isWithdrawn ? ClientEntryId() : rows.known(ClientEntryId::fromString(rows.text(2))),
-                  .response = storedReply(static_cast<int>(rows.integer(3)), rows.bytes(4), rows.bytes(5)),
-                  .hasResponse = !rows.isNull(4),
-                  .version = rows.integer(6),
-                  .completedAt = fromEpochMilliseconds(rows.integer(7)),
-                  .responseExpiresAt = fromEpochMilliseconds(rows.integer(8))};
+    return IdempotencyRecord{
+        .type = static_cast<OperationType>(rows.integer(0)),
+        .fingerprint = rows.bytes(1),
+        .entryId = isWithdrawn ? ClientEntryId() : rows.required(ClientEntryId::fromString(rows.text(2))),
+        .response = deserializeResponse(static_cast<int>(rows.integer(3)), rows.bytes(4), rows.bytes(5)),
+        .hasResponse = !rows.isNull(4),
+        .version = rows.integer(6),
+        .completedAt = fromEpochMilliseconds(rows.integer(7)),
+        .responseExpiresAt = fromEpochMilliseconds(rows.integer(8))};
 }
 
-void IdempotencyGate::forget(const QByteArray &operationId)
+void IdempotencyGate::removeRecord(const QByteArray &operationId)
 {
     m_transaction.execute("DELETE FROM idempotency_records WHERE actor_id = ? AND operation_id = ?",
                           {m_actorId, QString::fromLatin1(operationId)});
 }
 
-void IdempotencyGate::complete(const EntryOperation &operation, const Decision &decision)
+void IdempotencyGate::complete(const EntryOperation &operation, const OperationResult &result)
 {
     m_transaction.execute(
         "UPDATE idempotency_records SET status = 'completed', response_status = ?, response_headers = ?,"
         " response_body = ?, resource_id = ?, resource_version = ?, completed_at = ?"
         " WHERE actor_id = ? AND operation_id = ?",
-        {decision.reply.status, storedHeaders(decision.reply), decision.reply.body, decision.entryId,
-         decision.version, toEpochMilliseconds(m_now), m_actorId, QString::fromLatin1(operation.id)});
+        {result.response.status, serializeHeaders(result.response), result.response.body, result.entryId,
+         result.version, toEpochMilliseconds(m_now), m_actorId, QString::fromLatin1(operation.id)});
 }
 
-ServerReply IdempotencyGate::repeat(const EntryOperation &operation, const Record &record)
+ServerResponse IdempotencyGate::replay(const EntryOperation &operation, const IdempotencyRecord &record)
 {
     if (operation.fingerprint != record.fingerprint) {
-        Problem problem = keyReused();
+        Problem problem = keyReusedProblem();
         problem.differingFields = differingFields(operation, record);
-        return problemReply(problem);
+        return problemResponse(problem);
     }
     if (!record.hasResponse || m_now >= record.responseExpiresAt)
-        return marked(answerLate(operation, record), true);
-    return marked(record.response, true, record.responseExpiresAt);
+        return withReplayHeaders(replayExpired(operation, record), true);
+    return withReplayHeaders(record.response, true, record.responseExpiresAt);
 }
 
 /// The names of the fields in which the request is another than the first one under its key, where the stored
 /// response still tells what that one asked for.
-QStringList IdempotencyGate::differingFields(const EntryOperation &operation, const Record &record)
+QStringList IdempotencyGate::differingFields(const EntryOperation &operation, const IdempotencyRecord &record)
 {
     const std::optional<EntryResource> stored = decodeEntry(record.response.body);
     if (!stored || operation.type != record.type || operation.entryId != record.entryId ||
         fingerprint(record.type, record.entryId, &stored->fields) != record.fingerprint)
         return {};
-    const EntryFields &asked = operation.fields;
+    const EntryFields &requested = operation.fields;
     QStringList names;
-    if (asked.value != stored->fields.value)
+    if (requested.value != stored->fields.value)
         names.append(QStringLiteral("value"));
-    if (asked.recordedAt.instant != stored->fields.recordedAt.instant)
+    if (requested.recordedAt.instant != stored->fields.recordedAt.instant)
         names.append(QStringLiteral("recordedAt"));
-    if (asked.category != stored->fields.category)
+    if (requested.category != stored->fields.category)
         names.append(QStringLiteral("category"));
-    if (asked.note != stored->fields.note)
+    if (requested.note != stored->fields.note)
         names.append(QStringLiteral("note"));
     return names;
 }
 
 /// After the response has expired: what was done is confirmed by the entry where that is still as it was
 /// left, what was refused is refused by what the entry is now; nothing is executed again.
-ServerReply IdempotencyGate::answerLate(const EntryOperation &operation, const Record &record)
+ServerResponse IdempotencyGate::replayExpired(const EntryOperation &operation,
+                                              const IdempotencyRecord &record)
 {
-    const std::optional<StoredEntry> entry = EntryLog(m_transaction, m_actorId).find(operation.entryId);
+    const std::optional<StoredEntry> entry =
+        EntryRepository(m_transaction, m_actorId).find(operation.entryId);
     if (record.response.status >= 400)
-        return refuseOperation(operation.type, entry).reply;
+        return rejectOperation(operation.type, entry).response;
     if (entry && entry->resource.version == record.version)
-        return confirmOperation(*entry).reply;
-    return problemReply({ProblemCode::OperationResultExpired,
-                         QStringLiteral("The operation was done; its response is not kept any more.")});
+        return confirmOperation(*entry).response;
+    return problemResponse({ProblemCode::OperationResultExpired,
+                            QStringLiteral("The operation was done; its response is not kept any more.")});
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -7,39 +7,39 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
 // What is taken up at once; the receiver that has waited longest comes first.
-constexpr int mostReceivers = 32;
-constexpr int mostEvents = 256; ///< of each
+constexpr int maxWebhooksPerScan = 32;
+constexpr int maxEventsPerBatch = 256; ///< of each
 
-QString typeOf(const StoredEntry &entry)
+QString eventType(const StoredEntry &entry)
 {
     if (entry.deleted)
         return u"entry.deleted"_s;
     return entry.changeNumber == 0 ? u"entry.created"_s : u"entry.updated"_s;
 }
 
-QByteArray payloadOf(const QString &accountId, const StoredEntry &entry)
+QByteArray eventPayload(const QString &accountId, const StoredEntry &entry)
 {
     const QByteArray data = JsonWriter()
                                 .text("accountId"_L1, accountId)
-                                .json("entry"_L1, encodeChange({entry.resource, entry.deleted}))
+                                .rawJson("entry"_L1, encodeChange({entry.resource, entry.deleted}))
                                 .object();
     return JsonWriter()
-        .text("type"_L1, typeOf(entry))
+        .text("type"_L1, eventType(entry))
         .time("timestamp"_L1, entry.resource.updatedAt)
-        .json("data"_L1, data)
+        .rawJson("data"_L1, data)
         .object();
 }
 
 /// Those that have failed before come first, since their time has come; then the new ones in their order, but
 /// none behind an event of the same entry that has failed.
-std::vector<OutboxEvent> dueEvents(StorageTransaction &transaction, qint64 webhookId, Instant now)
+std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, Instant now)
 {
     Rows rows = transaction.execute(
         "SELECT event_number, actor_id, client_entry_id, operation_id, event_id, payload, attempts"
@@ -47,7 +47,7 @@ std::vector<OutboxEvent> dueEvents(StorageTransaction &transaction, qint64 webho
         " (SELECT 1 FROM outbox f WHERE f.attempts > 0 AND f.actor_id = e.actor_id"
         " AND f.client_entry_id = e.client_entry_id AND f.webhook_id = e.webhook_id))"
         " ORDER BY due_at DESC, event_number LIMIT ?",
-        {webhookId, toEpochMilliseconds(now), mostEvents});
+        {webhookId, toEpochMilliseconds(now), maxEventsPerBatch});
     std::vector<OutboxEvent> events;
     while (rows.next())
         events.push_back({.number = rows.integer(0),
@@ -70,13 +70,13 @@ void Outbox::add(qint64 actorId, const QString &accountId, const StoredEntry &en
         " created_at) SELECT webhook_id, ?, ?, ?, ?, ?, ? FROM webhooks"
         " WHERE status = 'active' AND (actor_id IS NULL OR actor_id = ?)",
         {actorId, resource.clientEntryId.toString(), QString::fromLatin1(entry.lastOperationId),
-         QUuid::createUuid().toString(QUuid::WithoutBraces), payloadOf(accountId, entry),
+         QUuid::createUuid().toString(QUuid::WithoutBraces), eventPayload(accountId, entry),
          toEpochMilliseconds(resource.updatedAt), actorId});
 }
 
-std::vector<Consignment> Outbox::findDue(Instant now) const
+std::vector<DeliveryBatch> Outbox::findDue(Instant now) const
 {
-    std::vector<Consignment> all;
+    std::vector<DeliveryBatch> batches;
     {
         Rows rows = m_transaction.execute(
             "SELECT webhook_id, url, secret, status, lease, failures FROM webhooks w WHERE free_at <= ?"
@@ -84,48 +84,48 @@ std::vector<Consignment> Outbox::findDue(Instant now) const
             " AND (SELECT due_at FROM outbox e WHERE e.webhook_id = w.webhook_id AND due_at <= ?"
             " ORDER BY due_at DESC LIMIT 1) IS NOT NULL"
             " ORDER BY free_at LIMIT ?",
-            {toEpochMilliseconds(now), toEpochMilliseconds(now), mostReceivers});
+            {toEpochMilliseconds(now), toEpochMilliseconds(now), maxWebhooksPerScan});
         while (rows.next())
-            all.push_back({.webhookId = rows.integer(0),
-                           .url = rows.text(1),
-                           .secret = rows.text(2),
-                           .isWanted = rows.text(3) == "active"_L1,
-                           .lease = rows.integer(4),
-                           .failures = static_cast<int>(rows.integer(5))});
+            batches.push_back({.webhookId = rows.integer(0),
+                               .url = rows.text(1),
+                               .secret = rows.text(2),
+                               .isActive = rows.text(3) == "active"_L1,
+                               .lease = rows.integer(4),
+                               .failures = static_cast<int>(rows.integer(5))});
     }
-    for (Consignment &consignment : all)
-        consignment.events = dueEvents(m_transaction, consignment.webhookId, now);
-    std::erase_if(all, [](const Consignment &consignment) { return consignment.events.empty(); });
+    for (DeliveryBatch &batch : batches)
+        batch.events = dueEvents(m_transaction, batch.webhookId, now);
+    std::erase_if(batches, [](const DeliveryBatch &batch) { return batch.events.empty(); });
     // All lease in one order, so that no two wait for each other.
-    std::sort(all.begin(), all.end(),
-              [](const Consignment &a, const Consignment &b) { return a.webhookId < b.webhookId; });
-    return all;
+    std::sort(batches.begin(), batches.end(),
+              [](const DeliveryBatch &a, const DeliveryBatch &b) { return a.webhookId < b.webhookId; });
+    return batches;
 }
 
-bool Outbox::lease(const Consignment &consignment, Instant until)
+bool Outbox::lease(const DeliveryBatch &batch, Instant until)
 {
     return m_transaction
         .execute("UPDATE webhooks SET lease = lease + 1, free_at = ? WHERE webhook_id = ? AND lease = ?",
-                 {toEpochMilliseconds(until), consignment.webhookId, consignment.lease})
-        .changedSomething();
+                 {toEpochMilliseconds(until), batch.webhookId, batch.lease})
+        .hasAffectedRows();
 }
 
-void Outbox::settle(const Consignment &consignment, int failures, Instant freeAt)
+void Outbox::commitResults(const DeliveryBatch &batch, int failures, Instant freeAt)
 {
-    const bool isLate =
+    const bool isLeaseLost =
         !m_transaction
              .execute("UPDATE webhooks SET lease = lease + 1, free_at = ?, failures = ?"
                       " WHERE webhook_id = ? AND lease = ?",
-                      {toEpochMilliseconds(freeAt), failures, consignment.webhookId, consignment.lease + 1})
-             .changedSomething();
-    if (isLate)
+                      {toEpochMilliseconds(freeAt), failures, batch.webhookId, batch.lease + 1})
+             .hasAffectedRows();
+    if (isLeaseLost)
         return;
-    if (!consignment.isWanted)
+    if (!batch.isActive)
         m_transaction.execute(
             "UPDATE webhooks SET status = 'gone' WHERE webhook_id = ? AND status = 'active'",
-            {consignment.webhookId});
-    for (const OutboxEvent &event : consignment.events) {
-        if (event.state == OutboxEvent::State::Delivered || !consignment.isWanted)
+            {batch.webhookId});
+    for (const OutboxEvent &event : batch.events) {
+        if (event.state == OutboxEvent::State::Delivered || !batch.isActive)
             m_transaction.execute("DELETE FROM outbox WHERE event_number = ? AND event_id = ?",
                                   {event.number, QString::fromLatin1(event.id)});
         else if (event.state == OutboxEvent::State::Failed)
@@ -136,11 +136,10 @@ void Outbox::settle(const Consignment &consignment, int failures, Instant freeAt
     }
 }
 
-OutboxFigures Outbox::figures() const
+OutboxStats Outbox::stats() const
 {
     Rows rows = m_transaction.execute("SELECT count(*), min(created_at) FROM outbox");
-    return rows.next() ? OutboxFigures{rows.integer(0), fromEpochMilliseconds(rows.integer(1))}
-                       : OutboxFigures();
+    return rows.next() ? OutboxStats{rows.integer(0), fromEpochMilliseconds(rows.integer(1))} : OutboxStats();
 }
 
-} // namespace daybook
+} // namespace daybook::server

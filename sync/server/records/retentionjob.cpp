@@ -5,66 +5,66 @@
 
 #include <condition_variable>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr int recordsInAStep = 500;
+constexpr int retentionBatchSize = 500;
 /// Of the time that a step takes.
-constexpr int restFactor = 3;
+constexpr int pauseFactor = 3;
 
 /// The key of a record; in its order they are gone through.
-struct Key
+struct RecordKey
 {
     qint64 actorId = 0;
     QString operationId;
 };
 
 /// The records of one step.
-struct Range
+struct RecordRange
 {
-    Key after;
-    Key last;
+    RecordKey after;
+    RecordKey last;
 };
 
-void sleepFor(std::chrono::steady_clock::duration time, const std::stop_token &stopped)
+void interruptibleSleep(std::chrono::steady_clock::duration duration, const std::stop_token &stopToken)
 {
     std::mutex mutex;
     std::unique_lock lock(mutex);
-    std::condition_variable_any never;
-    never.wait_for(lock, stopped, time, [] { return false; });
+    std::condition_variable_any condition;
+    condition.wait_for(lock, stopToken, duration, [] { return false; });
 }
 
 /// Empty: there are no more.
-std::optional<Key> lastOfStep(StorageTransaction &transaction, const Key &after)
+std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKey &after)
 {
     Rows rows = transaction.execute(
         "SELECT actor_id, operation_id FROM (SELECT actor_id, operation_id FROM idempotency_records"
         " WHERE (actor_id, operation_id) > (?, ?) ORDER BY actor_id, operation_id LIMIT ?) AS step"
         " ORDER BY actor_id DESC, operation_id DESC LIMIT 1",
-        {after.actorId, after.operationId, recordsInAStep});
-    return rows.next() ? std::optional(Key{rows.integer(0), rows.text(1)}) : std::nullopt;
+        {after.actorId, after.operationId, retentionBatchSize});
+    return rows.next() ? std::optional(RecordKey{rows.integer(0), rows.text(1)}) : std::nullopt;
 }
 
 /// Up to when records may be missing is kept: `check` takes the absence of a younger one for damage.
-void forgetRecords(StorageTransaction &transaction, const Range &range, qint64 now)
+void purgeExpiredRecords(Transaction &transaction, const RecordRange &range, qint64 now)
 {
-    qint64 youngest = 0;
+    qint64 newestCreatedAt = 0;
     {
         Rows rows = transaction.execute(
             "DELETE FROM idempotency_records WHERE (actor_id, operation_id) > (?, ?)"
             " AND (actor_id, operation_id) <= (?, ?) AND tombstone_expires_at <= ? RETURNING created_at",
             {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId, now});
         while (rows.next())
-            youngest = std::max(youngest, rows.integer(0));
+            newestCreatedAt = std::max(newestCreatedAt, rows.integer(0));
     }
-    crashPoint(CrashPoint::ServerHalfPurged);
-    if (youngest > 0)
+    failpoint(Failpoint::ServerHalfPurged);
+    if (newestCreatedAt > 0)
         transaction.execute("INSERT INTO meta VALUES ('forgotten_until', ?) ON CONFLICT (name) DO UPDATE"
                             " SET value = excluded.value WHERE CAST(meta.value AS BIGINT) < ?",
-                            {QString::number(youngest), youngest});
+                            {QString::number(newestCreatedAt), newestCreatedAt});
 }
 
-void forgetResponses(StorageTransaction &transaction, const Range &range, qint64 now)
+void purgeExpiredResponses(Transaction &transaction, const RecordRange &range, qint64 now)
 {
     transaction.execute(
         "UPDATE idempotency_records SET response_headers = NULL, response_body = NULL"
@@ -73,17 +73,17 @@ void forgetResponses(StorageTransaction &transaction, const Range &range, qint64
         {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId, now});
 }
 
-void blank(EntryFields &fields)
+void redactFields(EntryFields &fields)
 {
     fields.value = {};
     fields.category.clear();
     fields.note.clear();
 }
 
-QByteArray withoutContent(const QByteArray &body, int status)
+QByteArray redactedBody(const QByteArray &body, int status)
 {
     if (auto entry = decodeEntry(body)) {
-        blank(entry->fields);
+        redactFields(entry->fields);
         return encodeEntry(*entry);
     }
     auto problem = decodeProblem(body, status);
@@ -93,9 +93,9 @@ QByteArray withoutContent(const QByteArray &body, int status)
     return encodeProblem(*problem);
 }
 
-void blankDeletedEntries(StorageTransaction &transaction, const Range &range)
+void redactDeletedEntries(Transaction &transaction, const RecordRange &range)
 {
-    std::vector<std::pair<Key, QByteArray>> blanked;
+    std::vector<std::pair<RecordKey, QByteArray>> redacted;
     {
         Rows rows = transaction.execute(
             "SELECT actor_id, operation_id, response_body, response_status FROM idempotency_records r"
@@ -105,12 +105,12 @@ void blankDeletedEntries(StorageTransaction &transaction, const Range &range)
             " WHERE e.actor_id = r.actor_id AND e.client_entry_id = r.client_entry_id) = 1",
             {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId});
         while (rows.next()) {
-            const QByteArray body = withoutContent(rows.bytes(2), static_cast<int>(rows.integer(3)));
+            const QByteArray body = redactedBody(rows.bytes(2), static_cast<int>(rows.integer(3)));
             if (body != rows.bytes(2))
-                blanked.emplace_back(Key{rows.integer(0), rows.text(1)}, body);
+                redacted.emplace_back(RecordKey{rows.integer(0), rows.text(1)}, body);
         }
     }
-    for (const auto &[key, body] : blanked)
+    for (const auto &[key, body] : redacted)
         transaction.execute(
             "UPDATE idempotency_records SET response_body = ? WHERE actor_id = ? AND operation_id = ?",
             {body, key.actorId, key.operationId});
@@ -118,47 +118,50 @@ void blankDeletedEntries(StorageTransaction &transaction, const Range &range)
 
 } // namespace
 
-Purge::Purge(Storage &storage, const Clock &clock, std::chrono::milliseconds interval)
-    : m_storage(storage),
+RetentionJob::RetentionJob(TransactionExecutor &executor, const Clock &clock,
+                           std::chrono::milliseconds interval)
+    : m_executor(executor),
       m_clock(clock),
-      m_thread([this, interval](const std::stop_token &stopped) {
-          for (sleepFor(interval, stopped); !stopped.stop_requested(); sleepFor(interval, stopped))
-              run(stopped);
+      m_thread([this, interval](const std::stop_token &stopToken) {
+          for (interruptibleSleep(interval, stopToken); !stopToken.stop_requested();
+               interruptibleSleep(interval, stopToken))
+              run(stopToken);
       })
 {
 }
 
-Purge::~Purge() = default;
+RetentionJob::~RetentionJob() = default;
 
-Storage::Outcome Purge::run(const std::stop_token &stopped)
+TransactionExecutor::Outcome RetentionJob::run(const std::stop_token &stopToken)
 {
-    Range range;
+    RecordRange range;
     bool isDone = false;
-    while (!isDone && !stopped.stop_requested()) {
-        const auto begunAt = std::chrono::steady_clock::now();
-        const auto step = [&](StorageTransaction &transaction) {
+    while (!isDone && !stopToken.stop_requested()) {
+        const auto startedAt = std::chrono::steady_clock::now();
+        const auto purgeBatch = [&](Transaction &transaction) {
             const qint64 now = toEpochMilliseconds(m_clock.now());
-            const std::optional<Key> last = lastOfStep(transaction, range.after);
+            const std::optional<RecordKey> last = lastKeyOfBatch(transaction, range.after);
             isDone = !last;
             if (isDone)
                 return;
             range.last = *last;
-            forgetRecords(transaction, range, now);
-            forgetResponses(transaction, range, now);
-            blankDeletedEntries(transaction, range);
+            purgeExpiredRecords(transaction, range, now);
+            purgeExpiredResponses(transaction, range, now);
+            redactDeletedEntries(transaction, range);
         };
-        if (const auto outcome = m_storage.writeNow(step); outcome != Storage::Outcome::Durable)
+        if (const auto outcome = m_executor.writeBlocking(purgeBatch);
+            outcome != TransactionExecutor::Outcome::Committed)
             return outcome;
         range.after = range.last;
         if (!isDone)
-            restSince(begunAt, stopped);
+            pauseBetweenBatches(startedAt, stopToken);
     }
-    return Storage::Outcome::Durable;
+    return TransactionExecutor::Outcome::Committed;
 }
 
-void restSince(std::chrono::steady_clock::time_point begunAt, const std::stop_token &stopped)
+void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt, const std::stop_token &stopToken)
 {
-    sleepFor(restFactor * (std::chrono::steady_clock::now() - begunAt), stopped);
+    interruptibleSleep(pauseFactor * (std::chrono::steady_clock::now() - startedAt), stopToken);
 }
 
-} // namespace daybook
+} // namespace daybook::server

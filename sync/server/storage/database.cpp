@@ -5,11 +5,11 @@
 
 #include <QUuid>
 
-namespace daybook {
+namespace daybook::server {
 
-Database::Database(const char *driver, bool isShared)
+Database::Database(const char *driver, bool concurrentWriters)
     : m_database(QSqlDatabase::addDatabase(QString::fromLatin1(driver), QUuid::createUuid().toString())),
-      m_isShared(isShared)
+      m_hasConcurrentWriters(concurrentWriters)
 {
 }
 
@@ -21,20 +21,20 @@ Database::~Database()
     QSqlDatabase::removeDatabase(name);
 }
 
-Result<std::unique_ptr<Database>> Database::open(const QString &where, OpenMode mode)
+Result<std::unique_ptr<Database>> Database::open(const QString &location, OpenMode mode)
 {
-    if (!isPostgres(where))
-        return SqliteDatabase::open(where, mode);
-    auto opened = PostgresDatabase::open(where);
+    if (!isPostgres(location))
+        return SqliteDatabase::open(location, mode);
+    auto opened = PostgresDatabase::open(location);
     return opened ? Result<std::unique_ptr<Database>>(std::move(opened).value()) : opened.error();
 }
 
 QSqlQuery *Database::prepared(const char *sql, QSqlError &error)
 {
-    if (const auto known = m_statements.find(sql); known != m_statements.end())
-        return &known->second;
+    if (const auto cached = m_statements.find(sql); cached != m_statements.end())
+        return &cached->second;
     QSqlQuery query(m_database);
-    query.setForwardOnly(!m_isShared); // QPSQL would lose the rows when another statement runs
+    query.setForwardOnly(!m_hasConcurrentWriters); // QPSQL would lose the rows when another statement runs
     if (!query.prepare(QLatin1StringView(sql))) {
         error = query.lastError();
         return nullptr;
@@ -42,7 +42,7 @@ QSqlQuery *Database::prepared(const char *sql, QSqlError &error)
     return &m_statements.emplace(sql, std::move(query)).first->second;
 }
 
-QSqlError Database::runOnce(const QString &sql) const
+QSqlError Database::executeUncached(const QString &sql) const
 {
     if (!isOpen()) // QSqlQuery::exec() would fail without setting an error.
         return QSqlError(QStringLiteral("The connection is closed"), {}, QSqlError::ConnectionError);
@@ -50,13 +50,13 @@ QSqlError Database::runOnce(const QString &sql) const
     return query.exec(sql) ? QSqlError() : query.lastError();
 }
 
-std::optional<int> Database::readNumber(const char *sql) const
+std::optional<int> Database::queryInt(const char *sql) const
 {
     QSqlQuery query(m_database);
     if (query.exec(QLatin1StringView(sql)) && query.next())
         return query.value(0).toInt();
-    failureOf(sql, query.lastError());
+    classifyError(sql, query.lastError());
     return std::nullopt;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,12 +4,12 @@
 #include <array>
 #include <span>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 // The actor leads every key: nothing is found without saying whose it is. Only tokens are looked up by
 // themselves, since they are what says who is asking. Instants are UTC milliseconds.
-constexpr const char *firstSchema[] = {
+constexpr const char *v1Initial[] = {
     // The epoch tells a restored database from the one clients have read before.
     "CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT",
     "INSERT INTO meta VALUES ('epoch', lower(hex(randomblob(16))))",
@@ -81,7 +81,7 @@ constexpr const char *firstSchema[] = {
     " PRIMARY KEY (actor_id, operation_id)) STRICT",
 };
 
-constexpr const char *outboxSchema[] = {
+constexpr const char *v2Outbox[] = {
     // Who hears of changes: of one account, or of all where actor_id is NULL. Until free_at a worker has the
     // row, or its receiver is left alone after a failure; lease changes whenever free_at does, which is how a
     // worker that comes too late finds out.
@@ -113,13 +113,13 @@ constexpr const char *outboxSchema[] = {
     "CREATE INDEX outbox_tried ON outbox (actor_id, client_entry_id) WHERE attempts > 0",
 };
 
-constexpr const char *restoredSchema[] = {
+constexpr const char *v3LowestVersion[] = {
     // The lowest version that a write may give. It rises when a backup is restored, so that no state is taken
     // for a lost one that had its number.
     "ALTER TABLE accounts ADD COLUMN lowest_version INTEGER NOT NULL DEFAULT 1",
 };
 
-constexpr const char *removalSchema[] = {
+constexpr const char *v4AccountRemoval[] = {
     "CREATE INDEX outbox_by_account ON outbox (actor_id)",
     // A voided pair is deleted by now.
     "DELETE FROM token_pairs WHERE voided = 1",
@@ -128,13 +128,14 @@ constexpr const char *removalSchema[] = {
 
 using Migration = std::span<const char *const>;
 /// The step from schema version n to n + 1 stands at index n.
-const std::array migrations = {Migration(firstSchema), Migration(outboxSchema), Migration(restoredSchema),
-                               Migration(removalSchema)};
+const std::array migrations = {Migration(v1Initial), Migration(v2Outbox), Migration(v3LowestVersion),
+                               Migration(v4AccountRemoval)};
 
-bool apply(Database &database, Migration migration)
+bool applyMigration(Database &database, Migration migration)
 {
-    return std::all_of(migration.begin(), migration.end(),
-                       [&database](const char *statement) { return database.define(statement); });
+    return std::all_of(migration.begin(), migration.end(), [&database](const char *statement) {
+        return database.executeSchemaStatement(statement);
+    });
 }
 
 Error schemaTooNewError()
@@ -147,13 +148,14 @@ Error schemaTooNewError()
 
 Result<void> migrate(Database &database)
 {
-    constexpr int newest = static_cast<int>(migrations.size());
+    constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = database.beginMigration();
-    const bool isTooNew = version > newest;
-    bool done = version && !isTooNew;
-    for (int next = version.value_or(0); done && next < newest; ++next)
-        done = apply(database, migrations[static_cast<std::size_t>(next)]);
-    if (done && (version == newest ? database.run("COMMIT") : database.endMigration(newest)))
+    const bool isTooNew = version > latestVersion;
+    bool succeeded = version && !isTooNew;
+    for (int next = version.value_or(0); succeeded && next < latestVersion; ++next)
+        succeeded = applyMigration(database, migrations[static_cast<std::size_t>(next)]);
+    if (succeeded &&
+        (version == latestVersion ? database.run("COMMIT") : database.endMigration(latestVersion)))
         return {};
     database.run("ROLLBACK");
     if (isTooNew)
@@ -161,26 +163,26 @@ Result<void> migrate(Database &database)
     return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be brought up to date.")};
 }
 
-Result<std::unique_ptr<Database>> openReadOnly(const QString &where, RequiredSchema required)
+Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required)
 {
-    auto database = Database::open(where, Database::OpenMode::ReadOnly);
+    auto database = Database::open(location, Database::OpenMode::ReadOnly);
     if (!database)
         return database;
-    constexpr int newest = static_cast<int>(migrations.size());
+    constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = (*database)->schemaVersion();
     if (!version)
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("The schema version cannot be read.")};
     if (*version <= 0)
         return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
-    if (*version > newest)
+    if (*version > latestVersion)
         return schemaTooNewError();
-    if (*version < newest && required == RequiredSchema::Current)
+    if (*version < latestVersion && required == RequiredSchema::Current)
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("The database has schema version %1 instead of %2. Run \"serve\" on it, "
                                     "or on a copy, to upgrade it.")
                          .arg(*version)
-                         .arg(newest)};
+                         .arg(latestVersion)};
     return database;
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -2,7 +2,7 @@
 
 #include "sync/server/storage/database.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// Brings the schema up to date in one transaction . A newer one is refused
 /// (StoreTooNew) and not touched.
@@ -11,6 +11,6 @@ Result<void> migrate(Database &database);
 enum class RequiredSchema { Current, CurrentOrOlder };
 
 /// Opens the database at \p where read-only. Fails unless it has a server schema of the \p required version.
-Result<std::unique_ptr<Database>> openReadOnly(const QString &where, RequiredSchema required);
+Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -5,71 +5,73 @@
 #include <QAbstractEventDispatcher>
 #include <QSqlDriver>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-const QString channel = QStringLiteral("daybook_changes");
+const QString notificationChannel = QStringLiteral("daybook_changes");
 /// PostgreSQL takes 8000 bytes at a time.
-constexpr qsizetype mostAtOnce = 200;
-constexpr std::chrono::seconds retryInterval(1);
+constexpr qsizetype maxIdsPerNotification = 200;
+constexpr std::chrono::seconds reconnectInterval(1);
 
 } // namespace
 
-Announcements::Announcements(const QString &address, Hear hear) : m_address(address), m_hear(std::move(hear))
+PostgresNotifier::PostgresNotifier(const QString &address, Listener listener)
+    : m_address(address),
+      m_listener(std::move(listener))
 {
     m_timer.moveToThread(&m_thread);
-    QObject::connect(&m_timer, &QTimer::timeout, [this] { keepUp(); });
+    QObject::connect(&m_timer, &QTimer::timeout, [this] { reconnectAndFlush(); });
     m_thread.start();
     QMetaObject::invokeMethod(&m_timer, [this] {
         // The driver does not tell of a lost connection, and would go on watching a socket that is closed.
         QObject::connect(QAbstractEventDispatcher::instance(), &QAbstractEventDispatcher::aboutToBlock,
                          &m_timer, [this] {
                              if (m_database != nullptr && !m_database->isOpen())
-                                 keepUp();
+                                 reconnectAndFlush();
                          });
-        m_timer.start(retryInterval);
-        keepUp();
+        m_timer.start(reconnectInterval);
+        reconnectAndFlush();
     });
 }
 
-Announcements::~Announcements()
+PostgresNotifier::~PostgresNotifier()
 {
     QMetaObject::invokeMethod(&m_timer, [this] {
         m_timer.stop();
-        tellAll();
+        flush();
         m_database.reset();
         m_thread.quit();
     });
     m_thread.wait();
 }
 
-void Announcements::tell(const QByteArray &accountId)
+void PostgresNotifier::publish(const QByteArray &accountId)
 {
     {
         const std::lock_guard lock(m_mutex);
-        m_untold.insert(accountId);
-        if (m_untold.size() > 1)
+        m_pending.insert(accountId);
+        if (m_pending.size() > 1)
             return; // somebody else has asked for it
     }
-    QMetaObject::invokeMethod(&m_timer, [this] { tellAll(); });
+    QMetaObject::invokeMethod(&m_timer, [this] { flush(); });
 }
 
-void Announcements::stopHearing()
+void PostgresNotifier::unsubscribe()
 {
-    const std::lock_guard lock(m_hearing);
-    m_hear = {};
+    const std::lock_guard lock(m_listenerMutex);
+    m_listener = {};
 }
 
-void Announcements::keepUp()
+void PostgresNotifier::reconnectAndFlush()
 {
     if (m_database != nullptr && !m_database->isOpen())
         m_database.reset();
     if (m_database == nullptr)
         listen();
-    tellAll();
+    flush();
 }
 
-void Announcements::listen()
+void PostgresNotifier::listen()
 {
     auto opened = PostgresDatabase::open(m_address);
     if (!opened || !(*opened)->run("SET synchronous_commit = off"))
@@ -79,50 +81,51 @@ void Announcements::listen()
         driver, &QSqlDriver::notification, &m_timer,
         [this](const QString &, QSqlDriver::NotificationSource source, const QVariant &accountIds) {
             if (source == QSqlDriver::OtherSource)
-                hear(accountIds.toByteArray());
+                dispatch(accountIds.toByteArray());
         });
-    if (!driver->subscribeToNotification(channel))
+    if (!driver->subscribeToNotification(notificationChannel))
         return;
     m_database = std::move(opened).value();
-    hear({});
+    dispatch({});
 }
 
-void Announcements::hear(const QByteArray &accountIds)
+void PostgresNotifier::dispatch(const QByteArray &accountIds)
 {
-    const std::lock_guard lock(m_hearing);
-    if (!m_hear)
+    const std::lock_guard lock(m_listenerMutex);
+    if (!m_listener)
         return;
     for (const QByteArray &accountId : accountIds.split(' '))
-        m_hear(accountId);
+        m_listener(accountId);
 }
 
-void Announcements::tellAll()
+void PostgresNotifier::flush()
 {
-    for (QByteArrayList accountIds = takeUntold(); !accountIds.isEmpty(); accountIds = takeUntold()) {
+    for (QByteArrayList accountIds = takePending(); !accountIds.isEmpty(); accountIds = takePending()) {
         if (notify(accountIds))
             continue;
         const std::lock_guard lock(m_mutex);
-        m_untold.insert(accountIds.begin(), accountIds.end());
+        m_pending.insert(accountIds.begin(), accountIds.end());
         return;
     }
 }
 
-bool Announcements::notify(const QByteArrayList &accountIds)
+bool PostgresNotifier::notify(const QByteArrayList &accountIds)
 {
     if (m_database == nullptr || !m_database->isOpen())
         return false;
-    StorageTransaction transaction(*m_database, StorageTransaction::Access::Write);
-    transaction.execute("SELECT pg_notify(?, ?)", {channel, QString::fromLatin1(accountIds.join(' '))});
-    return !transaction.isSpoiled();
+    Transaction transaction(*m_database, Transaction::Access::Write);
+    transaction.execute("SELECT pg_notify(?, ?)",
+                        {notificationChannel, QString::fromLatin1(accountIds.join(' '))});
+    return !transaction.hasFailed();
 }
 
-QByteArrayList Announcements::takeUntold()
+QByteArrayList PostgresNotifier::takePending()
 {
     const std::lock_guard lock(m_mutex);
     QByteArrayList accountIds;
-    while (!m_untold.empty() && accountIds.size() < mostAtOnce)
-        accountIds.append(m_untold.extract(m_untold.begin()).value());
+    while (!m_pending.empty() && accountIds.size() < maxIdsPerNotification)
+        accountIds.append(m_pending.extract(m_pending.begin()).value());
     return accountIds;
 }
 
-} // namespace daybook
+} // namespace daybook::server

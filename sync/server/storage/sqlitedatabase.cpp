@@ -6,10 +6,10 @@
 #include <QFile>
 #include <QFileInfo>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr int busyTimeoutMilliseconds = 1000; // another process: `account add`, `purge`
+constexpr int sqliteBusyTimeoutMs = 1000; // another process: `account add`, `purge`
 
 /// SQLite's primary result codes (sqlite3.h); the driver hands them over as text.
 enum SqliteCode {
@@ -35,7 +35,7 @@ Error openError(const QSqlError &error)
 }
 
 /// SQLite gives its -wal and -shm files the mode of the database file.
-Result<void> makeFile(const QString &path)
+Result<void> createPrivateFile(const QString &path)
 {
     const auto owner = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
     QDir folder = QFileInfo(path).dir();
@@ -61,19 +61,19 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     const bool isReadOnly = mode == OpenMode::ReadOnly;
     if (isReadOnly && !QFile::exists(path))
         return Error{ErrorKind::NotFound, QStringLiteral("There is no database at this path.")};
-    if (const auto made = isReadOnly ? Result<void>() : makeFile(path); !made)
-        return made.error();
+    if (const auto created = isReadOnly ? Result<void>() : createPrivateFile(path); !created)
+        return created.error();
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
     QSqlDatabase &connection = database->m_database;
     connection.setDatabaseName(path);
-    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(busyTimeoutMilliseconds) +
+    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(sqliteBusyTimeoutMs) +
                                  QLatin1StringView(isReadOnly ? ";QSQLITE_OPEN_READONLY" : ""));
     if (!connection.open())
         return openError(connection.lastError());
     // Setting the journal mode writes to the file.
     const char *journalMode = isReadOnly ? "PRAGMA journal_mode" : "PRAGMA journal_mode = WAL";
     for (const char *pragma : {journalMode, "PRAGMA synchronous = FULL", "PRAGMA foreign_keys = ON"}) {
-        if (const QSqlError error = database->runOnce(QLatin1StringView(pragma)); error.isValid())
+        if (const QSqlError error = database->executeUncached(QLatin1StringView(pragma)); error.isValid())
             return openError(error);
     }
     return std::unique_ptr<Database>(std::move(database));
@@ -88,12 +88,12 @@ std::optional<Failure> SqliteDatabase::execute(const char *sql)
             error = query->lastError();
         query->finish();
     }
-    return error.isValid() ? std::optional(failureOf(sql, error)) : std::nullopt;
+    return error.isValid() ? std::optional(classifyError(sql, error)) : std::nullopt;
 }
 
 /// The driver stores a null string as NULL; here it is an empty one. NULL is an empty QVariant. SQLite takes
 /// one byte order mark off the UTF-16 it is given: text that begins like one gets it to lose.
-QVariant SqliteDatabase::bindable(const QVariant &value) const
+QVariant SqliteDatabase::toBindValue(const QVariant &value) const
 {
     if (value.metaType().id() != QMetaType::QString)
         return value;
@@ -103,7 +103,7 @@ QVariant SqliteDatabase::bindable(const QVariant &value) const
     return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
 }
 
-Failure SqliteDatabase::failureOf(const char *sql, const QSqlError &error) const
+Failure SqliteDatabase::classifyError(const char *sql, const QSqlError &error) const
 {
     qCWarning(lcServer, "Statement failed (%s): %s", qUtf8Printable(error.text()), sql);
     switch (primaryCode(error)) {
@@ -113,29 +113,29 @@ Failure SqliteDatabase::failureOf(const char *sql, const QSqlError &error) const
     case Constraint:
     case Mismatch:
     case Misuse:
-    case Range: return Failure::Fault;
-    default: return Failure::StorageOut;
+    case Range: return Failure::InternalError;
+    default: return Failure::Unavailable;
     }
 }
 
 std::optional<int> SqliteDatabase::schemaVersion() const
 {
     // Other applications set user_version too, so look for a table that every schema version has.
-    const auto tables = readNumber("SELECT count(*) FROM sqlite_master WHERE name = 'idempotency_records'");
-    return tables == 1 ? readNumber("PRAGMA user_version") : tables;
+    const auto tables = queryInt("SELECT count(*) FROM sqlite_master WHERE name = 'idempotency_records'");
+    return tables == 1 ? queryInt("PRAGMA user_version") : tables;
 }
 
 std::optional<int> SqliteDatabase::beginMigration()
 {
-    return beginWriting() ? std::nullopt : readNumber("PRAGMA user_version");
+    return beginWrite() ? std::nullopt : queryInt("PRAGMA user_version");
 }
 
-bool SqliteDatabase::define(const char *sql) { return run(sql); }
+bool SqliteDatabase::executeSchemaStatement(const char *sql) { return run(sql); }
 
 bool SqliteDatabase::endMigration(int version)
 {
-    const QSqlError error = runOnce(QStringLiteral("PRAGMA user_version = %1").arg(version));
+    const QSqlError error = executeUncached(QStringLiteral("PRAGMA user_version = %1").arg(version));
     return !error.isValid() && run("COMMIT");
 }
 
-} // namespace daybook
+} // namespace daybook::server

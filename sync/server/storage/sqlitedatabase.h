@@ -2,7 +2,7 @@
 
 #include "sync/server/storage/database.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// An SQLite file: WAL, synchronous=FULL, foreign keys. One process writes at a time.
 class SqliteDatabase final : public Database
@@ -11,19 +11,19 @@ public:
     /// A missing file is made, for its owner only, unless \p mode is ReadOnly.
     static Result<std::unique_ptr<Database>> open(const QString &path, OpenMode mode);
 
-    std::optional<Failure> beginReading() override { return execute("BEGIN"); }
-    std::optional<Failure> beginWriting() override { return execute("BEGIN IMMEDIATE"); }
+    std::optional<Failure> beginRead() override { return execute("BEGIN"); }
+    std::optional<Failure> beginWrite() override { return execute("BEGIN IMMEDIATE"); }
     std::optional<Failure> execute(const char *sql) override;
-    QVariant bindable(const QVariant &value) const override;
-    Failure failureOf(const char *sql, const QSqlError &error) const override;
+    QVariant toBindValue(const QVariant &value) const override;
+    Failure classifyError(const char *sql, const QSqlError &error) const override;
 
     std::optional<int> schemaVersion() const override;
     std::optional<int> beginMigration() override;
-    bool define(const char *sql) override;
+    bool executeSchemaStatement(const char *sql) override;
     bool endMigration(int version) override;
 
 private:
     SqliteDatabase() : Database("QSQLITE", false) {}
 };
 
-} // namespace daybook
+} // namespace daybook::server

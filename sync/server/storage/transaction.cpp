@@ -1,6 +1,6 @@
 #include "sync/server/storage/transaction.h"
 
-namespace daybook {
+namespace daybook::server {
 
 Rows::~Rows()
 {
@@ -15,79 +15,79 @@ bool Rows::next()
     if (m_query->next())
         return true;
     if (m_query->lastError().isValid())
-        m_transaction.spoil("reading rows", m_query->lastError());
+        m_transaction.fail("reading rows", m_query->lastError());
     return false;
 }
 
-Rows StorageTransaction::execute(const char *sql, std::initializer_list<QVariant> values)
+Rows Transaction::execute(const char *sql, std::initializer_list<QVariant> values)
 {
-    if (isSpoiled())
+    if (hasFailed())
         return {*this, nullptr};
     QSqlError error;
     QSqlQuery *query = m_database.prepared(sql, error);
     if (query == nullptr) {
-        spoil(sql, error);
+        fail(sql, error);
         return {*this, nullptr};
     }
     int position = 0;
     for (const QVariant &value : values)
-        query->bindValue(position++, m_database.bindable(value));
+        query->bindValue(position++, m_database.toBindValue(value));
     if (!query->exec()) {
-        spoil(sql, query->lastError());
+        fail(sql, query->lastError());
         query->finish();
         return {*this, nullptr};
     }
     return {*this, query};
 }
 
-bool StorageTransaction::lock(const char *sql, std::initializer_list<QVariant> values)
+bool Transaction::lock(const char *sql, std::initializer_list<QVariant> values)
 {
-    return !m_database.isShared() || execute(sql, values).next();
+    return !m_database.hasConcurrentWriters() || execute(sql, values).next();
 }
 
-bool StorageTransaction::claim(const char *sql, std::initializer_list<QVariant> values)
+bool Transaction::claim(const char *sql, std::initializer_list<QVariant> values)
 {
-    if (isSpoiled())
+    if (hasFailed())
         return false;
-    if (m_hasWaited)
-        control("SET LOCAL lock_timeout = 10");
-    const bool isMine = execute(sql, values).changedSomething();
-    if (m_failure == Failure::Locked)
-        m_failure = Failure::Claimed;
-    if (m_hasWaited)
-        control("SET LOCAL lock_timeout = 2000"); // as for every other row
-    return isMine;
+    if (m_hasClaimTimedOut)
+        executeControl("SET LOCAL lock_timeout = 10");
+    const bool isClaimed = execute(sql, values).hasAffectedRows();
+    if (m_failure == Failure::LockTimeout)
+        m_failure = Failure::ClaimTimeout;
+    if (m_hasClaimTimedOut)
+        executeControl("SET LOCAL lock_timeout = 2000"); // as for every other row
+    return isClaimed;
 }
 
-std::optional<Failure> StorageTransaction::attempt(const std::function<void()> &part)
+std::optional<Failure> Transaction::withSavepoint(const std::function<void()> &body)
 {
-    control("SAVEPOINT part");
-    part();
+    executeControl("SAVEPOINT part");
+    body();
     const std::optional<Failure> failure = m_failure;
-    if (failure == Failure::Fault || failure == Failure::Claimed) {
+    if (failure == Failure::InternalError || failure == Failure::ClaimTimeout) {
         m_failure.reset();
-        control("ROLLBACK TO part");
+        executeControl("ROLLBACK TO part");
     }
-    m_hasWaited |= failure == Failure::Claimed;
-    control("RELEASE part");
+    m_hasClaimTimedOut |= failure == Failure::ClaimTimeout;
+    executeControl("RELEASE part");
     return m_failure ? m_failure : failure;
 }
 
-void StorageTransaction::control(const char *sql)
+void Transaction::executeControl(const char *sql)
 {
-    if (!isSpoiled())
+    if (!hasFailed())
         m_failure = m_database.execute(sql);
 }
 
-void StorageTransaction::spoil(const char *sql, const QSqlError &error)
+void Transaction::fail(const char *sql, const QSqlError &error)
 {
-    m_failure = m_database.failureOf(sql, error);
+    m_failure = m_database.classifyError(sql, error);
 }
 
-void StorageTransaction::runAgain()
+void Transaction::requestRetry()
 {
-    if (!isSpoiled())
-        m_failure = Failure::Again;
+    if (!hasFailed())
+        m_failure = Failure::Retryable;
 }
 
-} // namespace daybook
+} // namespace daybook::server

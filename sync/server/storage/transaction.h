@@ -8,21 +8,21 @@
 #include <initializer_list>
 #include <type_traits>
 
-namespace daybook {
+namespace daybook::server {
 
-class StorageTransaction;
+class Transaction;
 
 /// The rows of one executed statement; resets the statement when it ends.
 class Rows
 {
 public:
-    Rows(StorageTransaction &transaction, QSqlQuery *query) : m_transaction(transaction), m_query(query) {}
+    Rows(Transaction &transaction, QSqlQuery *query) : m_transaction(transaction), m_query(query) {}
     ~Rows();
     Q_DISABLE_COPY_MOVE(Rows)
 
     bool next();
     /// Whether the statement inserted, updated or deleted anything.
-    bool changedSomething() const { return m_query != nullptr && m_query->numRowsAffected() > 0; }
+    bool hasAffectedRows() const { return m_query != nullptr && m_query->numRowsAffected() > 0; }
 
     bool isNull(int column) const { return m_query->isNull(column); }
     bool flag(int column) const { return integer(column) != 0; }
@@ -31,10 +31,10 @@ public:
     QByteArray bytes(int column) const { return m_query->value(column).toByteArray(); }
     /// The value a column was read as; one that could not be read spoils the transaction.
     template<typename Read>
-    auto known(const Read &read) const;
+    auto required(const Read &value) const;
 
 private:
-    StorageTransaction &m_transaction;
+    Transaction &m_transaction;
     QSqlQuery *m_query;
 };
 
@@ -43,18 +43,18 @@ private:
 /// needs no error paths of its own.
 ///
 /// Where others write at the same time, rows are locked in this order: session, claim, account, all the rest.
-class StorageTransaction
+class Transaction
 {
 public:
     enum class Access { Read, Write };
 
-    StorageTransaction(Database &database, Access access) : m_database(database), m_access(access) {}
+    Transaction(Database &database, Access access) : m_database(database), m_access(access) {}
 
     /// \p sql must be a literal; \p values for its question marks. One statement has one Rows at a time.
     Rows execute(const char *sql, std::initializer_list<QVariant> values = {});
 
     /// Whether others write at the same time.
-    bool isShared() const { return m_database.isShared(); }
+    bool isShared() const { return m_database.hasConcurrentWriters(); }
     /// Lets nobody else change the rows that \p sql selects `FOR UPDATE` before the end. What was read of
     /// them earlier may have changed. Nothing is done where there is only one writer. False: there is no such
     /// row.
@@ -65,43 +65,43 @@ public:
 
     /// Runs \p part so that a fault in it, or a claim that somebody else holds, undoes that part alone, and
     /// says what it was. Any other failure spoils all of the transaction.
-    std::optional<Failure> attempt(const std::function<void()> &part);
+    std::optional<Failure> withSavepoint(const std::function<void()> &body);
 
-    bool mayWrite() const { return m_access == Access::Write; }
+    bool isWritable() const { return m_access == Access::Write; }
     /// From work that only reads and finds that it must write: it is run again as a write instead.
-    void repeatAsWrite() { m_repeatAsWrite = true; }
-    bool isToBeRepeatedAsWrite() const { return m_repeatAsWrite; }
+    void restartAsWrite() { m_needsRestartAsWrite = true; }
+    bool needsRestartAsWrite() const { return m_needsRestartAsWrite; }
 
     /// Before this run the same work went into a COMMIT that was never answered: it may be done already, so
     /// that no refusal may say that it is not.
-    void followLostCommit() { m_followsLostCommit = true; }
-    bool followsLostCommit() const { return m_followsLostCommit; }
+    void setPreviousCommitInDoubt() { m_isPreviousCommitInDoubt = true; }
+    bool isPreviousCommitInDoubt() const { return m_isPreviousCommitInDoubt; }
 
-    bool isSpoiled() const { return m_failure.has_value(); }
+    bool hasFailed() const { return m_failure.has_value(); }
     std::optional<Failure> failure() const { return m_failure; }
-    void spoil(const char *sql, const QSqlError &error);
+    void fail(const char *sql, const QSqlError &error);
     /// What has been read is not so any more: the work is run again.
-    void runAgain();
+    void requestRetry();
 
 private:
     /// Runs a statement that has no values and no rows.
-    void control(const char *sql);
+    void executeControl(const char *sql);
 
     Database &m_database;
     Access m_access;
-    bool m_repeatAsWrite = false;
-    bool m_followsLostCommit = false;
-    bool m_hasWaited = false; ///< for a claim: not again as long for each of the parts to come
+    bool m_needsRestartAsWrite = false;
+    bool m_isPreviousCommitInDoubt = false;
+    bool m_hasClaimTimedOut = false; ///< for a claim: not again as long for each of the parts to come
     std::optional<Failure> m_failure;
 };
 
 template<typename Read>
-auto Rows::known(const Read &read) const
+auto Rows::required(const Read &value) const
 {
-    if (read)
-        return *read;
-    m_transaction.spoil("reading a column", QSqlError(QStringLiteral("the stored value is out of range")));
-    return std::decay_t<decltype(*read)>();
+    if (value)
+        return *value;
+    m_transaction.fail("reading a column", QSqlError(QStringLiteral("the stored value is out of range")));
+    return std::decay_t<decltype(*value)>();
 }
 
-} // namespace daybook
+} // namespace daybook::server

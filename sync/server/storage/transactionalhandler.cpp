@@ -2,35 +2,36 @@
 
 #include "sync/server/common/response.h"
 
-namespace daybook {
+namespace daybook::server {
 
-Storage::Work workFor(Handler handler, ReplyHandler done)
+TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallback respond)
 {
-    const auto reply = std::make_shared<ServerReply>();
-    return {[reply, handler = std::move(handler)](StorageTransaction &transaction) {
-                *reply = handler(transaction);
+    const auto response = std::make_shared<ServerResponse>();
+    return {[response, handler = std::move(handler)](Transaction &transaction) {
+                *response = handler(transaction);
             },
-            [reply, done = std::move(done)](Storage::Outcome outcome) {
-                done(outcome == Storage::Outcome::Durable ? std::move(*reply) : notDone(outcome));
+            [response, respond = std::move(respond)](TransactionExecutor::Outcome outcome) {
+                respond(outcome == TransactionExecutor::Outcome::Committed ? std::move(*response)
+                                                                           : storageErrorResponse(outcome));
             }};
 }
 
-ServerReply notDone(Storage::Outcome outcome)
+ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome)
 {
     switch (outcome) {
-    case Storage::Outcome::Unavailable:
-        return problemReply({ProblemCode::StorageUnavailable,
-                             QStringLiteral("The database is not available; nothing was done.")});
-    case Storage::Outcome::Unknown: // no 503: that says that nothing was done
-        return problemReply(
+    case TransactionExecutor::Outcome::Unavailable:
+        return problemResponse({ProblemCode::StorageUnavailable,
+                                QStringLiteral("The database is not available; nothing was done.")});
+    case TransactionExecutor::Outcome::Unknown: // no 503: that says that nothing was done
+        return problemResponse(
             {ProblemCode::OperationInProgress,
              QStringLiteral("The database has gone; whether it was done shows the next time.")});
-    case Storage::Outcome::Claimed: return stillInProgress();
-    case Storage::Outcome::Durable:
-    case Storage::Outcome::Fault: break;
+    case TransactionExecutor::Outcome::InProgress: return inProgressResponse();
+    case TransactionExecutor::Outcome::Committed:
+    case TransactionExecutor::Outcome::InternalError: break;
     }
-    return problemReply(
+    return problemResponse(
         {ProblemCode::InternalError, QStringLiteral("A fault of the server; nothing was done.")});
 }
 
-} // namespace daybook
+} // namespace daybook::server

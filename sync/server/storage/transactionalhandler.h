@@ -3,15 +3,15 @@
 #include "sync/server/common/request.h"
 #include "sync/server/storage/transactionexecutor.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// Answers a request within one transaction.
-using Handler = std::function<ServerReply(StorageTransaction &)>;
+using TransactionalHandler = std::function<ServerResponse(Transaction &)>;
 
 /// The work whose reply goes to \p done when the transaction has ended.
-Storage::Work workFor(Handler handler, ReplyHandler done);
+TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallback respond);
 
 /// The reply where the storage did not do what was asked of it.
-ServerReply notDone(Storage::Outcome outcome);
+ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -6,39 +6,39 @@
 
 #include <future>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-constexpr int readerCount = 2;
+constexpr int sqliteReaderCount = 2;
 /// Of PostgreSQL, whose answers take longer to come and which commits together what many connections hand it.
-constexpr int sharedReaderCount = 4;
-const int sharedWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
+constexpr int postgresReaderCount = 4;
+const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
 /// Bounds how long the first of a group waits for the last, and how much one COMMIT writes.
-constexpr std::size_t maximumGroup = 256;
+constexpr std::size_t maxGroupSize = 256;
 /// Of one work that is in the way of others.
-constexpr int mostRuns = 4;
+constexpr int maxAttempts = 4;
 /// Where a server does not even refuse, each attempt takes seconds: for so long behind such a one all are
 /// told at once. A server that refuses is asked again, so that it is missed no longer than it is away.
-constexpr std::chrono::milliseconds outTime(500);
-constexpr std::chrono::seconds longAttempt(1);
+constexpr std::chrono::milliseconds failFastPeriod(500);
+constexpr std::chrono::seconds slowConnectThreshold(1);
 /// For a database that went without a word about a COMMIT.
-constexpr std::chrono::seconds commitPatience(2);
+constexpr std::chrono::seconds lostCommitTimeout(2);
 
 using SteadyClock = std::chrono::steady_clock;
-using Outcome = Storage::Outcome;
-using Access = StorageTransaction::Access;
+using Outcome = TransactionExecutor::Outcome;
+using Access = Transaction::Access;
 
 /// The thread's connection, opened when it is first needed and again as long as it could not be: once, or for
 /// as long as \p patience wants.
-Database *connected(std::unique_ptr<Database> &database, const QString &where,
-                    std::chrono::milliseconds patience = {})
+Database *ensureConnected(std::unique_ptr<Database> &database, const QString &location,
+                          std::chrono::milliseconds timeout = {})
 {
-    const auto until = SteadyClock::now() + patience;
+    const auto deadline = SteadyClock::now() + timeout;
     while (database == nullptr) {
-        auto opened = Database::open(where);
+        auto opened = Database::open(location);
         if (opened) {
             database = std::move(opened).value();
-        } else if (SteadyClock::now() >= until) {
+        } else if (SteadyClock::now() >= deadline) {
             qCWarning(lcServer, "%s", qUtf8Printable(opened.error().detail));
             break;
         } else {
@@ -49,34 +49,34 @@ Database *connected(std::unique_ptr<Database> &database, const QString &where,
 }
 
 /// \p isUnknown: it failed at COMMIT, and may be done all the same.
-std::optional<Failure> runOnce(Database &database, const Storage::Work &work, StorageTransaction &transaction,
-                               bool &isUnknown)
+std::optional<Failure> runTransaction(Database &database, const TransactionExecutor::Task &task,
+                                      Transaction &transaction, bool &isCommitInDoubt)
 {
-    if (const auto failure = transaction.mayWrite() ? database.beginWriting() : database.beginReading())
+    if (const auto failure = transaction.isWritable() ? database.beginWrite() : database.beginRead())
         return failure;
-    work.run(transaction);
-    if (transaction.isSpoiled())
-        return database.run("ROLLBACK") ? transaction.failure() : Failure::Again;
+    task.run(transaction);
+    if (transaction.hasFailed())
+        return database.run("ROLLBACK") ? transaction.failure() : Failure::Retryable;
     const auto failure = database.execute("COMMIT");
-    isUnknown |= failure == Failure::Again && transaction.mayWrite();
+    isCommitInDoubt |= failure == Failure::Retryable && transaction.isWritable();
     return failure;
 }
 
 /// False: the whole group's transaction is gone.
-bool runInSavepoint(Database &database, const Storage::Work &work, Outcome &outcome)
+bool runInSavepoint(Database &database, const TransactionExecutor::Task &task, Outcome &outcome)
 {
     if (!database.run("SAVEPOINT work"))
         return false;
-    StorageTransaction transaction(database, StorageTransaction::Access::Write);
-    work.run(transaction);
-    outcome = Storage::outcomeOf(transaction.failure());
-    if (outcome != Outcome::Durable && !database.run("ROLLBACK TO work"))
+    Transaction transaction(database, Transaction::Access::Write);
+    task.run(transaction);
+    outcome = TransactionExecutor::toOutcome(transaction.failure());
+    if (outcome != Outcome::Committed && !database.run("ROLLBACK TO work"))
         return false;
     return database.run("RELEASE work");
 }
 
-bool commitTogether(Database &database, const std::vector<Storage::Work> &group,
-                    std::vector<Outcome> &outcomes)
+bool commitGroup(Database &database, const std::vector<TransactionExecutor::Task> &group,
+                 std::vector<Outcome> &outcomes)
 {
     if (!database.run("BEGIN IMMEDIATE"))
         return false;
@@ -89,132 +89,134 @@ bool commitTogether(Database &database, const std::vector<Storage::Work> &group,
 
 } // namespace
 
-Storage::Outcome Storage::outcomeOf(std::optional<Failure> failure)
+TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failure> failure)
 {
     if (!failure)
-        return Outcome::Durable;
+        return Outcome::Committed;
     switch (*failure) {
-    case Failure::Fault: return Outcome::Fault;
-    case Failure::Claimed: return Outcome::Claimed;
-    case Failure::StorageOut:
-    case Failure::Locked:
-    case Failure::Again: break;
+    case Failure::InternalError: return Outcome::InternalError;
+    case Failure::ClaimTimeout: return Outcome::InProgress;
+    case Failure::Unavailable:
+    case Failure::LockTimeout:
+    case Failure::Retryable: break;
     }
     return Outcome::Unavailable;
 }
 
-Result<std::unique_ptr<Storage>> Storage::open(const QString &where)
+Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location)
 {
-    auto database = Database::open(where);
+    auto database = Database::open(location);
     if (!database)
         return database.error();
     if (const auto migrated = migrate(**database); !migrated)
         return migrated.error();
-    return std::unique_ptr<Storage>(new Storage(where, (*database)->isShared()));
+    return std::unique_ptr<TransactionExecutor>(
+        new TransactionExecutor(location, (*database)->hasConcurrentWriters()));
 }
 
-Storage::Storage(const QString &where, bool isShared) : m_where(where)
+TransactionExecutor::TransactionExecutor(const QString &location, bool concurrentWriters)
+    : m_location(location)
 {
-    for (int i = 0; i < (isShared ? sharedReaderCount : readerCount); ++i)
-        m_readers.emplace_back([this] { readAll(); });
-    for (int i = 0; isShared && i < sharedWriterCount; ++i)
-        m_writers.emplace_back([this] { writeAlone(); });
-    if (!isShared)
-        m_writers.emplace_back([this] { writeTogether(); });
+    for (int i = 0; i < (concurrentWriters ? postgresReaderCount : sqliteReaderCount); ++i)
+        m_readers.emplace_back([this] { runReader(); });
+    for (int i = 0; concurrentWriters && i < postgresWriterCount; ++i)
+        m_writers.emplace_back([this] { runWriter(); });
+    if (!concurrentWriters)
+        m_writers.emplace_back([this] { runGroupCommit(); });
 }
 
-Storage::~Storage()
+TransactionExecutor::~TransactionExecutor()
 {
     m_reads.close();
     m_readers.clear(); // before the writes are closed: a read may become one
     m_writes.close();
 }
 
-void Storage::readAll()
+void TransactionExecutor::runReader()
 {
     std::unique_ptr<Database> connection;
     for (auto taken = m_reads.take(1); !taken.empty(); taken = m_reads.take(1)) {
-        Work &work = taken.front();
-        if (const auto outcome = run(work, Access::Read, connection))
-            work.finished(*outcome);
+        Task &task = taken.front();
+        if (const auto outcome = runWithRetries(task, Access::Read, connection))
+            task.finished(*outcome);
         else
-            write(std::move(work));
+            write(std::move(task));
     }
 }
 
-void Storage::writeAlone()
+void TransactionExecutor::runWriter()
 {
     std::unique_ptr<Database> connection;
     for (auto taken = m_writes.take(1); !taken.empty(); taken = m_writes.take(1)) {
-        auto work = m_lanes.enter(std::move(taken.front()));
-        while (work) {
-            const Outcome outcome = run(*work, Access::Write, connection).value();
-            m_lastGroup = 1;
-            work->finished(outcome);
-            work = m_lanes.leave(work->lane);
+        auto task = m_serialQueue.enqueue(std::move(taken.front()));
+        while (task) {
+            const Outcome outcome = runWithRetries(*task, Access::Write, connection).value();
+            m_lastGroupSize = 1;
+            task->finished(outcome);
+            task = m_serialQueue.takeNext(task->serialKey);
         }
     }
 }
 
-std::optional<Storage::Outcome> Storage::run(const Work &work, Access access,
-                                             std::unique_ptr<Database> &connection)
+std::optional<TransactionExecutor::Outcome>
+TransactionExecutor::runWithRetries(const Task &task, Access access, std::unique_ptr<Database> &connection)
 {
-    std::optional<Failure> failure = Failure::Again;
-    bool isUnknown = false;
-    for (int runs = 0; runs < mostRuns && failure == Failure::Again; ++runs) {
-        if (connection == nullptr && !isUnknown && SteadyClock::now() < m_outUntil.load())
+    std::optional<Failure> failure = Failure::Retryable;
+    bool isCommitInDoubt = false;
+    for (int attempt = 0; attempt < maxAttempts && failure == Failure::Retryable; ++attempt) {
+        if (connection == nullptr && !isCommitInDoubt && SteadyClock::now() < m_unavailableUntil.load())
             break;
-        const auto begunAt = SteadyClock::now();
-        Database *database =
-            connected(connection, m_where, isUnknown ? commitPatience : commitPatience.zero());
+        const auto startedAt = SteadyClock::now();
+        Database *database = ensureConnected(connection, m_location,
+                                             isCommitInDoubt ? lostCommitTimeout : lostCommitTimeout.zero());
         if (database == nullptr) {
-            if (!isUnknown && SteadyClock::now() - begunAt > longAttempt)
-                m_outUntil = SteadyClock::now() + outTime;
+            if (!isCommitInDoubt && SteadyClock::now() - startedAt > slowConnectThreshold)
+                m_unavailableUntil = SteadyClock::now() + failFastPeriod;
             break;
         }
-        StorageTransaction transaction(*database, access);
-        if (isUnknown)
-            transaction.followLostCommit();
-        failure = runOnce(*database, work, transaction, isUnknown);
-        if (!failure && transaction.isToBeRepeatedAsWrite())
+        Transaction transaction(*database, access);
+        if (isCommitInDoubt)
+            transaction.setPreviousCommitInDoubt();
+        failure = runTransaction(*database, task, transaction, isCommitInDoubt);
+        if (!failure && transaction.needsRestartAsWrite())
             return std::nullopt;
-        if (failure == Failure::Again || failure == Failure::StorageOut)
+        if (failure == Failure::Retryable || failure == Failure::Unavailable)
             connection.reset();
     }
-    const Outcome outcome = outcomeOf(failure);
-    return isUnknown && outcome == Outcome::Unavailable ? Outcome::Unknown : outcome;
+    const Outcome outcome = toOutcome(failure);
+    return isCommitInDoubt && outcome == Outcome::Unavailable ? Outcome::Unknown : outcome;
 }
 
 /// Nobody is told anything before the COMMIT that holds everybody's work has succeeded.
-void Storage::writeTogether()
+void TransactionExecutor::runGroupCommit()
 {
     std::unique_ptr<Database> connection;
-    for (auto group = m_writes.take(maximumGroup); !group.empty(); group = m_writes.take(maximumGroup)) {
+    for (auto group = m_writes.take(maxGroupSize); !group.empty(); group = m_writes.take(maxGroupSize)) {
         std::vector<Outcome> outcomes(group.size(), Outcome::Unavailable);
-        Database *database = connected(connection, m_where);
-        m_hasFailed = database == nullptr || !commitTogether(*database, group, outcomes);
-        if (m_hasFailed) {
+        Database *database = ensureConnected(connection, m_location);
+        m_lastCommitFailed = database == nullptr || !commitGroup(*database, group, outcomes);
+        if (m_lastCommitFailed) {
             connection.reset(); // which undoes what was begun, whatever state it is in
             outcomes.assign(group.size(), Outcome::Unavailable);
         }
-        m_lastGroup = group.size();
+        m_lastGroupSize = group.size();
         for (std::size_t i = 0; i < group.size(); ++i)
             group[i].finished(outcomes[i]);
     }
 }
 
-Storage::Outcome Storage::readNow(std::function<void(StorageTransaction &)> run)
+TransactionExecutor::Outcome TransactionExecutor::readBlocking(std::function<void(Transaction &)> run)
 {
-    std::promise<Outcome> end;
-    read({std::move(run), [&end](Outcome outcome) { end.set_value(outcome); }});
-    return end.get_future().get();
+    std::promise<Outcome> result;
+    read({std::move(run), [&result](Outcome outcome) { result.set_value(outcome); }});
+    return result.get_future().get();
 }
 
-Storage::Outcome Storage::writeNow(std::function<void(StorageTransaction &)> run)
+TransactionExecutor::Outcome TransactionExecutor::writeBlocking(std::function<void(Transaction &)> run)
 {
-    std::promise<Outcome> end;
-    write({std::move(run), [&end](Outcome outcome) { end.set_value(outcome); }});
-    return end.get_future().get();
+    std::promise<Outcome> result;
+    write({std::move(run), [&result](Outcome outcome) { result.set_value(outcome); }});
+    return result.get_future().get();
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -7,66 +7,68 @@
 #include <netinet/in.h>
 #include <span>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
-struct Network
+struct Ipv4Network
 {
     quint32 address;
-    int bits;
+    int prefixLength;
 };
 
 /// IANA's special-purpose registry (RFC 6890), multicast and all above it.
-constexpr std::array special = {
-    Network{0x00000000, 8},  // this network
-    Network{0x0a000000, 8},  // private
-    Network{0x64400000, 10}, // behind a carrier's NAT
-    Network{0x7f000000, 8},  // loopback
-    Network{0xa9fe0000, 16}, // link-local, where clouds keep their metadata
-    Network{0xac100000, 12}, // private
-    Network{0xc0000000, 24}, // protocol assignments
-    Network{0xc0000200, 24}, // documentation
-    Network{0xc0a80000, 16}, // private
-    Network{0xc6120000, 15}, // benchmarks
-    Network{0xc6336400, 24}, // documentation
-    Network{0xcb007100, 24}, // documentation
-    Network{0xe0000000, 3},  // multicast, reserved, broadcast
+constexpr std::array specialPurposeNetworks = {
+    Ipv4Network{0x00000000, 8},  // this network
+    Ipv4Network{0x0a000000, 8},  // private
+    Ipv4Network{0x64400000, 10}, // behind a carrier's NAT
+    Ipv4Network{0x7f000000, 8},  // loopback
+    Ipv4Network{0xa9fe0000, 16}, // link-local, where clouds keep their metadata
+    Ipv4Network{0xac100000, 12}, // private
+    Ipv4Network{0xc0000000, 24}, // protocol assignments
+    Ipv4Network{0xc0000200, 24}, // documentation
+    Ipv4Network{0xc0a80000, 16}, // private
+    Ipv4Network{0xc6120000, 15}, // benchmarks
+    Ipv4Network{0xc6336400, 24}, // documentation
+    Ipv4Network{0xcb007100, 24}, // documentation
+    Ipv4Network{0xe0000000, 3},  // multicast, reserved, broadcast
 };
 
-bool isPublic(quint32 address)
+bool isPublicAddress(quint32 address)
 {
-    return std::none_of(special.begin(), special.end(), [address](Network network) {
-        return (address ^ network.address) >> (32 - network.bits) == 0;
-    });
+    return std::none_of(specialPurposeNetworks.begin(), specialPurposeNetworks.end(),
+                        [address](Ipv4Network network) {
+                            return (address ^ network.address) >> (32 - network.prefixLength) == 0;
+                        });
 }
 
-using Bytes = std::span<const quint8, 16>;
+using Ipv6Bytes = std::span<const quint8, 16>;
 
-bool beginsWith(Bytes address, std::initializer_list<quint8> prefix)
+bool hasPrefix(Ipv6Bytes address, std::initializer_list<quint8> prefix)
 {
     return std::equal(prefix.begin(), prefix.end(), address.begin());
 }
 
 /// Only what IANA has given out (2000::/3), without the tunnels to IPv4 and what is kept for documentation.
-bool isPublic(Bytes address)
+bool isPublicAddress(Ipv6Bytes address)
 {
-    const bool holdsIpv4 = beginsWith(address, {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}) ||
-                           beginsWith(address, {0, 0x64, 0xff, 0x9b, 0, 0, 0, 0, 0, 0, 0, 0}); // NAT64
-    if (holdsIpv4)
-        return isPublic(qFromBigEndian<quint32>(address.data() + 12));
-    return address[0] >> 5 == 1 && !beginsWith(address, {0x20, 0x02}) &&
-           !beginsWith(address, {0x20, 0x01, 0, 0}) && !beginsWith(address, {0x20, 0x01, 0x0d, 0xb8});
+    const bool embedsIpv4 = hasPrefix(address, {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}) ||
+                            hasPrefix(address, {0, 0x64, 0xff, 0x9b, 0, 0, 0, 0, 0, 0, 0, 0}); // NAT64
+    if (embedsIpv4)
+        return isPublicAddress(qFromBigEndian<quint32>(address.data() + 12));
+    return address[0] >> 5 == 1 && !hasPrefix(address, {0x20, 0x02}) &&
+           !hasPrefix(address, {0x20, 0x01, 0, 0}) && !hasPrefix(address, {0x20, 0x01, 0x0d, 0xb8});
 }
 
 } // namespace
 
-bool isPublic(const sockaddr &address)
+bool isPublicAddress(const sockaddr &address)
 {
     if (address.sa_family == AF_INET)
-        return isPublic(qFromBigEndian(reinterpret_cast<const sockaddr_in &>(address).sin_addr.s_addr));
+        return isPublicAddress(
+            qFromBigEndian(reinterpret_cast<const sockaddr_in &>(address).sin_addr.s_addr));
     if (address.sa_family == AF_INET6)
-        return isPublic(Bytes(reinterpret_cast<const sockaddr_in6 &>(address).sin6_addr.s6_addr));
+        return isPublicAddress(Ipv6Bytes(reinterpret_cast<const sockaddr_in6 &>(address).sin6_addr.s6_addr));
     return false;
 }
 
-} // namespace daybook
+} // namespace daybook::server

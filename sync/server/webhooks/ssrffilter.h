@@ -2,10 +2,10 @@
 
 #include <sys/socket.h>
 
-namespace daybook {
+namespace daybook::server {
 
 /// Whether the address leads out into the Internet: not to this computer, its networks or many computers at
 /// once, nor to any of these within IPv6.
-bool isPublic(const sockaddr &address);
+bool isPublicAddress(const sockaddr &address);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -6,185 +6,187 @@
 
 #include <algorithm>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 using std::chrono::steady_clock;
 
-constexpr int postsAtOnce = 16; ///< requests to one receiver
-constexpr Milliseconds lookInterval(250);
-constexpr std::chrono::seconds countInterval(10);
-constexpr std::chrono::hours longestEventRest(1);
-constexpr std::chrono::minutes longestReceiverRest(5);
-constexpr std::chrono::hours longestRetryAfter(24);
+constexpr int maxConcurrentRequests = 16; ///< requests to one receiver
+constexpr Milliseconds scanInterval(250);
+constexpr std::chrono::seconds metricsInterval(10);
+constexpr std::chrono::hours maxEventBackoff(1);
+constexpr std::chrono::minutes maxWebhookBackoff(5);
+constexpr std::chrono::hours maxRetryAfter(24);
 
 } // namespace
 
-WebhookDelivery::WebhookDelivery(Storage &storage, const Clock &clock, Metrics &metrics,
-                                 Poster::Options options)
-    : m_storage(storage),
+WebhookDispatcher::WebhookDispatcher(TransactionExecutor &executor, const Clock &clock, Metrics &metrics,
+                                     HttpClient::Options options)
+    : m_executor(executor),
       m_clock(clock),
       m_metrics(metrics),
-      m_patience(options.patience),
-      m_poster(options),
-      m_thread([this](const std::stop_token &stopped) { run(stopped); })
+      m_requestTimeout(options.timeout),
+      m_client(options),
+      m_thread([this](const std::stop_token &stopToken) { run(stopToken); })
 {
 }
 
-void WebhookDelivery::run(const std::stop_token &stopped)
+void WebhookDispatcher::run(const std::stop_token &stopToken)
 {
-    const std::stop_callback wake(stopped, [this] { m_poster.wake(); });
-    while (!stopped.stop_requested() || !m_rounds.empty()) {
-        if (stopped.stop_requested()) {
-            m_looksAt = steady_clock::now() + lookInterval; // for answers alone
+    const std::stop_callback wake(stopToken, [this] { m_client.wake(); });
+    while (!stopToken.stop_requested() || !m_deliveries.empty()) {
+        if (stopToken.stop_requested()) {
+            m_nextScanAt = steady_clock::now() + scanInterval; // for answers alone
         } else {
-            count();
-            takeUp();
-            for (Round &round : m_rounds)
-                send(round);
+            updateMetrics();
+            leaseDueEvents();
+            for (Delivery &delivery : m_deliveries)
+                send(delivery);
         }
-        const auto ended = m_rounds.remove_if(
-            [&](Round &round) { return round.underWay == 0 && (settle(round) || stopped.stop_requested()); });
-        if (ended > 0)
-            m_looksAt = steady_clock::now(); // there may be more
-        const auto rest = std::chrono::ceil<Milliseconds>(m_looksAt - steady_clock::now());
-        m_poster.work(std::max(rest, Milliseconds(0)));
+        const auto finishedCount = m_deliveries.remove_if([&](Delivery &delivery) {
+            return delivery.inFlight == 0 && (commitResults(delivery) || stopToken.stop_requested());
+        });
+        if (finishedCount > 0)
+            m_nextScanAt = steady_clock::now(); // there may be more
+        const auto timeout = std::chrono::ceil<Milliseconds>(m_nextScanAt - steady_clock::now());
+        m_client.processEvents(std::max(timeout, Milliseconds(0)));
     }
 }
 
-void WebhookDelivery::count()
+void WebhookDispatcher::updateMetrics()
 {
-    if (steady_clock::now() < m_countsAt)
+    if (steady_clock::now() < m_nextMetricsAt)
         return;
-    m_countsAt = steady_clock::now() + countInterval;
-    OutboxFigures figures;
-    const auto read = [&figures](StorageTransaction &transaction) {
-        figures = Outbox(transaction).figures();
-    };
-    if (m_storage.readNow(read) != Storage::Outcome::Durable)
+    m_nextMetricsAt = steady_clock::now() + metricsInterval;
+    OutboxStats stats;
+    const auto readStats = [&stats](Transaction &transaction) { stats = Outbox(transaction).stats(); };
+    if (m_executor.readBlocking(readStats) != TransactionExecutor::Outcome::Committed)
         return; // unknown is not none
-    m_metrics.outboxChanged(figures.depth,
-                            figures.depth > 0 ? m_clock.now() - figures.oldestAt : Milliseconds(0));
+    m_metrics.setOutboxStats(stats.depth, stats.depth > 0 ? m_clock.now() - stats.oldestAt : Milliseconds(0));
 }
 
-void WebhookDelivery::takeUp()
+void WebhookDispatcher::leaseDueEvents()
 {
-    const SteadyTime begunAt = steady_clock::now();
-    if (begunAt < m_looksAt)
+    const SteadyTime startedAt = steady_clock::now();
+    if (startedAt < m_nextScanAt)
         return;
-    m_looksAt = begunAt + lookInterval;
-    std::vector<Consignment> due;
-    m_storage.readNow(
-        [&](StorageTransaction &transaction) { due = Outbox(transaction).findDue(m_clock.now()); });
+    m_nextScanAt = startedAt + scanInterval;
+    std::vector<DeliveryBatch> due;
+    m_executor.readBlocking(
+        [&](Transaction &transaction) { due = Outbox(transaction).findDue(m_clock.now()); });
     if (due.empty())
         return;
-    std::vector<Consignment> leased;
-    const auto lease = [&](StorageTransaction &transaction) {
+    std::vector<DeliveryBatch> leased;
+    const auto lease = [&](Transaction &transaction) {
         leased.clear();
-        for (const Consignment &consignment : due)
-            if (Outbox(transaction).lease(consignment, m_clock.now() + 4 * m_patience))
-                leased.push_back(consignment);
+        for (const DeliveryBatch &batch : due)
+            if (Outbox(transaction).lease(batch, m_clock.now() + 4 * m_requestTimeout))
+                leased.push_back(batch);
     };
-    if (m_storage.writeNow(lease) != Storage::Outcome::Durable)
+    if (m_executor.writeBlocking(lease) != TransactionExecutor::Outcome::Committed)
         return;
-    for (Consignment &consignment : leased) {
-        const bool isRefusing = consignment.failures > 0;
-        m_rounds.push_back({std::move(consignment), begunAt + m_patience, isRefusing});
+    for (DeliveryBatch &batch : leased) {
+        const bool isFailing = batch.failures > 0;
+        m_deliveries.push_back({std::move(batch), startedAt + m_requestTimeout, isFailing});
     }
 }
 
-void WebhookDelivery::send(Round &round)
+void WebhookDispatcher::send(Delivery &delivery)
 {
-    while (round.underWay < postsAtOnce) {
-        OutboxEvent *const event = next(round);
+    while (delivery.inFlight < maxConcurrentRequests) {
+        OutboxEvent *const event = nextEvent(delivery);
         if (event == nullptr)
             return;
-        event->state = OutboxEvent::State::UnderWay;
-        round.held.insert(event->entryId);
-        round.hasBegun = true;
-        ++round.underWay;
-        m_poster.post(postOf(*event, round.consignment.url, round.consignment.secret, m_clock.now()),
-                      [this, &round, event](const Poster::Answer &answer) { note(round, *event, answer); });
+        event->state = OutboxEvent::State::InFlight;
+        delivery.blockedEntries.insert(event->entryId);
+        delivery.hasSent = true;
+        ++delivery.inFlight;
+        m_client.send(makeWebhookRequest(*event, delivery.batch.url, delivery.batch.secret, m_clock.now()),
+                      [this, &delivery, event](const HttpClient::Response &response) {
+                          handleResponse(delivery, *event, response);
+                      });
     }
 }
 
 /// Null: nothing may begin now. A receiver that takes nothing gets one request in each round: one that it has
 /// refused least often, since a few that it never takes are not to hold up the others.
-OutboxEvent *WebhookDelivery::next(Round &round) const
+OutboxEvent *WebhookDispatcher::nextEvent(Delivery &delivery) const
 {
-    if (!round.consignment.isWanted || round.retryAfter.count() > 0 || (round.isRefusing && round.hasBegun) ||
-        steady_clock::now() >= round.beginsUntil)
+    if (!delivery.batch.isActive || delivery.retryAfter.count() > 0 ||
+        (delivery.isFailing && delivery.hasSent) || steady_clock::now() >= delivery.sendDeadline)
         return nullptr;
-    auto &events = round.consignment.events;
-    OutboxEvent *found = nullptr;
+    auto &events = delivery.batch.events;
+    OutboxEvent *best = nullptr;
     for (OutboxEvent &event : events) {
-        if (event.state != OutboxEvent::State::Waiting || round.held.contains(event.entryId))
+        if (event.state != OutboxEvent::State::Pending || delivery.blockedEntries.contains(event.entryId))
             continue;
-        if (!round.isRefusing)
+        if (!delivery.isFailing)
             return &event;
-        if (found == nullptr || event.failures < found->failures)
-            found = &event;
+        if (best == nullptr || event.failures < best->failures)
+            best = &event;
     }
-    return found;
+    return best;
 }
 
-void WebhookDelivery::note(Round &round, OutboxEvent &event, const Poster::Answer &answer)
+void WebhookDispatcher::handleResponse(Delivery &delivery, OutboxEvent &event,
+                                       const HttpClient::Response &response)
 {
-    --round.underWay;
-    round.isRefusing = answer.status < 200 || answer.status >= 300;
-    if (!round.isRefusing) {
+    --delivery.inFlight;
+    delivery.isFailing = response.status < 200 || response.status >= 300;
+    if (!delivery.isFailing) {
         event.state = OutboxEvent::State::Delivered;
-        round.held.remove(event.entryId);
+        delivery.blockedEntries.remove(event.entryId);
         return;
     }
     event.state = OutboxEvent::State::Failed;
-    event.dueAt = m_clock.now() + restAfter(++event.failures, longestEventRest);
-    round.consignment.isWanted = round.consignment.isWanted && answer.status != 410;
-    round.retryAfter = std::max<Milliseconds>(
-        round.retryAfter, std::min<std::chrono::seconds>(answer.retryAfter, longestRetryAfter));
-    round.lastFailure =
-        answer.status > 0 ? "HTTP status " + QByteArray::number(answer.status) : answer.failure;
+    event.dueAt = m_clock.now() + backoffDelay(++event.failures, maxEventBackoff);
+    delivery.batch.isActive = delivery.batch.isActive && response.status != 410;
+    delivery.retryAfter = std::max<Milliseconds>(
+        delivery.retryAfter, std::min<std::chrono::seconds>(response.retryAfter, maxRetryAfter));
+    delivery.lastFailure =
+        response.status > 0 ? "HTTP status " + QByteArray::number(response.status) : response.errorText;
 }
 
-bool WebhookDelivery::settle(const Round &round)
+bool WebhookDispatcher::commitResults(const Delivery &delivery)
 {
-    const Consignment &consignment = round.consignment;
-    const bool hasFailed = round.hasBegun && round.isRefusing;
-    const bool hasTaken =
-        std::any_of(consignment.events.begin(), consignment.events.end(),
+    const DeliveryBatch &batch = delivery.batch;
+    const bool hasFailed = delivery.hasSent && delivery.isFailing;
+    const bool hasDelivered =
+        std::any_of(batch.events.begin(), batch.events.end(),
                     [](const OutboxEvent &event) { return event.state == OutboxEvent::State::Delivered; });
-    const int before = hasTaken ? 0 : consignment.failures;
-    const int failures = hasFailed ? before + 1 : round.hasBegun ? 0 : before;
-    const Milliseconds rest = hasFailed ? restAfter(failures, longestReceiverRest) : Milliseconds(0);
-    const Instant freeAt = m_clock.now() + std::max(rest, round.retryAfter);
-    const auto outcome = m_storage.writeNow(
-        [&](StorageTransaction &transaction) { Outbox(transaction).settle(consignment, failures, freeAt); });
-    if (outcome != Storage::Outcome::Durable)
+    const int previousFailures = hasDelivered ? 0 : batch.failures;
+    const int failures = hasFailed ? previousFailures + 1 : delivery.hasSent ? 0 : previousFailures;
+    const Milliseconds backoff = hasFailed ? backoffDelay(failures, maxWebhookBackoff) : Milliseconds(0);
+    const Instant freeAt = m_clock.now() + std::max(backoff, delivery.retryAfter);
+    const auto outcome = m_executor.writeBlocking(
+        [&](Transaction &transaction) { Outbox(transaction).commitResults(batch, failures, freeAt); });
+    if (outcome != TransactionExecutor::Outcome::Committed)
         return false;
-    if (!round.lastFailure.isEmpty())
-        qCWarning(lcServer, "Webhook %lld did not take everything: %s%s", consignment.webhookId,
-                  round.lastFailure.constData(), consignment.isWanted ? "" : "; it gets nothing any more");
+    if (!delivery.lastFailure.isEmpty())
+        qCWarning(lcServer, "Webhook %lld did not take everything: %s%s", batch.webhookId,
+                  delivery.lastFailure.constData(), batch.isActive ? "" : "; it gets nothing any more");
     return true;
 }
 
-Milliseconds WebhookDelivery::restAfter(int failures, Milliseconds longest)
+Milliseconds WebhookDispatcher::backoffDelay(int failures, Milliseconds maxDelay)
 {
-    const Milliseconds most =
-        std::min<Milliseconds>(longest, std::chrono::seconds(1) * (1 << std::min(failures, 12)));
-    return most / 2 + std::chrono::floor<Milliseconds>(most / 2 * m_random.unit());
+    const Milliseconds ceiling =
+        std::min<Milliseconds>(maxDelay, std::chrono::seconds(1) * (1 << std::min(failures, 12)));
+    return ceiling / 2 + std::chrono::floor<Milliseconds>(ceiling / 2 * m_random.nextDouble());
 }
 
-Poster::Post postOf(const OutboxEvent &event, const QString &url, const QString &secret, Instant now)
+HttpClient::Request makeWebhookRequest(const OutboxEvent &event, const QString &url, const QString &secret,
+                                       Instant now)
 {
     const QByteArray timestamp =
         QByteArray::number(qint64(std::chrono::floor<std::chrono::seconds>(now).time_since_epoch().count()));
     return {url.toUtf8(),
-            {{"Content-Type", jsonType},
+            {{"Content-Type", jsonMediaType},
              {"webhook-id", event.id},
              {"webhook-timestamp", timestamp},
-             {"webhook-signature", signature(secret, event.id + '.' + timestamp + '.' + event.payload)},
+             {"webhook-signature", hmacSignature(secret, event.id + '.' + timestamp + '.' + event.payload)},
              {header::idempotencyKey, event.operationId}},
             event.payload};
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,11 +4,11 @@
 
 #include <QUrl>
 
-namespace daybook {
+namespace daybook::server {
 
 using namespace Qt::StringLiterals;
 
-bool Webhooks::add(const QString &url, const QString &secret, const QString &username, Instant now)
+bool WebhookRepository::add(const QString &url, const QString &secret, const QString &username, Instant now)
 {
     QVariant actorId; // NULL: everybody
     if (!username.isEmpty()) {
@@ -24,7 +24,7 @@ bool Webhooks::add(const QString &url, const QString &secret, const QString &use
     return true;
 }
 
-QStringList Webhooks::list() const
+QStringList WebhookRepository::list() const
 {
     Rows rows = m_transaction.execute("SELECT webhook_id, url, username, status, failures,"
                                       " (SELECT count(*) FROM outbox o WHERE o.webhook_id = w.webhook_id)"
@@ -33,38 +33,38 @@ QStringList Webhooks::list() const
     QStringList lines;
     while (rows.next()) {
         const QString url = QUrl(rows.text(1)).toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);
-        const QString whose = rows.isNull(2) ? u"all accounts"_s : u"account "_s + rows.text(2);
-        const bool isRefusing = rows.text(3) == "active"_L1 && rows.integer(4) > 0;
-        const QString state = isRefusing ? u"takes nothing"_s : rows.text(3);
+        const QString scope = rows.isNull(2) ? u"all accounts"_s : u"account "_s + rows.text(2);
+        const bool isFailing = rows.text(3) == "active"_L1 && rows.integer(4) > 0;
+        const QString state = isFailing ? u"takes nothing"_s : rows.text(3);
         lines.append(
-            u"%1  %2  %3, %4, %5 events waiting"_s.arg(rows.text(0), url, whose, state, rows.text(5)));
+            u"%1  %2  %3, %4, %5 events waiting"_s.arg(rows.text(0), url, scope, state, rows.text(5)));
     }
     return lines;
 }
 
 /// Whoever delivers forgets what waits, at once: it is due, and the receiver is not left alone any more.
-bool Webhooks::remove(qint64 number)
+bool WebhookRepository::remove(qint64 number)
 {
     const bool isRemoved = m_transaction
                                .execute("UPDATE webhooks SET status = 'removed', url = '', secret = '',"
                                         " free_at = 0, lease = lease + 1"
                                         " WHERE webhook_id = ? AND status <> 'removed'",
                                         {number})
-                               .changedSomething();
+                               .hasAffectedRows();
     if (isRemoved)
         m_transaction.execute("UPDATE outbox SET due_at = 0 WHERE webhook_id = ? AND due_at > 0", {number});
     return isRemoved;
 }
 
-Result<void> checkReceiver(const QString &url, bool allowPrivate)
+Result<void> checkWebhookUrl(const QString &url, bool allowPrivate)
 {
-    const QUrl read(url, QUrl::StrictMode);
-    if (read.isValid() && !read.host().isEmpty() &&
-        (read.scheme() == "https"_L1 || (read.scheme() == "http"_L1 && allowPrivate)))
+    const QUrl parsed(url, QUrl::StrictMode);
+    if (parsed.isValid() && !parsed.host().isEmpty() &&
+        (parsed.scheme() == "https"_L1 || (parsed.scheme() == "http"_L1 && allowPrivate)))
         return {};
     return Error{ErrorKind::InvalidArgument,
                  u"Events go to an address that begins with https:// (or http:// with"
                  " --allow-private-webhooks)."_s};
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -4,13 +4,13 @@
 #include "sync/core/result.h"
 #include "sync/server/storage/transaction.h"
 
-namespace daybook {
+namespace daybook::server {
 
 /// The receivers of events, as their operator sees them.
-class Webhooks
+class WebhookRepository
 {
 public:
-    explicit Webhooks(StorageTransaction &transaction) : m_transaction(transaction) {}
+    explicit WebhookRepository(Transaction &transaction) : m_transaction(transaction) {}
 
     /// Changes from now on go to \p url: those of one account, or all where \p username is empty. False:
     /// there is no such account.
@@ -21,10 +21,10 @@ public:
     bool remove(qint64 number);
 
 private:
-    StorageTransaction &m_transaction;
+    Transaction &m_transaction;
 };
 
 /// Whether events may go there, as far as the text says; plain HTTP only where private addresses are allowed.
-Result<void> checkReceiver(const QString &url, bool allowPrivate);
+Result<void> checkWebhookUrl(const QString &url, bool allowPrivate);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -12,19 +12,19 @@ inline constexpr qsizetype databasePageSize = 4096;
 
 /// The rows of tables as the pages of an SQLite file hold them, found without whatever leads to them
 /// (https://www.sqlite.org/fileformat2.html): what is left where that is damaged.
-class LeafPages
+class BTreeScanner
 {
 public:
     /// The file stays open, since closing it would give up the locks that this process has on it.
-    explicit LeafPages(const QString &path);
+    explicit BTreeScanner(const QString &path);
 
     /// Hands out each row that is whole: its number and its columns, of which the one that is the number is
     /// null.
-    void read(const std::function<void(qint64 number, const QVariantList &columns)> &take);
+    void scan(const std::function<void(qint64 rowId, const QVariantList &columns)> &callback);
 
 private:
-    QByteArray page(qint64 number);
-    QByteArray payload(const QByteArray &page, qsizetype at, qint64 size);
+    QByteArray readPage(qint64 number);
+    QByteArray readPayload(const QByteArray &page, qsizetype offset, qint64 size);
 
     QFile m_file;
 };

@@ -5,22 +5,22 @@
 
 namespace daybook {
 
-Result<StoreFacts> storeFacts(Connection &connection, AccountId account)
+Result<DatabaseInfo> readDatabaseInfo(Connection &connection, AccountId account)
 {
-    const auto schemaVersion = selectOnly(connection, QStringLiteral("PRAGMA user_version"), readNumber);
+    const auto schemaVersion = selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber);
     if (!schemaVersion)
         return schemaVersion.error();
-    const auto sqliteVersion = selectOnly(connection, QStringLiteral("SELECT sqlite_version()"), readText);
+    const auto sqliteVersion = selectOne(connection, QStringLiteral("SELECT sqlite_version()"), readText);
     if (!sqliteVersion)
         return sqliteVersion.error();
-    const auto accounts = selectOnly(
+    const auto accounts = selectOne(
         connection, QStringLiteral("SELECT count(*) FROM accounts WHERE server_origin <> ''"), readNumber);
     if (!accounts)
         return accounts.error();
-    const auto attempts = AttemptLog(connection, account).latest(reportedAttempts);
+    const auto attempts = AttemptLog(connection, account).latest(maxReportedAttempts);
     if (!attempts)
         return attempts.error();
-    return StoreFacts{*schemaVersion, *sqliteVersion, *accounts, *attempts};
+    return DatabaseInfo{*schemaVersion, *sqliteVersion, *accounts, *attempts};
 }
 
 } // namespace daybook

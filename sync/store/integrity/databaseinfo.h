@@ -10,7 +10,7 @@ namespace daybook {
 class Connection;
 
 /// What a report tells about a store file beside the figures of its queue.
-struct StoreFacts
+struct DatabaseInfo
 {
     qint64 schemaVersion = 0;
     QString sqliteVersion;       ///< of the library that reads it
@@ -18,8 +18,8 @@ struct StoreFacts
     QList<Attempt> lastAttempts; ///< of the account asked about, the latest first
 };
 
-constexpr int reportedAttempts = 20;
+constexpr int maxReportedAttempts = 20;
 
-Result<StoreFacts> storeFacts(Connection &connection, AccountId account);
+Result<DatabaseInfo> readDatabaseInfo(Connection &connection, AccountId account);
 
 } // namespace daybook

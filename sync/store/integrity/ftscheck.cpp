@@ -8,7 +8,7 @@ namespace daybook {
 namespace {
 
 /// As in the schema, without the beginnings of words.
-constexpr const char *wordsAnew[] = {
+constexpr const char *referenceIndexSql[] = {
     R"(CREATE VIRTUAL TABLE temp.indexed_anew USING fts5 (words, content = '', detail = none, columnsize = 0,
     tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
     R"(INSERT INTO temp.indexed_anew (rowid, words) SELECT position, words FROM entry_words ORDER BY position)",
@@ -17,15 +17,15 @@ constexpr const char *wordsAnew[] = {
 };
 
 /// The words are the person's: only their number is told.
-Result<void> compareWords(Connection &connection, AuditReport &report)
+Result<void> compareIndexTerms(Connection &connection, IntegrityReport &report)
 {
-    for (const char *statement : wordsAnew)
+    for (const char *statement : referenceIndexSql)
         if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
             return done;
-    const auto differing = selectOnly(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
+    const auto differing = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
     SELECT term, doc FROM temp.words_found UNION ALL SELECT term, doc FROM temp.words_anew)
 GROUP BY term, doc HAVING count(*) = 1))"),
-                                      readNumber);
+                                     readNumber);
     if (!differing)
         return differing.error();
     if (*differing > 0)
@@ -35,7 +35,7 @@ GROUP BY term, doc HAVING count(*) = 1))"),
 }
 
 /// Each entry, and nothing else, is found under its account.
-Result<void> compareEntries(Connection &connection, AccountId account, AuditReport &report)
+Result<void> compareIndexedEntries(Connection &connection, AccountId account, IntegrityReport &report)
 {
     const QString expression = accountExpression(account);
     const auto readId = [](const Statement &row) -> Result<ClientEntryId> {
@@ -50,35 +50,35 @@ AND position NOT IN (SELECT rowid FROM entries_search WHERE entries_search MATCH
     for (const ClientEntryId &id : *missing)
         report.add(7, QStringLiteral("entry %1 of account %2: the search does not find it")
                           .arg(id.toString(), QString::number(account.key())));
-    const auto gone = selectOnly(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
+    const auto orphans = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
 WHERE entries_search MATCH ? AND NOT EXISTS (
     SELECT 1 FROM entries WHERE position = entries_search.rowid AND account_id = ?))"),
-                                 readNumber, expression, account);
-    if (!gone)
-        return gone.error();
-    if (*gone > 0)
+                                   readNumber, expression, account);
+    if (!orphans)
+        return orphans.error();
+    if (*orphans > 0)
         report.add(7, QStringLiteral("search: finds %1 entries in account %2 that are not there")
-                          .arg(QString::number(*gone), QString::number(account.key())));
+                          .arg(QString::number(*orphans), QString::number(account.key())));
     return {};
 }
 
-Result<void> compareAll(Connection &connection, AuditReport &report)
+Result<void> compareSearchIndex(Connection &connection, IntegrityReport &report)
 {
     const auto accounts =
         selectAll(connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber);
     if (!accounts)
         return accounts.error();
     for (const qint64 account : *accounts)
-        if (const auto compared = compareEntries(connection, AccountId(account), report); !compared)
+        if (const auto compared = compareIndexedEntries(connection, AccountId(account), report); !compared)
             return compared;
-    return compareWords(connection, report);
+    return compareIndexTerms(connection, report);
 }
 
 } // namespace
 
-Result<void> auditSearch(Connection &connection, AuditReport &report)
+Result<void> checkSearchIndex(Connection &connection, IntegrityReport &report)
 {
-    const auto compared = compareAll(connection, report);
+    const auto compared = compareSearchIndex(connection, report);
     if (compared || compared.error().kind != ErrorKind::StoreCorrupt)
         return compared;
     report.add(0, QStringLiteral("search: the index cannot be read"));

@@ -8,6 +8,6 @@ namespace daybook {
 /// write to SQLite and would hold up every Save for as long as it takes; this makes the words anew in a
 /// temporary table instead. An index that cannot be read is a finding (0). Inside the read transaction of its
 /// caller, whose end takes the table away.
-Result<void> auditSearch(Connection &connection, AuditReport &report);
+Result<void> checkSearchIndex(Connection &connection, IntegrityReport &report);
 
 } // namespace daybook

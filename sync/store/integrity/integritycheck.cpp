@@ -11,17 +11,17 @@ namespace {
 
 /// One question about all rows. Its statement selects the rows that are wrong, as account_id and the id of
 /// the subject.
-struct Check
+struct InvariantCheck
 {
     int invariant;
     const char *subject; ///< what the id names
-    const char *what;
+    const char *message;
     const char *sql;
 };
 
 // Numbers are those of OperationState, OperationType and SyncState, as in the schema: states up to 5 are
 // unfinished, 1 is sending, 7 superseded; type 1 is a create; sync state 0 is synced, 7 local only.
-constexpr Check checks[] = {
+constexpr InvariantCheck invariantChecks[] = {
     {1, "entry", "shown as synced, with unfinished operations",
      R"(SELECT account_id, local_id FROM entries e WHERE sync_state = 0 AND EXISTS (
     SELECT 1 FROM offline_operations o
@@ -159,10 +159,10 @@ AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
      R"(SELECT account_id, NULL FROM accounts WHERE server_origin = '' AND change_cursor <> '')"},
 };
 
-Result<void> checkFile(Connection &connection, AuditReport &report)
+Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
 {
     const auto lines = selectAll(
-        connection, QStringLiteral("PRAGMA integrity_check(%1)").arg(maximumFindingsPerInvariant), readText);
+        connection, QStringLiteral("PRAGMA integrity_check(%1)").arg(maxViolationsPerInvariant), readText);
     if (!lines)
         return lines.error();
     for (const QString &line : *lines)
@@ -180,7 +180,7 @@ Result<void> checkFile(Connection &connection, AuditReport &report)
     return {};
 }
 
-Result<void> countRows(Connection &connection, AuditReport &report)
+Result<void> countRows(Connection &connection, IntegrityReport &report)
 {
     Statement row(connection, QStringLiteral(R"(SELECT (SELECT count(*) FROM entries),
     (SELECT count(*) FROM offline_operations), (SELECT count(*) FROM operation_attempts))"));
@@ -192,47 +192,47 @@ Result<void> countRows(Connection &connection, AuditReport &report)
     return {};
 }
 
-Result<void> runCheck(Connection &connection, const Check &check, AuditReport &report)
+Result<void> runCheck(Connection &connection, const InvariantCheck &check, IntegrityReport &report)
 {
     Statement row(connection, QLatin1StringView(check.sql));
     for (;;) {
-        const auto more = row.next();
-        if (!more)
-            return more.error();
-        if (!*more)
+        const auto hasRow = row.next();
+        if (!hasRow)
+            return hasRow.error();
+        if (!*hasRow)
             return {};
         // Both kinds of id are UUIDs; which one is said by the subject.
         const QString id = row.isNull(1) ? QString() : QLatin1Char(' ') + row.id<ClientEntryId>(1).toString();
         report.add(check.invariant, QStringLiteral("%1%2 of account %3: %4")
                                         .arg(QLatin1StringView(check.subject), id, row.text(0),
-                                             QLatin1StringView(check.what)));
+                                             QLatin1StringView(check.message)));
     }
 }
 
 } // namespace
 
-void AuditReport::add(int invariant, const QString &detail)
+void IntegrityReport::add(int invariant, const QString &detail)
 {
-    if (++found.at(static_cast<size_t>(invariant)) <= maximumFindingsPerInvariant)
-        findings.append({invariant, detail});
+    if (++violationCounts.at(static_cast<size_t>(invariant)) <= maxViolationsPerInvariant)
+        violations.append({invariant, detail});
 }
 
-Result<AuditReport> audit(Connection &connection)
+Result<IntegrityReport> checkIntegrity(Connection &connection)
 {
-    const auto moment = ReadTransaction::begin(connection);
-    if (!moment)
-        return moment.error();
-    AuditReport report;
-    if (const auto checked = checkFile(connection, report); !checked)
+    const auto snapshot = ReadTransaction::begin(connection);
+    if (!snapshot)
+        return snapshot.error();
+    IntegrityReport report;
+    if (const auto checked = checkDatabaseFile(connection, report); !checked)
         return checked.error();
-    if (!report.clean())
+    if (!report.isClean())
         return report;
     if (const auto counted = countRows(connection, report); !counted)
         return counted.error();
-    for (const Check &check : checks)
+    for (const InvariantCheck &check : invariantChecks)
         if (const auto checked = runCheck(connection, check, report); !checked)
             return checked.error();
-    for (const auto check : {auditOperations, auditSearch})
+    for (const auto check : {checkOperations, checkSearchIndex})
         if (const auto checked = check(connection, report); !checked)
             return checked.error();
     return report;

@@ -12,27 +12,27 @@ namespace daybook {
 class Connection;
 
 /// One invariant that does not hold for one row.
-struct Finding
+struct Violation
 {
     int invariant = 0; ///< 1 to 9 as queue.md numbers them; 0 for the file itself (integrity, foreign keys)
     QString detail;    ///< ids and numbers, never values or notes
 
-    bool operator==(const Finding &) const = default;
+    bool operator==(const Violation &) const = default;
 };
 
-constexpr int maximumFindingsPerInvariant = 100;
+constexpr int maxViolationsPerInvariant = 100;
 
 /// What `verify` found in a whole store file.
-struct AuditReport
+struct IntegrityReport
 {
     qint64 entries = 0;
     qint64 operations = 0;
     qint64 attempts = 0;
-    std::array<qint64, 10> found{}; ///< how many findings each invariant has, listed or not
-    QList<Finding> findings;        ///< at most maximumFindingsPerInvariant of each; empty when all hold
+    std::array<qint64, 10> violationCounts{}; ///< how many findings each invariant has, listed or not
+    QList<Violation> violations; ///< at most maxViolationsPerInvariant of each; empty when all hold
 
     void add(int invariant, const QString &detail);
-    bool clean() const { return findings.isEmpty(); }
+    bool isClean() const { return violations.isEmpty(); }
 };
 
 /// Checks every invariant of the store, all accounts, in one read transaction. Reads everything: seconds for
@@ -44,6 +44,6 @@ struct AuditReport
 /// 9 - only an account that has a server has a cursor.
 /// Of 3 it shows that every operation is in a known state, finished exactly when it says when, in its turn
 /// (is_head), and superseded by a later one of the same entry; a successor that is gone has been purged.
-Result<AuditReport> audit(Connection &connection);
+Result<IntegrityReport> checkIntegrity(Connection &connection);
 
 } // namespace daybook

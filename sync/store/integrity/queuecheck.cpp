@@ -14,14 +14,14 @@ namespace daybook {
 namespace {
 
 /// What an operation asks for, read back from its payload.
-struct StoredIntent
+struct DecodedOperation
 {
     Operation operation;               ///< with the columns below only
     std::optional<EntryFields> fields; ///< empty for a delete, and where the payload cannot be read
 };
 
 /// An entry as its row has it, and its unfinished operations in the order of intents.
-struct ShownEntry
+struct EntrySnapshot
 {
     AccountId account;
     ClientEntryId id;
@@ -29,33 +29,34 @@ struct ShownEntry
     bool exists = false;
     bool deleted = false;
     qint64 thousandths = 0;
-    RecordedAt recordedAt;
+    OffsetDateTime recordedAt;
     QString category;
     QString note;
     SyncStatus sync;
-    qint64 charged = 0; ///< attempts of the first of them
+    qint64 backoffAttempts = 0; ///< attempts of the first of them
     std::vector<Operation> unfinished;
     std::optional<EntryFields> lastFields; ///< what the last of them makes of the entry
 
-    bool shows(const EntryFields &fields) const
+    bool hasFields(const EntryFields &fields) const
     {
         return thousandths == fields.value.thousandths() && recordedAt == fields.recordedAt &&
                category == fields.category && note == fields.note;
     }
 };
 
-void addForOperation(AuditReport &report, int invariant, AccountId account, const OperationId &id,
-                     const char *what)
+void addOperationViolation(IntegrityReport &report, int invariant, AccountId account, const OperationId &id,
+                           const char *message)
 {
-    report.add(invariant, QStringLiteral("operation %1 of account %2: %3")
-                              .arg(id.toString(), QString::number(account.key()), QLatin1StringView(what)));
+    report.add(invariant,
+               QStringLiteral("operation %1 of account %2: %3")
+                   .arg(id.toString(), QString::number(account.key()), QLatin1StringView(message)));
 }
 
-void addForEntry(AuditReport &report, const ShownEntry &entry, const char *what)
+void addEntryViolation(IntegrityReport &report, const EntrySnapshot &entry, const char *message)
 {
-    report.add(7,
-               QStringLiteral("entry %1 of account %2: %3")
-                   .arg(entry.id.toString(), QString::number(entry.account.key()), QLatin1StringView(what)));
+    report.add(
+        7, QStringLiteral("entry %1 of account %2: %3")
+               .arg(entry.id.toString(), QString::number(entry.account.key()), QLatin1StringView(message)));
 }
 
 // Columns 0 to 6 of both queries.
@@ -63,11 +64,11 @@ constexpr QLatin1StringView payloadColumns(
     "o.account_id, o.operation_id, o.local_entity_id, o.operation_type, o.payload_version, o.payload_json, "
     "o.payload_fingerprint");
 
-StoredIntent readIntent(const Statement &row, AuditReport &report)
+DecodedOperation decodeAndCheckOperation(const Statement &row, IntegrityReport &report)
 {
     const AccountId account(row.number(0));
-    StoredIntent intent;
-    Operation &operation = intent.operation;
+    DecodedOperation stored;
+    Operation &operation = stored.operation;
     operation.id = row.id<OperationId>(1);
     operation.entryId = row.id<ClientEntryId>(2);
     operation.type = static_cast<OperationType>(row.number(3));
@@ -76,32 +77,32 @@ StoredIntent readIntent(const Statement &row, AuditReport &report)
     operation.fingerprint = row.bytes(6);
     // Nobody here knows what another version means; it is kept as it is.
     if (!isKnownPayload(operation))
-        return intent;
+        return stored;
 
     if (operation.type != OperationType::DeleteEntry) {
-        const bool creates = operation.type == OperationType::CreateEntry;
+        const bool isCreate = operation.type == OperationType::CreateEntry;
         const auto decoded =
-            creates ? decodeCreateEntry(operation.payload) : decodeUpdateEntry(operation.payload);
+            isCreate ? decodeCreateEntry(operation.payload) : decodeUpdateEntry(operation.payload);
         const auto *request = std::get_if<EntryRequest>(&decoded);
         if (request == nullptr) {
-            addForOperation(report, 5, account, operation.id, "its payload cannot be read");
-            return intent;
+            addOperationViolation(report, 5, account, operation.id, "its payload cannot be read");
+            return stored;
         }
-        if (creates && request->clientEntryId != operation.entryId) {
-            addForOperation(report, 4, account, operation.id, "its payload creates another entry");
-            return intent;
+        if (isCreate && request->clientEntryId != operation.entryId) {
+            addOperationViolation(report, 4, account, operation.id, "its payload creates another entry");
+            return stored;
         }
-        intent.fields = request->fields;
+        stored.fields = request->fields;
     }
-    const EntryFields *fields = intent.fields ? &*intent.fields : nullptr;
+    const EntryFields *fields = stored.fields ? &*stored.fields : nullptr;
     if (fingerprint(operation.type, operation.entryId, fields) != operation.fingerprint)
-        addForOperation(report, 5, account, operation.id, "its fingerprint is not that of its payload");
-    return intent;
+        addOperationViolation(report, 5, account, operation.id, "its fingerprint is not that of its payload");
+    return stored;
 }
 
-ShownEntry readShownEntry(const Statement &row, AccountId account, const ClientEntryId &id)
+EntrySnapshot readEntrySnapshot(const Statement &row, AccountId account, const ClientEntryId &id)
 {
-    ShownEntry entry;
+    EntrySnapshot entry;
     entry.account = account;
     entry.id = id;
     entry.localOnly = row.flag(12);
@@ -111,30 +112,30 @@ ShownEntry readShownEntry(const Statement &row, AccountId account, const ClientE
     entry.category = row.text(16);
     entry.note = row.text(17);
     entry.deleted = row.flag(18);
-    entry.sync = {static_cast<SyncState>(row.number(19)), row.text(20), row.maybeInstant(21)};
-    entry.charged = row.number(23);
+    entry.sync = {static_cast<SyncState>(row.number(19)), row.text(20), row.optionalInstant(21)};
+    entry.backoffAttempts = row.number(23);
     return entry;
 }
 
-void checkShownEntry(const ShownEntry &entry, AuditReport &report)
+void checkEntrySnapshot(const EntrySnapshot &entry, IntegrityReport &report)
 {
     // A missing row and an entry shown as synced are found by the statements of audit().
     if (!entry.exists || entry.localOnly)
         return;
     const Operation &last = entry.unfinished.back();
     const bool deleted = last.type == OperationType::DeleteEntry;
-    if (last.discardWanted) { // what is shown is the server's, which a statement of audit() compares
+    if (last.cancelRequested) { // what is shown is the server's, which a statement of audit() compares
     } else if (deleted != entry.deleted)
-        addForEntry(report, entry, "deleted or not, against its last unfinished operation");
-    else if (!deleted && entry.lastFields && !entry.shows(*entry.lastFields))
-        addForEntry(report, entry, "what is shown is not what its last unfinished operation says");
+        addEntryViolation(report, entry, "deleted or not, against its last unfinished operation");
+    else if (!deleted && entry.lastFields && !entry.hasFields(*entry.lastFields))
+        addEntryViolation(report, entry, "what is shown is not what its last unfinished operation says");
     if (entry.sync.state != SyncState::Synced &&
-        entry.sync != statusOf(entry.unfinished.front(), entry.charged))
-        addForEntry(report, entry, "its badge is not that of its unfinished operations");
+        entry.sync != syncStatusOf(entry.unfinished.front(), entry.backoffAttempts))
+        addEntryViolation(report, entry, "its badge is not that of its unfinished operations");
 }
 
 /// Ordered as the index on unfinished operations is, so nothing has to be sorted.
-Result<void> auditUnfinished(Connection &connection, AuditReport &report)
+Result<void> checkUnfinishedOperations(Connection &connection, IntegrityReport &report)
 {
     Statement row(connection, QStringLiteral(R"(SELECT %1,
     o.state, o.wait_started_at, o.wait_length, o.last_error_code, o.discard_wanted,
@@ -145,58 +146,58 @@ FROM offline_operations o CROSS JOIN accounts a USING (account_id)
 LEFT JOIN entries e ON e.account_id = o.account_id AND e.local_id = o.local_entity_id
 WHERE o.state <= 5 ORDER BY o.account_id, o.local_entity_id, o.seq)")
                                   .arg(payloadColumns));
-    std::optional<ShownEntry> entry;
+    std::optional<EntrySnapshot> entry;
     for (;;) {
-        const auto more = row.next();
-        if (!more)
-            return more.error();
-        if (!*more)
+        const auto hasRow = row.next();
+        if (!hasRow)
+            return hasRow.error();
+        if (!*hasRow)
             break;
-        StoredIntent intent = readIntent(row, report);
-        Operation &operation = intent.operation;
+        DecodedOperation stored = decodeAndCheckOperation(row, report);
+        Operation &operation = stored.operation;
         operation.state = static_cast<OperationState>(row.number(7));
-        operation.waitStartedAt = row.maybeInstant(8);
-        operation.waitLength = Milliseconds(row.number(9));
+        operation.backoffStartedAt = row.optionalInstant(8);
+        operation.backoffDuration = Milliseconds(row.number(9));
         operation.lastErrorCode = row.text(10);
-        operation.discardWanted = row.flag(11);
-        operation.firstAttemptAt = row.maybeInstant(22);
+        operation.cancelRequested = row.flag(11);
+        operation.firstAttemptAt = row.optionalInstant(22);
 
         const AccountId account(row.number(0));
         if (!entry || entry->account != account || entry->id != operation.entryId) {
             if (entry)
-                checkShownEntry(*entry, report);
-            entry = readShownEntry(row, account, operation.entryId);
+                checkEntrySnapshot(*entry, report);
+            entry = readEntrySnapshot(row, account, operation.entryId);
         }
-        entry->lastFields = std::move(intent.fields);
+        entry->lastFields = std::move(stored.fields);
         entry->unfinished.push_back(std::move(operation));
     }
     if (entry)
-        checkShownEntry(*entry, report);
+        checkEntrySnapshot(*entry, report);
     return {};
 }
 
-Result<void> auditFinished(Connection &connection, AuditReport &report)
+Result<void> checkFinishedOperations(Connection &connection, IntegrityReport &report)
 {
     Statement row(
         connection,
         QStringLiteral("SELECT %1 FROM offline_operations o WHERE o.state > 5").arg(payloadColumns));
     for (;;) {
-        const auto more = row.next();
-        if (!more)
-            return more.error();
-        if (!*more)
+        const auto hasRow = row.next();
+        if (!hasRow)
+            return hasRow.error();
+        if (!*hasRow)
             return {};
-        readIntent(row, report);
+        decodeAndCheckOperation(row, report);
     }
 }
 
 } // namespace
 
-Result<void> auditOperations(Connection &connection, AuditReport &report)
+Result<void> checkOperations(Connection &connection, IntegrityReport &report)
 {
-    if (const auto done = auditUnfinished(connection, report); !done)
+    if (const auto done = checkUnfinishedOperations(connection, report); !done)
         return done;
-    return auditFinished(connection, report);
+    return checkFinishedOperations(connection, report);
 }
 
 } // namespace daybook

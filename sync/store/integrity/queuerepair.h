@@ -10,6 +10,6 @@ class Connection;
 
 /// Makes whole what lost some of its rows, in every account: an entry follows from its unfinished operations,
 /// and where those are lost, a new one from the entry.
-Result<void> mend(const QString &databasePath, Clock &clock, Random &random);
+Result<void> repairQueue(const QString &databasePath, Clock &clock, Random &random);
 
 } // namespace daybook

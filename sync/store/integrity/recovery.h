@@ -10,6 +10,6 @@ namespace daybook {
 /// Puts a new store in place of a damaged one, with every row that can be read, above all what is unsynced;
 /// the damaged file is kept beside it. What the server has comes down from there again. Nobody else may have
 /// the store open (StoreBusy). After an error everything is as it was.
-Result<Rescued> rescue(const QString &path, Clock &clock, Random &random);
+Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random &random);
 
 } // namespace daybook

@@ -13,218 +13,222 @@ namespace daybook {
 namespace {
 
 /// How many entries are looked at in one transaction, so that no Save waits long.
-constexpr int entriesPerLook = 1000;
+constexpr int entriesPerScan = 1000;
 
 /// An entry on the way through all of them, also those of others: they take time as well.
-struct LookedAt
+struct ScannedEntry
 {
     qint64 position = 0;
     ClientEntryId id;
     bool isLost = false; ///< the server had it, and has not told of it since it was restored
 };
 
-Result<LookedAt> readLookedAt(const Statement &row)
+Result<ScannedEntry> readScannedEntry(const Statement &row)
 {
-    return LookedAt{row.number(0), row.id<ClientEntryId>(1), row.flag(2)};
+    return ScannedEntry{row.number(0), row.id<ClientEntryId>(1), row.flag(2)};
 }
 
 /// Whether the server had more of the entry than it has now. Versions of two databases do not compare, but
 /// what was changed since a backup was made has the higher one here.
-bool isLostBy(const ServerState &server, const std::optional<Entry> &former)
+bool hasServerLostChange(const ServerState &server, const std::optional<Entry> &previous)
 {
-    return former && former->server && !former->server->deleted &&
-           server.version <= former->server->version &&
-           (server.deleted || server.fields != former->server->fields);
+    return previous && previous->server && !previous->server->deleted &&
+           server.version <= previous->server->version &&
+           (server.deleted || server.fields != previous->server->fields);
 }
 
 /// Whether there is nothing left to ask the person: another computer was faster, and the server has just what
 /// is shown.
-bool isDecidedElsewhere(const Operation &head, const Entry &entry)
+bool isResolvedElsewhere(const Operation &head, const Entry &entry)
 {
-    const bool isAsked =
+    const bool needsResolution =
         head.state == OperationState::Conflict ||
         (head.state == OperationState::PermanentFailed && head.lastErrorCode == clientcode::lostByServer);
-    return isAsked && isAsShown(entry);
+    return needsResolution && matchesServerState(entry);
 }
 
 } // namespace
 
-Result<PullPlace> PullWriter::place() const
+Result<PullCheckpoint> ChangeApplier::checkpoint() const
 {
-    const auto read = [](const Statement &row) -> Result<PullPlace> {
-        return PullPlace{row.text(0), row.number(1)};
+    const auto read = [](const Statement &row) -> Result<PullCheckpoint> {
+        return PullCheckpoint{row.text(0), row.number(1)};
     };
-    return selectOnly(*m_tables.connection,
-                      QStringLiteral("SELECT change_cursor, removals FROM accounts WHERE account_id = ?"),
-                      read, m_tables.account.id);
+    return selectOne(*m_context.connection,
+                     QStringLiteral("SELECT change_cursor, removals FROM accounts WHERE account_id = ?"),
+                     read, m_context.account.id);
 }
 
-Result<bool> PullWriter::move(Transaction &, const PullPlace &place, const QString &cursor)
+Result<bool> ChangeApplier::advanceCursor(Transaction &, const PullCheckpoint &expected,
+                                          const QString &cursor)
 {
-    return changeOne(*m_tables.connection,
+    return updateOne(*m_context.connection,
                      QStringLiteral("UPDATE accounts SET change_cursor = ? "
                                     "WHERE account_id = ? AND change_cursor = ? AND removals = ?"),
-                     cursor, m_tables.account.id, place.cursor, place.removals);
+                     cursor, m_context.account.id, expected.cursor, expected.deletionCount);
 }
 
 /// Another process may have been told the same and be reading already.
-Result<void> PullWriter::startOver(Transaction &, const PullPlace &place)
+Result<void> ChangeApplier::beginFullResync(Transaction &, const PullCheckpoint &expected)
 {
-    return execute(*m_tables.connection,
+    return execute(*m_context.connection,
                    QStringLiteral("UPDATE accounts SET change_cursor = '', server_epoch = server_epoch + ? "
                                   "WHERE account_id = ? AND change_cursor = ?"),
-                   qint64(isMutant(Mutant::RestoredServerTrusted) ? 0 : 1), m_tables.account.id,
-                   place.cursor);
+                   qint64(isMutant(Mutant::RestoredServerTrusted) ? 0 : 1), m_context.account.id,
+                   expected.cursor);
 }
 
-Result<void> PullWriter::noteRemoval(Transaction &)
+Result<void> ChangeApplier::recordDeletion(Transaction &)
 {
-    return execute(*m_tables.connection,
+    return execute(*m_context.connection,
                    QStringLiteral("UPDATE accounts SET removals = removals + 1 WHERE account_id = ?"),
-                   m_tables.account.id);
+                   m_context.account.id);
 }
 
-Result<PullWriter::Epoch> PullWriter::comparedEpoch() const
+Result<ChangeApplier::Epoch> ChangeApplier::resyncEpoch() const
 {
-    return selectFirst(*m_tables.connection,
+    return selectFirst(*m_context.connection,
                        QStringLiteral("SELECT server_epoch FROM accounts "
                                       "WHERE account_id = ? AND server_epoch > compared_epoch"),
-                       readNumber, m_tables.account.id);
+                       readNumber, m_context.account.id);
 }
 
-Result<Pulled> PullWriter::take(Transaction &transaction, const PullPlace &place,
-                                const QList<RemoteEntry> &page, const QString &cursor, bool isLast)
+Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullCheckpoint &expected,
+                                        const QList<RemoteEntry> &page, const QString &cursor, bool isLast)
 {
-    const auto moved = move(transaction, place, cursor);
+    const auto moved = advanceCursor(transaction, expected, cursor);
     if (!moved)
         return moved.error();
     if (!*moved)
-        return Pulled{{}, false, false};
-    const auto epoch = comparedEpoch();
+        return PullResult{{}, false, false};
+    const auto epoch = resyncEpoch();
     if (!epoch)
         return epoch.error();
-    Pulled pulled{{}, true, isLast};
+    PullResult result{{}, true, isLast};
     for (const RemoteEntry &remote : page) {
-        const auto taken = take(transaction, remote, epoch->has_value());
-        if (!taken)
-            return taken.error();
-        crashPoint(CrashPoint::PullHalfDone);
-        if (*taken)
-            pulled.changed.append(remote.id);
+        const auto applied = applyEntry(transaction, remote, epoch->has_value());
+        if (!applied)
+            return applied.error();
+        failpoint(Failpoint::PullHalfDone);
+        if (*applied)
+            result.changed.append(remote.id);
     }
     if (!isLast || !*epoch)
-        return pulled;
-    const auto hasMore = lookForLost(transaction, **epoch, pulled.changed);
+        return result;
+    const auto hasMore = scanForLostEntries(transaction, **epoch, result.changed);
     if (!hasMore)
         return hasMore.error();
-    pulled.isUpToDate = !*hasMore;
-    return pulled;
+    result.isUpToDate = !*hasMore;
+    return result;
 }
 
 /// False where it is no news.
-Result<bool> PullWriter::take(Transaction &transaction, const RemoteEntry &remote, bool isComparing)
+Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEntry &remote, bool isResyncing)
 {
-    EntryRepository &entries = m_tables.entries;
+    RecordTable &entries = m_context.entries;
     if (!remote.server.deleted) {
         const auto isNew = entries.insertSynced(transaction, remote.id, remote.server);
-        if (!isNew || (*isNew && !isComparing))
+        if (!isNew || (*isNew && !isResyncing))
             return isNew;
         if (*isNew) {
-            const auto offered = offerLostDeletion(transaction, remote);
-            return offered ? isNew : Result<bool>(offered.error());
+            const auto enqueued = enqueueLostDeletion(transaction, remote);
+            return enqueued ? isNew : Result<bool>(enqueued.error());
         }
     }
-    const auto former = isComparing ? entries.find(remote.id) : Result<std::optional<Entry>>(std::nullopt);
-    if (!former)
-        return former.error();
-    const auto isNews = entries.takeServerState(transaction, remote.id, remote.server);
-    if (!isNews || !*isNews)
-        return isNews;
-    const auto shown = show(transaction, remote.id, isLostBy(remote.server, *former));
-    return shown ? Result<bool>(true) : Result<bool>(shown.error());
+    const auto previous = isResyncing ? entries.find(remote.id) : Result<std::optional<Entry>>(std::nullopt);
+    if (!previous)
+        return previous.error();
+    const auto isNewer = entries.updateServerState(transaction, remote.id, remote.server);
+    if (!isNewer || !*isNewer)
+        return isNewer;
+    const auto updated =
+        updateLocalState(transaction, remote.id, hasServerLostChange(remote.server, *previous));
+    return updated ? Result<bool>(true) : Result<bool>(updated.error());
 }
 
 /// What the server has of an entry is another by now.
-Result<void> PullWriter::show(Transaction &transaction, const ClientEntryId &id, bool isLost)
+Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const ClientEntryId &id, bool isLost)
 {
-    const auto unfinished = m_tables.queue.unfinished(id);
-    const auto entry = m_tables.entries.find(id);
-    if (!unfinished || !entry)
-        return unfinished ? entry.error() : unfinished.error();
-    if (unfinished->isEmpty() || isMutant(Mutant::PullOverwritesUnsynced))
-        return isLost ? offerAgain(transaction, **entry)
-                      : m_tables.showServerState(transaction, **entry, HistoryReason::ChangedRemotely);
-    if (isDecidedElsewhere(unfinished->first(), **entry)) {
-        const auto replaced = m_tables.replaceOperations(transaction, id, nullptr);
-        return replaced ? m_tables.settle(transaction, id, HistoryReason::ChangedRemotely) : replaced;
+    const auto operations = m_context.queue.unfinishedOperations(id);
+    const auto entry = m_context.entries.find(id);
+    if (!operations || !entry)
+        return operations ? entry.error() : operations.error();
+    if (operations->isEmpty() || isMutant(Mutant::PullOverwritesUnsynced))
+        return isLost ? enqueueLostRecord(transaction, **entry)
+                      : m_context.applyServerState(transaction, **entry, RevisionReason::ChangedRemotely);
+    if (isResolvedElsewhere(operations->first(), **entry)) {
+        const auto replaced = m_context.replaceOperations(transaction, id, nullptr);
+        return replaced ? m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely)
+                        : replaced;
     }
-    const Operation &last = unfinished->last();
-    if (!last.discardWanted)
+    const Operation &last = operations->last();
+    if (!last.cancelRequested)
         return {};
     // What is shown is not that change: it goes out again behind it.
     if (isLost && !(*entry)->deleted && !(*entry)->server)
-        return m_tables.queue.append(transaction,
-                                     makeOperation(**entry, m_tables.random, m_tables.clock.now()));
-    return m_tables.showWithout(transaction, last, **entry, HistoryReason::ChangedRemotely);
+        return m_context.queue.append(transaction,
+                                      makeOperation(**entry, m_context.random, m_context.clock.now()));
+    return m_context.revertLocalState(transaction, last, **entry, RevisionReason::ChangedRemotely);
 }
 
 /// What was deleted from here and is there again stays out of sight.
-Result<void> PullWriter::offerLostDeletion(Transaction &transaction, const RemoteEntry &remote)
+Result<void> ChangeApplier::enqueueLostDeletion(Transaction &transaction, const RemoteEntry &remote)
 {
-    const auto operations = m_tables.queue.ofEntry(remote.id);
+    const auto operations = m_context.queue.operationsOf(remote.id);
     if (!operations)
         return operations.error();
     const auto tombstone = tombstoneOf(*operations);
     if (!tombstone || remote.server.version >= tombstone->version)
         return {};
     const EntryFields &fields = remote.server.fields;
-    if (const auto hidden = m_tables.entries.show(transaction, remote.id, fields, true); !hidden)
+    if (const auto hidden = m_context.entries.updateLocalState(transaction, remote.id, fields, true); !hidden)
         return hidden;
-    return offerAgain(transaction, {remote.id, fields, true, remote.server, {}});
+    return enqueueLostRecord(transaction, {remote.id, fields, true, remote.server, {}});
 }
 
-Result<void> PullWriter::offerAgain(Transaction &transaction, const Entry &entry)
+Result<void> ChangeApplier::enqueueLostRecord(Transaction &transaction, const Entry &entry)
 {
-    Operation again = makeOperation(entry, m_tables.random, m_tables.clock.now());
-    again.state = OperationState::PermanentFailed;
-    again.lastErrorCode = clientcode::lostByServer;
-    if (const auto appended = m_tables.queue.append(transaction, again); !appended)
+    Operation operation = makeOperation(entry, m_context.random, m_context.clock.now());
+    operation.state = OperationState::PermanentFailed;
+    operation.lastErrorCode = clientcode::lostByServer;
+    if (const auto appended = m_context.queue.append(transaction, operation); !appended)
         return appended;
-    return m_tables.settle(transaction, again);
+    return m_context.updateSyncStatus(transaction, operation);
 }
 
 /// Whether there is more to look at.
-Result<bool> PullWriter::lookForLost(Transaction &transaction, qint64 epoch, ChangedEntries &changed)
+Result<bool> ChangeApplier::scanForLostEntries(Transaction &transaction, qint64 epoch,
+                                               ChangedEntries &changed)
 {
-    if (std::exchange(m_lookedEpoch, epoch) != epoch)
-        m_lookedUntil = std::numeric_limits<qint64>::min();
-    const auto all =
-        selectAll(*m_tables.connection,
+    if (std::exchange(m_scanEpoch, epoch) != epoch)
+        m_scanPosition = std::numeric_limits<qint64>::min();
+    const auto scanned =
+        selectAll(*m_context.connection,
                   QStringLiteral("SELECT position, local_id, account_id = ? AND server_epoch < ? "
                                  "AND version > 0 FROM entries NOT INDEXED WHERE position > ? "
                                  "ORDER BY position LIMIT ?"),
-                  readLookedAt, m_tables.account.id, epoch, m_lookedUntil, entriesPerLook);
-    if (!all)
-        return all.error();
-    qsizetype lost = 0;
-    for (const LookedAt &one : *all) {
-        if (one.isLost && ++lost > entriesPerTransaction) // which takes far longer than looking
+                  readScannedEntry, m_context.account.id, epoch, m_scanPosition, entriesPerScan);
+    if (!scanned)
+        return scanned.error();
+    qsizetype lostCount = 0;
+    for (const ScannedEntry &entry : *scanned) {
+        if (entry.isLost && ++lostCount > entriesPerTransaction) // which takes far longer than looking
             return true;
-        m_lookedUntil = one.position;
-        if (!one.isLost)
+        m_scanPosition = entry.position;
+        if (!entry.isLost)
             continue;
-        if (const auto forgotten = m_tables.entries.forgetServerState(transaction, one.id); !forgotten)
-            return forgotten.error();
-        if (const auto shown = show(transaction, one.id, true); !shown)
-            return shown.error();
-        changed.append(one.id);
+        if (const auto cleared = m_context.entries.clearServerState(transaction, entry.id); !cleared)
+            return cleared.error();
+        if (const auto updated = updateLocalState(transaction, entry.id, true); !updated)
+            return updated.error();
+        changed.append(entry.id);
     }
-    if (all->size() == entriesPerLook)
+    if (scanned->size() == entriesPerScan)
         return true;
-    m_lookedEpoch.reset();
+    m_scanEpoch.reset();
     const auto compared = execute(
-        *m_tables.connection, QStringLiteral("UPDATE accounts SET compared_epoch = ? WHERE account_id = ?"),
-        epoch, m_tables.account.id);
+        *m_context.connection, QStringLiteral("UPDATE accounts SET compared_epoch = ? WHERE account_id = ?"),
+        epoch, m_context.account.id);
     return compared ? Result<bool>(false) : Result<bool>(compared.error());
 }
 

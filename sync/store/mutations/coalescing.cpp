@@ -9,112 +9,117 @@ namespace daybook {
 
 namespace {
 
-using Replaces = IntentPlan::Replaces;
+using Supersedes = CoalescingPlan::Supersedes;
 
 /// Nothing has to be sent.
-IntentPlan silence(Replaces replaces) { return {replaces, std::nullopt, std::nullopt, std::nullopt}; }
+CoalescingPlan noOperationPlan(Supersedes supersedes)
+{
+    return {supersedes, std::nullopt, std::nullopt, std::nullopt};
+}
 
 /// A change of an entry that the server has.
-IntentPlan changeOf(const Intent &intent, Replaces replaces, const std::optional<qint64> &baseVersion,
-                    const std::optional<EntryFields> &base)
+CoalescingPlan changePlan(const Mutation &mutation, Supersedes supersedes,
+                          const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base)
 {
-    return {replaces, intent.deletes() ? OperationType::DeleteEntry : OperationType::UpdateEntry, baseVersion,
-            base};
+    return {supersedes, mutation.isDeletion() ? OperationType::DeleteEntry : OperationType::UpdateEntry,
+            baseVersion, base};
 }
 
 /// What takes over from \p formers starts from where they did, so that what did not arrive did nothing. With
 /// others' values that nobody saw the server shall not take it.
-IntentPlan inPlaceOf(const QList<Operation> &formers, const Intent &intent, Replaces replaces)
+CoalescingPlan replacementPlan(const QList<Operation> &superseded, const Mutation &mutation,
+                               Supersedes supersedes)
 {
-    EntryFields base = *startOf(formers);
-    for (const EntryField field : intent.unseen)
-        takeField(base, field, intent.base);
-    const bool isSeen = base == formers.first().base;
-    return changeOf(intent, replaces, isSeen ? formers.first().baseVersion : noVersion, base);
+    EntryFields base = *mergeBase(superseded);
+    for (const EntryField field : mutation.unseenFields)
+        copyField(base, field, mutation.base);
+    const bool isBaseCurrent = base == superseded.first().base;
+    return changePlan(mutation, supersedes, isBaseCurrent ? superseded.first().baseVersion : noVersion, base);
 }
 
 /// An entry that the server does not have: there is only making it, or nothing.
-IntentPlan making(const Intent &intent, Replaces replaces)
+CoalescingPlan createPlan(const Mutation &mutation, Supersedes supersedes)
 {
-    if (intent.deletes())
-        return silence(replaces);
-    return {replaces, OperationType::CreateEntry, std::nullopt, std::nullopt};
+    if (mutation.isDeletion())
+        return noOperationPlan(supersedes);
+    return {supersedes, OperationType::CreateEntry, std::nullopt, std::nullopt};
 }
 
 /// The version an edit started from. An editor opened before the server's first confirmation knows none: if
 /// the server has just what it showed, that is it; else no version fits, and the server's refusal leads to a
 /// three-way merge. Who takes a deletion back started from its tombstone.
-qint64 versionStartedFrom(const Intent &intent, const ServerState &server)
+qint64 baseVersionOf(const Mutation &mutation, const ServerState &server)
 {
-    const bool isSeen = server.deleted ? intent.takesBack : intent.base == server.fields;
-    if (isSeen || isMutant(Mutant::BaseVersionFromPull))
+    const bool isBaseCurrent = server.deleted ? mutation.isUndo : mutation.base == server.fields;
+    if (isBaseCurrent || isMutant(Mutant::BaseVersionFromPull))
         return server.version;
     // Where it knew this version, it showed a change of it.
-    const qint64 known = intent.baseVersion.value_or(noVersion);
-    return known < server.version ? known : noVersion;
+    const qint64 knownVersion = mutation.baseVersion.value_or(noVersion);
+    return knownVersion < server.version ? knownVersion : noVersion;
 }
 
-bool isMetBy(const Intent &intent, const ServerState &server)
+bool isSatisfiedBy(const Mutation &mutation, const ServerState &server)
 {
-    return intent.deletes() ? server.deleted : !server.deleted && intent.fields == server.fields;
+    return mutation.isDeletion() ? server.deleted : !server.deleted && mutation.fields == server.fields;
 }
 
-IntentPlan decide(const Intent &intent, const std::optional<ServerState> &server,
-                  const Unfinished &unfinished)
+CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<ServerState> &server,
+                                 const PendingOperations &pending)
 {
-    const Operation &head = unfinished.operations.first();
-    if (!server && head.mayExistOnServer && intent.deletes())
-        return changeOf(intent, Replaces::AllOperations, noVersion, intent.base);
+    const Operation &head = pending.operations.first();
+    if (!server && head.mayExistOnServer && mutation.isDeletion())
+        return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
     if (!server)
-        return making(intent, Replaces::AllOperations);
-    if (isMetBy(intent, *server))
-        return silence(Replaces::AllOperations);
-    if (decidesConflict(intent, unfinished))
-        return changeOf(intent, Replaces::AllOperations, server->version, server->fields);
+        return createPlan(mutation, Supersedes::AllOperations);
+    if (isSatisfiedBy(mutation, *server))
+        return noOperationPlan(Supersedes::AllOperations);
+    if (overridesConflict(mutation, pending))
+        return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
     if (head.base) // a conflict that nobody decided is merged or comes again
-        return inPlaceOf(unfinished.operations, intent, Replaces::AllOperations);
+        return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
     // It was to make what is there from elsewhere, and nobody here has seen that.
-    return changeOf(intent, Replaces::AllOperations, noVersion, intent.base);
+    return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
 }
 
 /// What would be shown if the last operation were not there; empty where that is nothing, or cannot be read.
-std::optional<EntryFields> shownWithoutLast(const std::optional<ServerState> &server,
+std::optional<EntryFields> stateWithoutLast(const std::optional<ServerState> &server,
                                             const QList<Operation> &operations)
 {
     if (operations.size() == 1)
-        return isThere(server) ? std::optional(server->fields) : std::nullopt;
-    const Operation &before = operations[operations.size() - 2];
-    if (before.discardWanted)
-        return shownWithout(before, server);
-    if (before.type == OperationType::DeleteEntry || !isReadable(before))
+        return existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
+    const Operation &previous = operations[operations.size() - 2];
+    if (previous.cancelRequested)
+        return stateWithout(previous, server);
+    if (previous.type == OperationType::DeleteEntry || !isReadable(previous))
         return std::nullopt;
-    return *payloadFields(before);
+    return *payloadFields(previous);
 }
 
 } // namespace
 
-std::optional<EntryFields> startOf(const QList<Operation> &operations)
+std::optional<EntryFields> mergeBase(const QList<Operation> &operations)
 {
-    std::optional<EntryFields> start = operations.first().base;
-    for (qsizetype i = 1; start && i < operations.size(); ++i) {
+    std::optional<EntryFields> base = operations.first().base;
+    for (qsizetype i = 1; base && i < operations.size(); ++i) {
         const Operation &later = operations[i];
-        const Operation &before = operations[i - 1];
-        if (later.baseVersion != noVersion || !later.base || before.type == OperationType::DeleteEntry ||
-            !isReadable(before))
+        const Operation &previous = operations[i - 1];
+        if (later.baseVersion != noVersion || !later.base || previous.type == OperationType::DeleteEntry ||
+            !isReadable(previous))
             continue;
         // Else it starts from what was shown.
-        for (const EntryField field : differences(*later.base, *payloadFields(before)))
-            takeField(*start, field, *later.base);
+        for (const EntryField field : differingFields(*later.base, *payloadFields(previous)))
+            copyField(*base, field, *later.base);
     }
-    return start;
+    return base;
 }
 
-bool isAsShown(const Entry &entry)
+bool matchesServerState(const Entry &entry)
 {
-    return isThere(entry.server) ? !entry.deleted && entry.fields == entry.server->fields : entry.deleted;
+    return existsOnServer(entry.server) ? !entry.deleted && entry.fields == entry.server->fields
+                                        : entry.deleted;
 }
 
-bool neverLeft(const Operation &operation)
+bool isUnsent(const Operation &operation)
 {
     return operation.state == OperationState::Pending && !operation.firstAttemptAt;
 }
@@ -122,86 +127,88 @@ bool neverLeft(const Operation &operation)
 /// Each change there is one version.
 std::optional<ServerState> tombstoneOf(const QList<Operation> &operations)
 {
-    const auto last = std::find_if(operations.rbegin(), operations.rend(),
-                                   [](const Operation &each) { return each.state == OperationState::Done; });
+    const auto last = std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
+        return operation.state == OperationState::Done;
+    });
     const bool isKnown = last != operations.rend() && last->type == OperationType::DeleteEntry &&
                          last->baseVersion && last->base;
     return isKnown ? std::optional(ServerState{{}, *last->baseVersion + 1, *last->base, true}) : std::nullopt;
 }
 
-std::optional<EntryFields> shownWithout(const Operation &givenUp, const std::optional<ServerState> &server,
+std::optional<EntryFields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
                                         const std::optional<ServerState> &tombstone)
 {
-    const std::optional<EntryFields> theirs = isThere(server) ? std::optional(server->fields) : std::nullopt;
-    if (givenUp.type == OperationType::DeleteEntry)
-        return theirs || !server ? theirs : givenUp.base;
-    const auto mine = payloadFields(givenUp);
-    if (!theirs || !mine)
-        return theirs;
-    const bool isMaking = !givenUp.base || (tombstone && givenUp.baseVersion == tombstone->version);
-    if (isMaking)
-        return theirs == *mine ? std::nullopt : theirs;
-    return mergeFields(*mine, *theirs, *givenUp.base).fields;
+    const std::optional<EntryFields> remote =
+        existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
+    if (canceled.type == OperationType::DeleteEntry)
+        return remote || !server ? remote : canceled.base;
+    const auto local = payloadFields(canceled);
+    if (!remote || !local)
+        return remote;
+    const bool isCreation = !canceled.base || (tombstone && canceled.baseVersion == tombstone->version);
+    if (isCreation)
+        return remote == *local ? std::nullopt : remote;
+    return mergeFields(*local, *remote, *canceled.base).fields;
 }
 
-bool isDecidable(const Intent &intent, const Unfinished &unfinished)
+bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending)
 {
-    if (unfinished.operations.isEmpty())
+    if (pending.operations.isEmpty())
         return false;
-    const Operation &head = unfinished.operations.first();
+    const Operation &head = pending.operations.first();
     switch (head.state) {
-    case OperationState::PermanentFailed: return !unfinished.mayHaveArrived;
+    case OperationState::PermanentFailed: return !pending.mayHaveArrived;
     case OperationState::Conflict: return true;
     case OperationState::Pending:
     case OperationState::RetryWaiting:
-        return intent.takesBack && !unfinished.mayHaveArrived && !neverLeft(head) && !head.mayExistOnServer;
+        return mutation.isUndo && !pending.mayHaveArrived && !isUnsent(head) && !head.mayExistOnServer;
     default: return false;
     }
 }
 
-bool decidesConflict(const Intent &intent, const Unfinished &unfinished)
+bool overridesConflict(const Mutation &mutation, const PendingOperations &pending)
 {
-    return unfinished.isContested() && (intent.decides || !unfinished.head()->base);
+    return pending.hasConflict() && (mutation.resolvesConflict || !pending.head()->base);
 }
 
-bool withdrawsLast(const Intent &intent, const std::optional<ServerState> &server,
-                   const Unfinished &unfinished)
+bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerState> &server,
+                          const PendingOperations &pending)
 {
-    const QList<Operation> &operations = unfinished.operations;
-    if (intent.deletes() || operations.isEmpty())
+    const QList<Operation> &operations = pending.operations;
+    if (mutation.isDeletion() || operations.isEmpty())
         return false;
     const Operation &last = operations.last();
-    return neverLeft(last) && last.base && shownWithoutLast(server, operations) == intent.fields;
+    return isUnsent(last) && last.base && stateWithoutLast(server, operations) == mutation.fields;
 }
 
-IntentPlan planIntent(const Intent &intent, const std::optional<ServerState> &server,
-                      const Unfinished &unfinished)
+CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerState> &server,
+                        const PendingOperations &pending)
 {
-    const QList<Operation> &operations = unfinished.operations;
+    const QList<Operation> &operations = pending.operations;
     if (operations.isEmpty()) {
         if (!server)
-            return making(intent, Replaces::Nothing);
-        return changeOf(intent, Replaces::Nothing, versionStartedFrom(intent, *server), intent.base);
+            return createPlan(mutation, Supersedes::Nothing);
+        return changePlan(mutation, Supersedes::Nothing, baseVersionOf(mutation, *server), mutation.base);
     }
-    const bool leavesHead = intent.takesBack || !(unfinished.isRefused() || unfinished.isContested());
-    if (leavesHead && withdrawsLast(intent, server, unfinished))
-        return silence(Replaces::LastOperation);
-    if (isDecidable(intent, unfinished))
-        return decide(intent, server, unfinished);
+    const bool mayKeepHead = mutation.isUndo || !(pending.isRejected() || pending.hasConflict());
+    if (mayKeepHead && cancelsLastOperation(mutation, server, pending))
+        return noOperationPlan(Supersedes::LastOperation);
+    if (canSupersedeHead(mutation, pending))
+        return planForFailedHead(mutation, server, pending);
     const Operation &last = operations.last();
     // If the entry may exist on the server, the change needs the version from the response to the create.
-    if (neverLeft(last) && !last.mayExistOnServer) {
-        const bool isAlone = operations.size() == 1;
-        const bool isUnknownThere = isAlone && !server;
-        if (isAlone && intent.deletes() && server && server->deleted)
-            return silence(Replaces::LastOperation);
-        if (last.type == OperationType::CreateEntry || isUnknownThere)
-            return making(intent, Replaces::LastOperation);
+    if (isUnsent(last) && !last.mayExistOnServer) {
+        const bool isOnlyOperation = operations.size() == 1;
+        const bool isUnknownToServer = isOnlyOperation && !server;
+        if (isOnlyOperation && mutation.isDeletion() && server && server->deleted)
+            return noOperationPlan(Supersedes::LastOperation);
+        if (last.type == OperationType::CreateEntry || isUnknownToServer)
+            return createPlan(mutation, Supersedes::LastOperation);
         if (last.base) // else it cannot be read, and is kept as it is
-            return inPlaceOf({last}, intent, Replaces::LastOperation);
+            return replacementPlan({last}, mutation, Supersedes::LastOperation);
     }
-    const auto version = intent.unseen.isEmpty() ? std::nullopt : std::optional(noVersion);
-    return changeOf(intent, Replaces::Nothing, version, intent.base);
+    const auto version = mutation.unseenFields.isEmpty() ? std::nullopt : std::optional(noVersion);
+    return changePlan(mutation, Supersedes::Nothing, version, mutation.base);
 }
 
 } // namespace daybook

@@ -12,191 +12,195 @@ namespace daybook {
 namespace {
 
 /// Whether all that is left is the question what became of a change that was given up.
-bool isAskedFor(const Unfinished &unfinished)
+bool isOnlyCancellationPending(const PendingOperations &pending)
 {
-    return unfinished.operations.size() == 1 && unfinished.head()->discardWanted;
+    return pending.operations.size() == 1 && pending.head()->cancelRequested;
 }
 
 /// What is shown, with what only others changed where it is in conflict. What a restored server has is older
 /// than what the conflict started from, and no change.
-EntryFields sentAsNew(const Entry &shown, const Unfinished &unfinished)
+EntryFields fieldsToResend(const Entry &entry, const PendingOperations &pending)
 {
-    const Operation &head = *unfinished.head();
-    const bool isNews = isThere(shown.server) && shown.server->version > head.baseVersion;
-    if (!isNews || !unfinished.isContested() || !head.base)
-        return shown.fields;
-    return mergeFields(*head.base, shown.fields, shown.server->fields).fields;
+    const Operation &head = *pending.head();
+    const bool isServerNewer = existsOnServer(entry.server) && entry.server->version > head.baseVersion;
+    if (!isServerNewer || !pending.hasConflict() || !head.base)
+        return entry.fields;
+    return mergeFields(*head.base, entry.fields, entry.server->fields).fields;
 }
 
-bool isRefusedOrWaits(const Operation &head)
+bool isRetryable(const Operation &head)
 {
     return head.state == OperationState::PermanentFailed || head.state == OperationState::RetryWaiting;
 }
 
 /// What a change started from, where a restored server does not have that any more: without the change only
 /// this computer has it. Empty otherwise, and where the server's side is there to be taken.
-std::optional<Entry> lostBeneath(const Operation &head, const Entry &entry)
+std::optional<Entry> lostMergeBase(const Operation &head, const Entry &entry)
 {
     const bool isLost = !entry.server || entry.server->version < head.baseVersion;
-    const bool isThereAgain = isThere(entry.server) && entry.server->fields == head.base;
-    if (!isLost || isThereAgain || !head.base || head.state == OperationState::Conflict)
+    const bool isRestored = existsOnServer(entry.server) && entry.server->fields == head.base;
+    if (!isLost || isRestored || !head.base || head.state == OperationState::Conflict)
         return {};
     return Entry{entry.id, *head.base, false, entry.server, {}};
 }
 
-Result<void> checkDiscardable(const Unfinished &unfinished)
+Result<void> checkDiscardable(const PendingOperations &pending)
 {
-    if (unfinished.head() == nullptr || (isAskedFor(unfinished) && !unfinished.isQuarantined()))
-        return stale(QStringLiteral("the entry has no change that could be discarded any more"));
+    if (pending.head() == nullptr || (isOnlyCancellationPending(pending) && !pending.isQuarantined()))
+        return staleError(QStringLiteral("the entry has no change that could be discarded any more"));
     return {};
 }
 
 } // namespace
 
-Result<void> HeldChanges::retry(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::retry(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto head = m_tables.queue.head(id);
+    const auto head = m_context.queue.head(id);
     if (!head)
         return head.error();
-    if (!*head || !isRefusedOrWaits(**head))
-        return stale(QStringLiteral("nothing about the entry is refused or waits any more"));
-    if (const auto sent = m_writer.sendAgain(transaction, **head); !sent)
+    if (!*head || !isRetryable(**head))
+        return staleError(QStringLiteral("nothing about the entry is refused or waits any more"));
+    if (const auto sent = m_writer.requeue(transaction, **head); !sent)
         return sent;
-    return m_tables.settle(transaction, id, HistoryReason::Edited);
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
-Result<bool> HeldChanges::retryRefused(Transaction &transaction, const ClientEntryId &id,
-                                       const QString &errorCode)
+Result<bool> FailedOperations::retryRejected(Transaction &transaction, const ClientEntryId &id,
+                                             const QString &errorCode)
 {
-    const auto head = m_tables.queue.head(id);
+    const auto head = m_context.queue.head(id);
     if (!head)
         return head.error();
-    if (!*head || !isRefusedOrWaits(**head) || (*head)->lastErrorCode != errorCode)
+    if (!*head || !isRetryable(**head) || (*head)->lastErrorCode != errorCode)
         return false;
-    const auto again = retry(transaction, id);
-    return again ? Result<bool>(true) : Result<bool>(again.error());
+    const auto retried = retry(transaction, id);
+    return retried ? Result<bool>(true) : Result<bool>(retried.error());
 }
 
-Result<void> HeldChanges::discard(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::discard(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto queued = m_writer.unfinished(id);
-    if (!queued)
-        return queued.error();
-    if (const auto checked = checkDiscardable(*queued); !checked)
+    const auto pending = m_writer.pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    if (const auto checked = checkDiscardable(*pending); !checked)
         return checked;
-    const auto entry = m_tables.entries.find(id);
+    const auto entry = m_context.entries.find(id);
     if (!entry)
         return entry.error();
     if (!*entry)
-        return damagedRow(QStringLiteral("an operation without its entry"));
-    const Operation &head = *queued->head();
+        return corruptRowError(QStringLiteral("an operation without its entry"));
+    const Operation &head = *pending->head();
     // A quarantined operation cannot be leased for withdrawal. If the server executed it, the pull shows
     // that.
-    if (queued->mayHaveArrived && !queued->isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
-        return discardUnproved(transaction, head, **entry);
+    if (pending->mayHaveArrived && !pending->isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
+        return discardPossiblyDelivered(transaction, head, **entry);
     if (const auto discarded =
-            m_tables.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_tables.clock.now());
+            m_context.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now());
         !discarded)
         return discarded;
-    const auto lost = lostBeneath(head, **entry);
+    const auto lost = lostMergeBase(head, **entry);
     if (!lost)
-        return m_tables.settle(transaction, id, HistoryReason::Discarded);
-    const auto shown = m_tables.show(transaction, **entry, lost->fields, HistoryReason::Discarded);
-    return shown ? PullWriter(m_tables).offerAgain(transaction, *lost) : shown;
+        return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
+    const auto updated =
+        m_context.updateLocalState(transaction, **entry, lost->fields, RevisionReason::Discarded);
+    return updated ? ChangeApplier(m_context).enqueueLostRecord(transaction, *lost) : updated;
 }
 
-Result<bool> HeldChanges::mayHaveArrived(const ClientEntryId &id) const
+Result<bool> FailedOperations::mayHaveArrived(const ClientEntryId &id) const
 {
-    const auto queued = m_writer.unfinished(id);
-    return queued ? Result<bool>(queued->mayHaveArrived) : Result<bool>(queued.error());
+    const auto pending = m_writer.pendingOperations(id);
+    return pending ? Result<bool>(pending->mayHaveArrived) : Result<bool>(pending.error());
 }
 
 /// What is known of the server is shown at once. If it turns out to have the operation, that is taken back.
-Result<void> HeldChanges::discardUnproved(Transaction &transaction, const Operation &head, const Entry &entry)
+Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction, const Operation &head,
+                                                        const Entry &entry)
 {
-    const auto lost = lostBeneath(head, entry);
-    const auto shown = lost ? m_tables.show(transaction, entry, lost->fields, HistoryReason::Discarded)
-                            : m_tables.showWithout(transaction, head, entry, HistoryReason::Discarded);
-    if (!shown)
-        return shown;
-    if (const auto discarded = m_tables.queue.discardUnsent(transaction, head.entryId, m_tables.clock.now());
+    const auto lost = lostMergeBase(head, entry);
+    const auto updated =
+        lost ? m_context.updateLocalState(transaction, entry, lost->fields, RevisionReason::Discarded)
+             : m_context.revertLocalState(transaction, head, entry, RevisionReason::Discarded);
+    if (!updated)
+        return updated;
+    if (const auto discarded =
+            m_context.queue.discardUnsent(transaction, head.entryId, m_context.clock.now());
         !discarded)
         return discarded;
-    if (const auto givenUp = m_writer.giveUp(transaction, head); !givenUp)
-        return givenUp;
+    if (const auto canceled = m_writer.requestCancel(transaction, head); !canceled)
+        return canceled;
     if (lost) // it goes out again behind what was given up
-        if (const auto queued = m_tables.queue.append(
-                transaction, makeOperation(*lost, m_tables.random, m_tables.clock.now()));
+        if (const auto queued = m_context.queue.append(
+                transaction, makeOperation(*lost, m_context.random, m_context.clock.now()));
             !queued)
             return queued;
-    return m_tables.settle(transaction, head.entryId, HistoryReason::Discarded);
+    return m_context.updateSyncStatus(transaction, head.entryId, RevisionReason::Discarded);
 }
 
-Result<void> HeldChanges::sendAsNew(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::sendAsNew(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto queued = m_writer.unfinished(id);
-    if (!queued)
-        return queued.error();
-    if (!queued->isRefused() && !queued->isContested())
-        return stale(QStringLiteral("nothing about the entry is refused or in conflict any more"));
-    const auto found = m_tables.entries.find(id);
-    if (!found)
-        return found.error();
-    if (!*found)
-        return damagedRow(QStringLiteral("an operation without its entry"));
-    const Entry &shown = **found;
-    Intent intent{shown.deleted ? std::nullopt : std::optional(sentAsNew(shown, *queued)), shown.fields,
-                  serverVersion(shown), false, queued->isContested()};
+    const auto pending = m_writer.pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    if (!pending->isRejected() && !pending->hasConflict())
+        return staleError(QStringLiteral("nothing about the entry is refused or in conflict any more"));
+    const auto stored = m_context.entries.find(id);
+    if (!stored)
+        return stored.error();
+    if (!*stored)
+        return corruptRowError(QStringLiteral("an operation without its entry"));
+    const Entry &entry = **stored;
+    Mutation mutation{entry.deleted ? std::nullopt : std::optional(fieldsToResend(entry, *pending)),
+                      entry.fields, serverVersion(entry), false, pending->hasConflict()};
     // If the server already has an imported entry, edits queued behind its create need a merge base.
-    if (!shown.deleted && queued->head()->type == OperationType::CreateEntry)
-        if (const auto created = payloadFields(*queued->head()))
-            intent.base = *created;
-    return m_writer.write(transaction, shown, intent, *queued);
+    if (!entry.deleted && pending->head()->type == OperationType::CreateEntry)
+        if (const auto created = payloadFields(*pending->head()))
+            mutation.base = *created;
+    return m_writer.write(transaction, entry, mutation, *pending);
 }
 
-Result<void> HeldChanges::replaceGivenUp(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::replaceCanceled(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto queued = m_writer.unfinished(id);
-    if (!queued)
-        return queued.error();
-    return queued->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
+    const auto pending = m_writer.pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    return pending->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
 }
 
-Result<void> HeldChanges::withdrawOutdated(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::cancelIfSuperseded(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto queued = m_tables.queue.unfinished(id);
-    if (!queued)
-        return queued.error();
-    if (queued->size() < 2 || queued->first().discardWanted)
+    const auto operations = m_context.queue.unfinishedOperations(id);
+    if (!operations)
+        return operations.error();
+    if (operations->size() < 2 || operations->first().cancelRequested)
         return {};
-    const auto marked = m_writer.giveUp(transaction, queued->first());
-    return marked ? m_tables.settle(transaction, id, HistoryReason::Edited) : marked;
+    const auto marked = m_writer.requestCancel(transaction, operations->first());
+    return marked ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : marked;
 }
 
-Result<void> HeldChanges::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto queued = m_writer.unfinished(id);
-    if (!queued)
-        return queued.error();
-    if (queued->operations.size() < 2 || queued->operations.last().type != OperationType::DeleteEntry)
+    const auto pending = m_writer.pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    if (pending->operations.size() < 2 || pending->operations.last().type != OperationType::DeleteEntry)
         return {};
-    if (queued->isRefused())
+    if (pending->isRejected())
         return sendAsNew(transaction, id);
     // The deletion targets the server's entry, so only the user may discard it.
-    if (queued->head()->mayExistOnServer)
+    if (pending->head()->mayExistOnServer)
         return {};
-    const bool isFailedCreate = queued->head()->type == OperationType::CreateEntry &&
-                                (queued->isContested() || queued->isQuarantined());
+    const bool isFailedCreate = pending->head()->type == OperationType::CreateEntry &&
+                                (pending->hasConflict() || pending->isQuarantined());
     // If the create may have been executed, discarding the deletion would bring the entry back.
-    return isFailedCreate && !queued->mayHaveArrived ? discard(transaction, id) : Result<void>();
+    return isFailedCreate && !pending->mayHaveArrived ? discard(transaction, id) : Result<void>();
 }
 
-Result<void> HeldChanges::recheckBlocked()
+Result<void> FailedOperations::recheckBlocked()
 {
-    const auto quarantined = m_tables.queue.quarantined();
+    const auto quarantined = m_context.queue.quarantined();
     if (!quarantined)
         return quarantined.error();
-    const auto blockers = m_tables.queue.deletionBlockers();
+    const auto blockers = m_context.queue.deletionBlockers();
     if (!blockers)
         return blockers.error();
     QList<ClientEntryId> ids;
@@ -212,19 +216,19 @@ Result<void> HeldChanges::recheckBlocked()
                 return done.error();
         return true;
     };
-    return inPieces(*m_tables.connection, ids, recheckBatch, [](const QList<ClientEntryId> &, bool) {});
+    return inBatches(*m_context.connection, ids, recheckBatch, [](const QList<ClientEntryId> &, bool) {});
 }
 
-Result<void> HeldChanges::recheck(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::recheck(Transaction &transaction, const ClientEntryId &id)
 {
     // Read again under the write lock, because another process may be starting at the same time.
-    const auto head = m_tables.queue.head(id);
+    const auto head = m_context.queue.head(id);
     if (!head)
         return head.error();
     if (!*head || (*head)->state != OperationState::Quarantined || !isReadable(**head))
         return unblockDeletion(transaction, id);
-    const auto requeued = m_writer.sendAgain(transaction, **head);
-    return requeued ? m_tables.settle(transaction, id, HistoryReason::Edited) : requeued;
+    const auto requeued = m_writer.requeue(transaction, **head);
+    return requeued ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : requeued;
 }
 
 } // namespace daybook

@@ -20,219 +20,226 @@ namespace {
 
 /// Of the \p fields, those that are shown as the server has them, so that it was not a waiting change from
 /// here that wrote them.
-QList<EntryField> othersAmong(const QList<EntryField> &fields, const Entry &shown)
+QList<EntryField> remotelyWrittenFields(const QList<EntryField> &fields, const Entry &entry)
 {
-    if (!isThere(shown.server))
+    if (!existsOnServer(entry.server))
         return {};
-    const QList<EntryField> ours = differences(shown.fields, shown.server->fields);
-    QList<EntryField> others;
-    std::copy_if(fields.begin(), fields.end(), std::back_inserter(others),
-                 [&](EntryField field) { return !ours.contains(field); });
-    return others;
+    const QList<EntryField> localChanges = differingFields(entry.fields, entry.server->fields);
+    QList<EntryField> remoteFields;
+    std::copy_if(fields.begin(), fields.end(), std::back_inserter(remoteFields),
+                 [&](EntryField field) { return !localChanges.contains(field); });
+    return remoteFields;
 }
 
 } // namespace
 
 // --- Intents ---------------------------------------------------------------------------------------------
 
-Result<void> IntentWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
-                               bool mayExistOnServer)
+Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
+                                 bool mayExistOnServer)
 {
-    const bool localOnly = m_tables.account.isLocalOnly();
+    const bool localOnly = m_context.account.isLocalOnly();
     Operation operation = makeOperation(OperationType::CreateEntry, id, &fields, std::nullopt, std::nullopt,
-                                        m_tables.random, m_tables.clock.now());
+                                        m_context.random, m_context.clock.now());
     operation.mayExistOnServer = mayExistOnServer;
-    const auto unfinished = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
-    const Entry entry{id, fields, false, {}, deriveSyncStatus(unfinished, localOnly)};
-    if (const auto inserted = m_tables.entries.insert(transaction, entry); !inserted || localOnly)
+    const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
+    const Entry entry{id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
+    if (const auto inserted = m_context.entries.insert(transaction, entry); !inserted || localOnly)
         return inserted;
-    crashPoint(CrashPoint::EntryInserted);
-    const auto appended = m_tables.queue.append(transaction, operation);
-    crashPoint(CrashPoint::OperationInserted);
+    failpoint(Failpoint::EntryInserted);
+    const auto appended = m_context.queue.append(transaction, operation);
+    failpoint(Failpoint::OperationInserted);
     return appended;
 }
 
-Result<IntentWriter::Undoable> IntentWriter::edit(Transaction &transaction, const EntryEdit &edit)
+Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const EntryEdit &edit)
 {
-    const auto before = shownEntry(edit.id);
+    const auto before = visibleEntry(edit.id);
     if (!before)
         return before.error();
-    const auto queued = unfinished(edit.id);
-    if (!queued)
-        return queued.error();
+    const auto pending = pendingOperations(edit.id);
+    if (!pending)
+        return pending.error();
     // What the editor showed may have changed since: what was not touched in it stays as it is by now.
-    const MergeOutcome merged = mergeFields(edit.base, edit.fields, before->fields);
+    const MergeResult merged = mergeFields(edit.base, edit.fields, before->fields);
     // Saving what is shown anyway says something only where that was refused: it is sent again. It decides no
     // conflict, since an editor does not show the server's side.
-    const bool isShown = merged.fields == before->fields;
-    const bool sendsAgain = isShown && queued->isRefused() && edit.baseVersion == serverVersion(*before);
-    if ((isShown || edit.fields == edit.base) && !sendsAgain)
-        return Undoable();
+    const bool isUnchanged = merged.fields == before->fields;
+    const bool shouldResend =
+        isUnchanged && pending->isRejected() && edit.baseVersion == serverVersion(*before);
+    if ((isUnchanged || edit.fields == edit.base) && !shouldResend)
+        return UndoableChange();
     // Where both changed a field, it starts from what the editor showed, all else from what is there.
     const EntryFields base =
-        merged.isClean() ? before->fields : mergeFields(edit.fields, edit.base, before->fields).fields;
-    Intent intent{merged.fields, base, edit.baseVersion};
-    intent.unseen = othersAmong(merged.conflicts, *before);
-    if (const auto written = write(transaction, *before, intent, *queued); !written)
+        merged.isConflictFree() ? before->fields : mergeFields(edit.fields, edit.base, before->fields).fields;
+    Mutation mutation{merged.fields, base, edit.baseVersion};
+    mutation.unseenFields = remotelyWrittenFields(merged.conflicts, *before);
+    if (const auto written = write(transaction, *before, mutation, *pending); !written)
         return written.error();
-    return isShown || queued->isContested() ? Undoable()
-                                            : EntryChange{edit.id, before->fields, merged.fields};
+    return isUnchanged || pending->hasConflict() ? UndoableChange()
+                                                 : EntryChange{edit.id, before->fields, merged.fields};
 }
 
-Result<IntentWriter::Undoable> IntentWriter::remove(Transaction &transaction, const ClientEntryId &id)
+Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction,
+                                                              const ClientEntryId &id)
 {
-    const auto before = shownEntry(id);
+    const auto before = visibleEntry(id);
     if (!before)
         return before.error();
-    const auto queued = unfinished(id);
-    if (!queued)
-        return queued.error();
-    const Intent intent{std::nullopt, before->fields, serverVersion(*before)};
-    if (const auto written = write(transaction, *before, intent, *queued); !written)
+    const auto pending = pendingOperations(id);
+    if (!pending)
+        return pending.error();
+    const Mutation mutation{std::nullopt, before->fields, serverVersion(*before)};
+    if (const auto written = write(transaction, *before, mutation, *pending); !written)
         return written.error();
-    return queued->isContested() ? Undoable() : EntryChange{id, before->fields, std::nullopt};
+    return pending->hasConflict() ? UndoableChange() : EntryChange{id, before->fields, std::nullopt};
 }
 
-Result<void> IntentWriter::decide(Transaction &transaction, const ConflictDecision &decision,
-                                  const ClientEntryId &apart)
+Result<void> MutationWriter::resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
+                                             const ClientEntryId &copyId)
 {
-    const auto found = m_tables.entries.find(decision.id);
-    if (!found)
-        return found.error();
-    const auto queued = unfinished(decision.id);
-    if (!queued)
-        return queued.error();
-    if (!*found || !queued->isContested())
-        return stale(QStringLiteral("the entry is not in conflict any more"));
-    const Entry &before = **found;
-    if (serverVersion(before) != decision.version)
-        return stale(QStringLiteral("the entry has changed on the server since it was shown"));
-    const EntryFields seen = isThere(before.server) ? before.server->fields : before.fields;
-    if (decision.apart)
-        if (const auto added = add(transaction, apart, *decision.apart); !added)
+    const auto stored = m_context.entries.find(resolution.id);
+    if (!stored)
+        return stored.error();
+    const auto pending = pendingOperations(resolution.id);
+    if (!pending)
+        return pending.error();
+    if (!*stored || !pending->hasConflict())
+        return staleError(QStringLiteral("the entry is not in conflict any more"));
+    const Entry &before = **stored;
+    if (serverVersion(before) != resolution.serverVersion)
+        return staleError(QStringLiteral("the entry has changed on the server since it was shown"));
+    const EntryFields base = existsOnServer(before.server) ? before.server->fields : before.fields;
+    if (resolution.duplicate)
+        if (const auto added = add(transaction, copyId, *resolution.duplicate); !added)
             return added;
-    return write(transaction, before, {decision.fields, seen, decision.version, false, true}, *queued);
+    return write(transaction, before, {resolution.fields, base, resolution.serverVersion, false, true},
+                 *pending);
 }
 
 // --- Writing ---------------------------------------------------------------------------------------------
 
-Result<Entry> IntentWriter::shownEntry(const ClientEntryId &id) const
+Result<Entry> MutationWriter::visibleEntry(const ClientEntryId &id) const
 {
-    const auto found = m_tables.entries.find(id);
-    if (!found)
-        return found.error();
-    if (!*found || (*found)->deleted)
+    const auto stored = m_context.entries.find(id);
+    if (!stored)
+        return stored.error();
+    if (!*stored || (*stored)->deleted)
         return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
-    return **found;
+    return **stored;
 }
 
-Result<void> IntentWriter::write(Transaction &transaction, const Entry &before, const Intent &intent,
-                                 const Unfinished &unfinished)
+Result<void> MutationWriter::write(Transaction &transaction, const Entry &before, const Mutation &mutation,
+                                   const PendingOperations &pending)
 {
-    if (const auto kept = keepPast(transaction, before, intent, unfinished); !kept)
+    if (const auto kept = saveRevisions(transaction, before, mutation, pending); !kept)
         return kept;
-    const bool localOnly = m_tables.account.isLocalOnly();
-    if (localOnly && intent.deletes())
-        return m_tables.entries.remove(transaction, before.id);
-    const EntryFields &shown = intent.fields ? *intent.fields : before.fields;
-    if (const auto done = m_tables.entries.show(transaction, before.id, shown, intent.deletes());
+    const bool localOnly = m_context.account.isLocalOnly();
+    if (localOnly && mutation.isDeletion())
+        return m_context.entries.remove(transaction, before.id);
+    const EntryFields &fields = mutation.fields ? *mutation.fields : before.fields;
+    if (const auto done =
+            m_context.entries.updateLocalState(transaction, before.id, fields, mutation.isDeletion());
         !done || localOnly)
         return done;
-    crashPoint(CrashPoint::EntryInserted);
-    if (const auto queued = queue(transaction, before, intent, unfinished); !queued)
+    failpoint(Failpoint::EntryInserted);
+    if (const auto queued = enqueue(transaction, before, mutation, pending); !queued)
         return queued;
-    crashPoint(CrashPoint::OperationInserted);
-    return m_tables.settle(transaction, before.id, HistoryReason::Edited);
+    failpoint(Failpoint::OperationInserted);
+    return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
 }
 
 /// What goes out of sight, and the other side of a conflict that is decided, so that a hasty decision loses
 /// nothing.
-Result<void> IntentWriter::keepPast(Transaction &transaction, const Entry &before, const Intent &intent,
-                                    const Unfinished &unfinished)
+Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry &before,
+                                           const Mutation &mutation, const PendingOperations &pending)
 {
-    const Instant now = m_tables.clock.now();
-    const bool decides = decidesConflict(intent, unfinished);
-    if (decides && isThere(before.server) && before.server->fields != intent.fields) {
-        const Entry theirs{before.id, before.server->fields, false, before.server, {}};
-        if (const auto kept = m_tables.history.keep(transaction, theirs, HistoryReason::Decided, now); !kept)
+    const Instant now = m_context.clock.now();
+    const bool isResolution = overridesConflict(mutation, pending);
+    if (isResolution && existsOnServer(before.server) && before.server->fields != mutation.fields) {
+        const Entry remote{before.id, before.server->fields, false, before.server, {}};
+        if (const auto kept =
+                m_context.history.append(transaction, remote, RevisionReason::ConflictResolved, now);
+            !kept)
             return kept;
     }
-    if (before.deleted || intent.fields == before.fields)
+    if (before.deleted || mutation.fields == before.fields)
         return {};
-    const HistoryReason reason = intent.deletes() ? HistoryReason::Deleted
-                                 : decides        ? HistoryReason::Decided
-                                                  : HistoryReason::Edited;
-    return m_tables.history.keep(transaction, before, reason, now);
+    const RevisionReason reason = mutation.isDeletion() ? RevisionReason::Deleted
+                                  : isResolution        ? RevisionReason::ConflictResolved
+                                                        : RevisionReason::Edited;
+    return m_context.history.append(transaction, before, reason, now);
 }
 
-Result<void> IntentWriter::queue(Transaction &transaction, const Entry &before, const Intent &intent,
-                                 const Unfinished &unfinished)
+Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &before, const Mutation &mutation,
+                                     const PendingOperations &pending)
 {
-    const IntentPlan plan = planIntent(intent, before.server, unfinished);
-    const Instant now = m_tables.clock.now();
+    const CoalescingPlan plan = coalesce(mutation, before.server, pending);
+    const Instant now = m_context.clock.now();
     std::optional<Operation> operation;
-    if (plan.sends)
-        operation = makeOperation(*plan.sends, before.id, intent.fields ? &*intent.fields : nullptr,
-                                  plan.baseVersion, plan.base, m_tables.random, now);
-    if (operation && operation->type == OperationType::CreateEntry && unfinished.head() != nullptr)
-        operation->mayExistOnServer = unfinished.head()->mayExistOnServer;
-    if (plan.replaces == IntentPlan::Replaces::AllOperations)
-        return m_tables.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
-    if (operation && unfinished.isRefused())
-        if (const auto givenUp = giveUp(transaction, *unfinished.head()); !givenUp)
-            return givenUp;
-    if (plan.replaces == IntentPlan::Replaces::LastOperation) {
-        const OperationId heir = operation ? operation->id : OperationId();
+    if (plan.operationType)
+        operation =
+            makeOperation(*plan.operationType, before.id, mutation.fields ? &*mutation.fields : nullptr,
+                          plan.baseVersion, plan.base, m_context.random, now);
+    if (operation && operation->type == OperationType::CreateEntry && pending.head() != nullptr)
+        operation->mayExistOnServer = pending.head()->mayExistOnServer;
+    if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
+        return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
+    if (operation && pending.isRejected())
+        if (const auto canceled = requestCancel(transaction, *pending.head()); !canceled)
+            return canceled;
+    if (plan.supersedes == CoalescingPlan::Supersedes::LastOperation) {
+        const OperationId successorId = operation ? operation->id : OperationId();
         const auto superseded =
-            m_tables.queue.supersedeUnsent(transaction, unfinished.operations.last().id, heir, now);
+            m_context.queue.supersedeUnsent(transaction, pending.operations.last().id, successorId, now);
         if (!superseded)
             return superseded.error();
         if (!*superseded)
-            return stale(QStringLiteral("the operation has left meanwhile"));
-        crashPoint(CrashPoint::OperationsReplaced);
+            return staleError(QStringLiteral("the operation has left meanwhile"));
+        failpoint(Failpoint::OperationsSuperseded);
     }
-    return operation ? m_tables.queue.append(transaction, *operation) : Result<void>();
+    return operation ? m_context.queue.append(transaction, *operation) : Result<void>();
 }
 
-Result<void> IntentWriter::sendAgain(Transaction &transaction, const Operation &held)
+Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &operation)
 {
-    Operation again = ended(held, OperationState::Pending);
-    if (held.state == OperationState::PermanentFailed) { // what a wait left open still is
-        again.lastErrorCode.clear();
-        again.lastErrorDetail.clear();
+    Operation requeued = withState(operation, OperationState::Pending);
+    if (operation.state == OperationState::PermanentFailed) { // what a wait left open still is
+        requeued.lastErrorCode.clear();
+        requeued.lastErrorDetail.clear();
     }
-    const auto moved = m_tables.queue.transition(transaction, held, again);
+    const auto moved = m_context.queue.transition(transaction, operation, requeued);
     if (!moved)
         return moved.error();
     return *moved ? Result<void>()
-                  : stale(QStringLiteral("nothing about the entry is refused or waits any more"));
+                  : staleError(QStringLiteral("nothing about the entry is refused or waits any more"));
 }
 
-Result<void> IntentWriter::giveUp(Transaction &transaction, const Operation &head)
+Result<void> MutationWriter::requestCancel(Transaction &transaction, const Operation &head)
 {
-    if (const auto wished = m_tables.queue.wantDiscard(transaction, head.id); !wished)
-        return wished;
+    if (const auto marked = m_context.queue.setCancelRequested(transaction, head.id); !marked)
+        return marked;
     if (head.state != OperationState::PermanentFailed && head.state != OperationState::RetryWaiting)
         return {};
-    Operation asked = head;
-    asked.discardWanted = true;
-    return sendAgain(transaction, asked);
+    Operation canceled = head;
+    canceled.cancelRequested = true;
+    return requeue(transaction, canceled);
 }
 
 /// Those behind the first one wait for it, so that no other can have left.
-Result<Unfinished> IntentWriter::unfinished(const ClientEntryId &id) const
+Result<PendingOperations> MutationWriter::pendingOperations(const ClientEntryId &id) const
 {
-    auto operations = m_tables.queue.unfinished(id);
+    auto operations = m_context.queue.unfinishedOperations(id);
     if (!operations)
         return operations.error();
-    Unfinished found{*std::move(operations), false};
-    if (found.head() == nullptr || found.head()->attemptCount == 0 || found.isContested())
-        return found;
-    const auto traces = m_tables.attempts.traces(found.head()->id);
-    if (!traces)
-        return traces.error();
-    found.mayHaveArrived = traces->mayHaveArrived;
-    return found;
+    PendingOperations pending{*std::move(operations), false};
+    if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
+        return pending;
+    const auto delivery = m_context.attempts.deliveryStatus(pending.head()->id);
+    if (!delivery)
+        return delivery.error();
+    pending.mayHaveArrived = delivery->mayHaveArrived;
+    return pending;
 }
 
 } // namespace daybook

@@ -17,7 +17,7 @@ namespace daybook {
 namespace {
 
 /// One step on the state table's way to done, since a proof may come late and in any state.
-OperationState towardsDone(OperationState state)
+OperationState nextStateTowardDone(OperationState state)
 {
     switch (state) {
     case OperationState::PermanentFailed: return OperationState::Pending;
@@ -29,25 +29,25 @@ OperationState towardsDone(OperationState state)
 
 /// Whether the server did what is not wanted any more; where that was proved before, it is taken back
 /// already. What became of an operation that is forgotten is not known; then it counts where it is news.
-bool isUnwanted(const std::optional<Operation> &operation, const std::optional<Entry> &entry,
-                const ServerState &server)
+bool needsCompensation(const std::optional<Operation> &operation, const std::optional<Entry> &entry,
+                       const ServerState &server)
 {
     if (operation)
         return operation->state == OperationState::Superseded ||
                operation->state == OperationState::Discarded ||
-               (operation->discardWanted && operation->state != OperationState::Done);
+               (operation->cancelRequested && operation->state != OperationState::Done);
     return !entry || !entry->server || entry->server->version < server.version;
 }
 
 /// A deletion of what the server never heard of is answered without a version.
-std::optional<ServerState> known(const ServerState &server)
+std::optional<ServerState> versionedState(const ServerState &server)
 {
     return server.deleted && server.version == 0 ? std::nullopt : std::optional(server);
 }
 
-bool isAsSent(const Confirmation &confirmation)
+bool matchesPayload(const Acknowledgment &acknowledgment)
 {
-    const auto &[lease, end, server] = confirmation;
+    const auto &[lease, outcome, server] = acknowledgment;
     if (lease.operation.type == OperationType::DeleteEntry || server.deleted)
         return false;
     const auto sent = payloadFields(lease.operation);
@@ -55,274 +55,282 @@ bool isAsSent(const Confirmation &confirmation)
 }
 
 /// Whether the server already has what the operation wants.
-Result<bool> isMetBy(const Operation &operation, const std::optional<ServerState> &server)
+Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
 {
     if (operation.type == OperationType::DeleteEntry)
-        return !isThere(server);
-    if (operation.type == OperationType::UpdateEntry || !isThere(server))
+        return !existsOnServer(server);
+    if (operation.type == OperationType::UpdateEntry || !existsOnServer(server))
         return false;
-    const auto mine = payloadFields(operation);
-    return mine ? Result<bool>(*mine == server->fields) : Result<bool>(mine.error());
+    const auto local = payloadFields(operation);
+    return local ? Result<bool>(*local == server->fields) : Result<bool>(local.error());
 }
 
 } // namespace
 
-Result<void> Reconciler::confirm(Transaction &transaction, const QList<Confirmation> &confirmations)
+Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments)
 {
-    const auto done = confirmAsShown(transaction, confirmations);
-    if (!done)
-        return done.error();
-    for (const Confirmation &confirmation : confirmations)
-        if (!done->contains(confirmation.lease.operation.entryId))
-            if (const auto confirmed = confirm(transaction, confirmation); !confirmed)
-                return confirmed;
+    const auto syncedIds = acknowledgeUnchanged(transaction, acknowledgments);
+    if (!syncedIds)
+        return syncedIds.error();
+    for (const Acknowledgment &acknowledgment : acknowledgments)
+        if (!syncedIds->contains(acknowledgment.lease.operation.entryId))
+            if (const auto acknowledged = acknowledge(transaction, acknowledgment); !acknowledged)
+                return acknowledged;
     return {};
 }
 
 /// Mostly they still stand as they left, and the server has what they asked for: then nothing needs to be
 /// read, and all take as many statements as one. Gives the entries of those.
-Result<QSet<ClientEntryId>> Reconciler::confirmAsShown(Transaction &transaction,
-                                                       const QList<Confirmation> &confirmations)
+Result<QSet<ClientEntryId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
+                                                             const QList<Acknowledgment> &acknowledgments)
 {
-    QList<Confirmation> expected;
-    std::copy_if(confirmations.begin(), confirmations.end(), std::back_inserter(expected), isAsSent);
-    if (expected.isEmpty())
+    QList<Acknowledgment> candidates;
+    std::copy_if(acknowledgments.begin(), acknowledgments.end(), std::back_inserter(candidates),
+                 matchesPayload);
+    if (candidates.isEmpty())
         return QSet<ClientEntryId>();
-    const auto shown = m_tables.entries.takeAsShown(transaction, expected);
-    if (!shown || shown->isEmpty())
-        return shown;
-    crashPoint(CrashPoint::ReconcileHalfDone);
-    QList<Confirmation> done;
+    const auto syncedIds = m_context.entries.markSynced(transaction, candidates);
+    if (!syncedIds || syncedIds->isEmpty())
+        return syncedIds;
+    failpoint(Failpoint::ReconcileHalfDone);
+    QList<Acknowledgment> applied;
     QList<Operation> operations;
-    for (const Confirmation &confirmation : expected) {
-        if (!shown->contains(confirmation.lease.operation.entryId))
+    for (const Acknowledgment &acknowledgment : candidates) {
+        if (!syncedIds->contains(acknowledgment.lease.operation.entryId))
             continue;
-        done.append(confirmation);
-        operations.append(confirmation.lease.operation);
+        applied.append(acknowledgment);
+        operations.append(acknowledgment.lease.operation);
     }
-    const Instant now = m_tables.clock.now();
-    if (const auto closed = m_tables.attempts.close(transaction, done, now); !closed)
+    const Instant now = m_context.clock.now();
+    if (const auto closed = m_context.attempts.finish(transaction, applied, now); !closed)
         return closed.error();
-    const auto finished = m_tables.queue.finish(transaction, operations, now);
-    return finished ? shown : finished.error();
+    const auto finished = m_context.queue.markDone(transaction, operations, now);
+    return finished ? syncedIds : finished.error();
 }
 
-Result<void> Reconciler::confirm(Transaction &transaction, const Confirmation &confirmation)
+Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment)
 {
-    const auto &[lease, end, server] = confirmation;
+    const auto &[lease, outcome, server] = acknowledgment;
     Operation operation = lease.operation;
     const ClientEntryId id = operation.entryId;
-    if (const auto closed = m_tables.attempts.close(transaction, operation.id, lease.attemptNumber, end,
-                                                    m_tables.clock.now());
+    if (const auto closed = m_context.attempts.finish(transaction, operation.id, lease.attemptNumber, outcome,
+                                                      m_context.clock.now());
         !closed)
         return closed;
-    const auto finished =
-        operation.discardWanted ? Result<bool>(false) : step(transaction, operation, OperationState::Done);
+    const auto finished = operation.cancelRequested
+                              ? Result<bool>(false)
+                              : transition(transaction, operation, OperationState::Done);
     if (!finished)
         return finished.error();
     if (!*finished) {
-        const auto found = m_tables.queue.find(operation.id);
-        return found ? confirmLate(transaction, confirmation, *found) : found.error();
+        const auto stored = m_context.queue.find(operation.id);
+        return stored ? acknowledgeLate(transaction, acknowledgment, *stored) : stored.error();
     }
-    if (const auto taken = takeServerState(transaction, id, known(server)); !taken)
-        return taken;
-    if (const auto based = m_tables.queue.setBaseVersion(transaction, id, server.version); !based)
+    if (const auto updated = updateServerState(transaction, id, versionedState(server)); !updated)
+        return updated;
+    if (const auto based = m_context.queue.setBaseVersion(transaction, id, server.version); !based)
         return based;
-    return m_tables.settle(transaction, id, HistoryReason::ChangedRemotely);
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
 /// \p operation is empty where it is forgotten.
-Result<void> Reconciler::confirmLate(Transaction &transaction, const Confirmation &confirmation,
-                                     const std::optional<Operation> &operation)
+Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowledgment &acknowledgment,
+                                         const std::optional<Operation> &operation)
 {
-    const auto &[lease, end, server] = confirmation;
+    const auto &[lease, outcome, server] = acknowledgment;
     const ClientEntryId id = lease.operation.entryId;
-    const auto found = m_tables.entries.find(id);
-    if (!found)
-        return found.error();
+    const auto stored = m_context.entries.find(id);
+    if (!stored)
+        return stored.error();
     // Status 200 instead of 201 means that the create found an existing entry, so there is nothing to revert.
     const bool existedBefore =
-        lease.operation.mayExistOnServer && end.receiptStatus.value_or(end.httpStatus) == 200;
-    const bool unwanted = !existedBefore && isUnwanted(operation, *found, server);
+        lease.operation.mayExistOnServer && outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
+    const bool shouldCompensate = !existedBefore && needsCompensation(operation, *stored, server);
     // An entry that is out of sight here may still exist there: then it is kept as a deleted one.
-    const Entry seen = found->value_or(Entry{id, server.fields, true, {}, {}});
-    if (!*found && unwanted && !server.deleted)
-        if (const auto inserted = m_tables.entries.insert(transaction, seen); !inserted)
+    const Entry local = stored->value_or(Entry{id, server.fields, true, {}, {}});
+    if (!*stored && shouldCompensate && !server.deleted)
+        if (const auto inserted = m_context.entries.insert(transaction, local); !inserted)
             return inserted;
-    if (const auto taken = takeServerState(transaction, id, known(server)); !taken)
-        return taken;
+    if (const auto updated = updateServerState(transaction, id, versionedState(server)); !updated)
+        return updated;
     if (operation)
-        if (const auto finished = finish(transaction, *operation, server.version); !finished)
+        if (const auto finished = markDone(transaction, *operation, server.version); !finished)
             return finished;
-    if (unwanted)
-        if (const auto compensated = compensate(transaction, seen, server); !compensated)
+    if (shouldCompensate)
+        if (const auto compensated = compensate(transaction, local, server); !compensated)
             return compensated;
-    return m_tables.settle(transaction, id, HistoryReason::ChangedRemotely);
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
-Result<void> Reconciler::contest(Transaction &transaction, const Operation &operation, const AttemptEnd &end,
-                                 const std::optional<ServerState> &server)
+Result<void> Reconciler::handleConflict(Transaction &transaction, const Operation &operation,
+                                        const AttemptOutcome &outcome,
+                                        const std::optional<ServerState> &server)
 {
     // An answer of today that is older than what the change started from comes from a restored server.
-    if (server && !end.replayed && server->version < operation.baseVersion)
-        if (const auto forgotten = m_tables.entries.forgetServerState(transaction, operation.entryId);
-            !forgotten)
-            return forgotten;
+    if (server && !outcome.replayed && server->version < operation.baseVersion)
+        if (const auto cleared = m_context.entries.clearServerState(transaction, operation.entryId); !cleared)
+            return cleared;
     // That there was no such entry another day says nothing of today.
-    if (server || !end.replayed)
-        if (const auto taken = takeServerState(transaction, operation.entryId, server); !taken)
-            return taken;
-    const auto entry = m_tables.entries.find(operation.entryId);
+    if (server || !outcome.replayed)
+        if (const auto updated = updateServerState(transaction, operation.entryId, server); !updated)
+            return updated;
+    const auto entry = m_context.entries.find(operation.entryId);
     if (!entry)
         return entry.error();
     if (!*entry)
-        return damagedRow(QStringLiteral("an operation without its entry"));
-    const std::optional<ServerState> &theirs = (*entry)->server;
-    const auto met = isMetBy(operation, theirs);
-    if (!met)
-        return met.error();
-    if (*met) {
-        const qint64 version = theirs ? theirs->version : 0;
-        if (const auto finished = finish(transaction, operation, version); !finished)
+        return corruptRowError(QStringLiteral("an operation without its entry"));
+    const std::optional<ServerState> &remote = (*entry)->server;
+    const auto satisfied = isSatisfiedBy(operation, remote);
+    if (!satisfied)
+        return satisfied.error();
+    if (*satisfied) {
+        const qint64 version = remote ? remote->version : 0;
+        if (const auto finished = markDone(transaction, operation, version); !finished)
             return finished;
-        return m_tables.settle(transaction, operation.entryId, HistoryReason::ChangedRemotely);
+        return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::ChangedRemotely);
     }
-    Operation contested = ended(operation, OperationState::Conflict);
-    contested.lastErrorCode = end.errorCode;
-    contested.lastErrorDetail = end.errorDetail;
-    const auto moved = m_tables.queue.transition(transaction, operation, contested);
+    Operation conflicting = withState(operation, OperationState::Conflict);
+    conflicting.lastErrorCode = outcome.errorCode;
+    conflicting.lastErrorDetail = outcome.errorDetail;
+    const auto moved = m_context.queue.transition(transaction, operation, conflicting);
     if (!moved)
         return moved.error();
-    if (const auto merged = merge(transaction, contested, **entry); !merged)
+    if (const auto merged = merge(transaction, conflicting, **entry); !merged)
         return merged;
-    return m_tables.settle(transaction, operation.entryId, HistoryReason::Merged);
+    return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::Merged);
 }
 
-Result<void> Reconciler::takeServerState(Transaction &transaction, const ClientEntryId &id,
-                                         const std::optional<ServerState> &server)
+Result<void> Reconciler::updateServerState(Transaction &transaction, const ClientEntryId &id,
+                                           const std::optional<ServerState> &server)
 {
     if (!server)
-        return m_tables.entries.forgetServerState(transaction, id);
-    const auto taken = m_tables.entries.takeServerState(transaction, id, *server);
-    crashPoint(CrashPoint::ReconcileHalfDone);
-    if (!taken)
-        return taken.error();
-    return server->deleted ? PullWriter(m_tables).noteRemoval(transaction) : Result<void>();
+        return m_context.entries.clearServerState(transaction, id);
+    const auto updated = m_context.entries.updateServerState(transaction, id, *server);
+    failpoint(Failpoint::ReconcileHalfDone);
+    if (!updated)
+        return updated.error();
+    return server->deleted ? ChangeApplier(m_context).recordDeletion(transaction) : Result<void>();
 }
 
 /// False where it does not stand as \p operation says.
-Result<bool> Reconciler::step(Transaction &transaction, Operation &operation, OperationState state)
+Result<bool> Reconciler::transition(Transaction &transaction, Operation &operation, OperationState state)
 {
-    Operation to = ended(operation, state);
+    Operation to = withState(operation, state);
     to.lastErrorCode.clear();
     to.lastErrorDetail.clear();
-    to.completedAt = m_tables.clock.now();
-    const auto moved = m_tables.queue.transition(transaction, operation, to);
+    to.completedAt = m_context.clock.now();
+    const auto moved = m_context.queue.transition(transaction, operation, to);
     operation = to;
     return moved;
 }
 
-Result<void> Reconciler::finish(Transaction &transaction, Operation operation, qint64 version)
+Result<void> Reconciler::markDone(Transaction &transaction, Operation operation, qint64 version)
 {
     if (operation.state == OperationState::Done || operation.state == OperationState::Quarantined)
         return {};
     while (operation.state != OperationState::Done) {
-        const auto moved = step(transaction, operation, towardsDone(operation.state));
+        const auto moved = transition(transaction, operation, nextStateTowardDone(operation.state));
         if (!moved)
             return moved.error();
         if (!*moved)
             return Error{ErrorKind::Internal, QStringLiteral("an operation changed under the write lock")};
     }
-    return m_tables.queue.setBaseVersion(transaction, operation.entryId, version);
+    return m_context.queue.setBaseVersion(transaction, operation.entryId, version);
 }
 
 /// Lets the server end with what the person saw when the proof came. What others wrote after \p proved makes
 /// that a conflict.
-Result<void> Reconciler::compensate(Transaction &transaction, const Entry &seen, const ServerState &proved)
+Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local,
+                                    const ServerState &acknowledged)
 {
-    const auto unfinished = m_tables.queue.unfinished(seen.id);
-    const auto entry = m_tables.entries.find(seen.id);
+    const auto unfinished = m_context.queue.unfinishedOperations(local.id);
+    const auto entry = m_context.entries.find(local.id);
     if (!unfinished || !entry)
         return unfinished ? entry.error() : unfinished.error();
     if (!*entry || !(*entry)->server)
         return {};
     const Operation *head = unfinished->isEmpty() ? nullptr : &unfinished->first();
-    const bool hasLeft = head != nullptr && head->firstAttemptAt;
+    const bool wasSent = head != nullptr && head->firstAttemptAt;
     // What has left cannot be taken back; its own answer will tell how it went. That of a change which is
     // given up tells nothing, unless a later one stands behind it.
-    if (hasLeft && !unfinished->last().discardWanted)
+    if (wasSent && !unfinished->last().cancelRequested)
         return {};
-    if (isAsShown({seen.id, seen.fields, seen.deleted, (*entry)->server, {}}))
-        return hasLeft ? Result<void>() : m_tables.replaceOperations(transaction, seen.id, nullptr);
+    if (matchesServerState({local.id, local.fields, local.deleted, (*entry)->server, {}}))
+        return wasSent ? Result<void>() : m_context.replaceOperations(transaction, local.id, nullptr);
     // Made behind the one that is proved, from what that left: else a merge would take the rest from there.
-    const bool isBehind = head != nullptr && head->baseVersion == proved.version &&
-                          (proved.deleted || !head->base || *head->base == proved.fields);
-    if (isBehind && !hasLeft)
+    const bool isBasedOnResponse =
+        head != nullptr && head->baseVersion == acknowledged.version &&
+        (acknowledged.deleted || !head->base || *head->base == acknowledged.fields);
+    if (isBasedOnResponse && !wasSent)
         return {};
-    Operation again = makeOperation({seen.id, seen.fields, seen.deleted, proved, {}}, m_tables.random,
-                                    m_tables.clock.now());
-    if (!hasLeft)
-        return m_tables.replaceOperations(transaction, seen.id, &again);
-    again.baseVersion.reset(); // the answer to what has left will tell it
-    return m_tables.queue.append(transaction, again);
+    Operation operation = makeOperation({local.id, local.fields, local.deleted, acknowledged, {}},
+                                        m_context.random, m_context.clock.now());
+    if (!wasSent)
+        return m_context.replaceOperations(transaction, local.id, &operation);
+    operation.baseVersion.reset(); // the answer to what has left will tell it
+    return m_context.queue.append(transaction, operation);
 }
 
 /// Where an edit and the server's change touch different fields, one operation with both takes over.
 /// Otherwise the conflict stays for the person, as where a restored server lacks what the edit started from:
 /// nobody changed that back.
-Result<void> Reconciler::merge(Transaction &transaction, const Operation &contested, const Entry &entry)
+Result<void> Reconciler::merge(Transaction &transaction, const Operation &conflicting, const Entry &entry)
 {
-    if (isAsShown(entry))
-        return m_tables.replaceOperations(transaction, entry.id, nullptr);
-    if (contested.type != OperationType::UpdateEntry || entry.deleted || !entry.server || !contested.base)
+    if (matchesServerState(entry))
+        return m_context.replaceOperations(transaction, entry.id, nullptr);
+    if (conflicting.type != OperationType::UpdateEntry || entry.deleted || !entry.server || !conflicting.base)
         return {};
     if (entry.server->deleted)
-        return bringBack(transaction, contested, entry);
-    const EntryFields &theirs = entry.server->fields;
-    const bool isLacking = entry.server->version < contested.baseVersion && theirs != contested.base;
-    if (isLacking)
+        return restoreDeleted(transaction, conflicting, entry);
+    const EntryFields &remote = entry.server->fields;
+    const bool isBaseLost = entry.server->version < conflicting.baseVersion && remote != conflicting.base;
+    if (isBaseLost)
         return {};
-    const auto operations = m_tables.queue.unfinished(entry.id);
+    const auto operations = m_context.queue.unfinishedOperations(entry.id);
     if (!operations)
         return operations.error();
-    if (const auto start = startOf(*operations); start != contested.base) { // one behind it is contested, too
-        const Operation together = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
-                                                 noVersion, start, m_tables.random, m_tables.clock.now());
-        return m_tables.replaceOperations(transaction, entry.id, &together);
+    if (const auto base = mergeBase(*operations);
+        base != conflicting.base) { // one behind it is contested, too
+        const Operation combined = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
+                                                 noVersion, base, m_context.random, m_context.clock.now());
+        return m_context.replaceOperations(transaction, entry.id, &combined);
     }
-    const MergeOutcome outcome = mergeFields(*contested.base, entry.fields, theirs);
-    if (!outcome.isClean())
+    const MergeResult mergeResult = mergeFields(*conflicting.base, entry.fields, remote);
+    if (!mergeResult.isConflictFree())
         return {};
-    if (outcome.fields == theirs)
-        return m_tables.replaceOperations(transaction, entry.id, nullptr);
-    if (outcome.fields != entry.fields) {
+    if (mergeResult.fields == remote)
+        return m_context.replaceOperations(transaction, entry.id, nullptr);
+    if (mergeResult.fields != entry.fields) {
         if (const auto kept =
-                m_tables.history.keep(transaction, entry, HistoryReason::Merged, m_tables.clock.now());
+                m_context.history.append(transaction, entry, RevisionReason::Merged, m_context.clock.now());
             !kept)
             return kept;
-        if (const auto shown = m_tables.entries.show(transaction, entry.id, outcome.fields, false); !shown)
+        if (const auto shown =
+                m_context.entries.updateLocalState(transaction, entry.id, mergeResult.fields, false);
+            !shown)
             return shown;
     }
     const Operation merged =
-        makeOperation(OperationType::UpdateEntry, entry.id, &outcome.fields, entry.server->version, theirs,
-                      m_tables.random, m_tables.clock.now());
-    return m_tables.replaceOperations(transaction, entry.id, &merged);
+        makeOperation(OperationType::UpdateEntry, entry.id, &mergeResult.fields, entry.server->version,
+                      remote, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, entry.id, &merged);
 }
 
 /// What was deleted from here and brought back is deleted there as before, only that a restored server gave
 /// the tombstone another version than the next one.
-Result<void> Reconciler::bringBack(Transaction &transaction, const Operation &contested, const Entry &entry)
+Result<void> Reconciler::restoreDeleted(Transaction &transaction, const Operation &conflicting,
+                                        const Entry &entry)
 {
-    const auto operations = m_tables.queue.ofEntry(entry.id);
+    const auto operations = m_context.queue.operationsOf(entry.id);
     if (!operations)
         return operations.error();
     const auto tombstone = tombstoneOf(*operations);
-    if (!tombstone || contested.baseVersion != tombstone->version)
+    if (!tombstone || conflicting.baseVersion != tombstone->version)
         return {};
-    const Operation again =
+    const Operation operation =
         makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields, entry.server->version,
-                      contested.base, m_tables.random, m_tables.clock.now());
-    return m_tables.replaceOperations(transaction, entry.id, &again);
+                      conflicting.base, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, entry.id, &operation);
 }
 
 } // namespace daybook

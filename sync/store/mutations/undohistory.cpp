@@ -2,12 +2,12 @@
 
 namespace daybook {
 
-void UndoHistory::record(IntentKind kind, const QList<EntryChange> &changes)
+void UndoHistory::record(MutationKind kind, const QList<EntryChange> &changes)
 {
     m_undo.append({kind, changes});
     m_redo.clear();
-    forgetOldest();
-    update();
+    trim();
+    updateState();
 }
 
 void UndoHistory::append(const UndoHistory &later)
@@ -15,54 +15,55 @@ void UndoHistory::append(const UndoHistory &later)
     m_undo += later.m_undo;
     if (later.m_state != UndoState())
         m_redo = later.m_redo;
-    forgetOldest();
-    update();
+    trim();
+    updateState();
 }
 
-QList<EntryChange> UndoHistory::next(Way way) const
+QList<EntryChange> UndoHistory::next(Direction direction) const
 {
-    const Intents &intents = way == Way::Undo ? m_undo : m_redo;
-    return intents.isEmpty() ? QList<EntryChange>() : intents.last().changes;
+    const MutationStack &mutations = direction == Direction::Undo ? m_undo : m_redo;
+    return mutations.isEmpty() ? QList<EntryChange>() : mutations.last().changes;
 }
 
-void UndoHistory::tookBack(Way way, const QList<EntryChange> &made, const QList<EntryChange> &left)
+void UndoHistory::markReverted(Direction direction, const QList<EntryChange> &inverse,
+                               const QList<EntryChange> &remaining)
 {
-    Intents &from = intents(way);
-    const IntentKind kind = from.last().kind;
-    if (left.isEmpty())
+    MutationStack &from = stack(direction);
+    const MutationKind kind = from.last().kind;
+    if (remaining.isEmpty())
         from.removeLast();
     else
-        from.last().changes = left;
-    if (!made.isEmpty())
-        intents(way == Way::Undo ? Way::Redo : Way::Undo).append({kind, made});
-    update();
+        from.last().changes = remaining;
+    if (!inverse.isEmpty())
+        stack(direction == Direction::Undo ? Direction::Redo : Direction::Undo).append({kind, inverse});
+    updateState();
 }
 
 void UndoHistory::rename(const ClientEntryId &from, const ClientEntryId &to)
 {
-    for (Intents *intents : {&m_undo, &m_redo})
-        for (RecordedIntent &intent : *intents)
-            for (EntryChange &change : intent.changes)
+    for (MutationStack *mutations : {&m_undo, &m_redo})
+        for (RecordedMutation &mutation : *mutations)
+            for (EntryChange &change : mutation.changes)
                 if (change.id == from)
                     change.id = to;
 }
 
-void UndoHistory::forgetOldest()
+void UndoHistory::trim()
 {
     qsizetype changes = 0;
-    for (const RecordedIntent &intent : std::as_const(m_undo))
-        changes += intent.changes.size();
-    while (m_undo.size() > maximumIntents || changes > maximumChanges)
+    for (const RecordedMutation &mutation : std::as_const(m_undo))
+        changes += mutation.changes.size();
+    while (m_undo.size() > maxMutations || changes > maxChanges)
         changes -= m_undo.takeFirst().changes.size();
 }
 
-void UndoHistory::update()
+void UndoHistory::updateState()
 {
-    const auto lastKind = [](const Intents &intents) {
-        return intents.isEmpty() ? std::nullopt : std::optional(intents.last().kind);
+    const auto lastKind = [](const MutationStack &mutations) {
+        return mutations.isEmpty() ? std::nullopt : std::optional(mutations.last().kind);
     };
-    const auto lastSize = [](const Intents &intents) {
-        return intents.isEmpty() ? 1 : intents.last().changes.size();
+    const auto lastSize = [](const MutationStack &mutations) {
+        return mutations.isEmpty() ? 1 : mutations.last().changes.size();
     };
     m_state = {lastKind(m_undo), lastKind(m_redo), lastSize(m_undo), lastSize(m_redo)};
 }

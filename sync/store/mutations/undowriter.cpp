@@ -11,178 +11,183 @@ namespace daybook {
 namespace {
 
 /// A deletion that the server may have by now.
-bool isOnItsWay(const Intent &intent, const Unfinished &unfinished)
+bool isDeletionInFlight(const Mutation &mutation, const PendingOperations &pending)
 {
-    const Operation &last = unfinished.operations.last();
-    return last.state != OperationState::Quarantined && !neverLeft(last) && !isDecidable(intent, unfinished);
+    const Operation &last = pending.operations.last();
+    return last.state != OperationState::Quarantined && !isUnsent(last) &&
+           !canSupersedeHead(mutation, pending);
 }
 
-Intent backTo(const std::optional<EntryFields> &fields, const Entry &shown)
+Mutation undoMutation(const std::optional<EntryFields> &fields, const Entry &entry)
 {
-    return {fields, shown.fields, serverVersion(shown), true};
+    return {fields, entry.fields, serverVersion(entry), true};
 }
 
 /// Where others changed the same since, it starts from before that, and no version fits: the server's refusal
 /// leads to a conflict.
-Intent contestedBackTo(const std::optional<EntryFields> &fields, const EntryChange &change,
-                       const Entry &shown)
+Mutation conflictingUndoMutation(const std::optional<EntryFields> &fields, const EntryChange &change,
+                                 const Entry &entry)
 {
     const EntryFields base =
-        fields ? mergeFields(*change.before, *change.after, shown.fields).fields : *change.after;
+        fields ? mergeFields(*change.before, *change.after, entry.fields).fields : *change.after;
     return {fields, base, std::nullopt, true};
 }
 
 } // namespace
 
-void TakenBack::operator+=(const TakenBack &other)
+void UndoResult::operator+=(const UndoResult &other)
 {
-    made += other.made;
+    changes += other.changes;
     renamed += other.renamed;
-    isInConflict = isInConflict || other.isInConflict;
+    hasConflict = hasConflict || other.hasConflict;
 }
 
-Result<void> TakenBack::outcome(qsizetype wanted) const
+Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
-    if (made.isEmpty() && isInConflict)
+    if (changes.isEmpty() && hasConflict)
         return Error{ErrorKind::Stale, QStringLiteral("the entry is in conflict; decide about that first"),
                      QStringLiteral("IN_CONFLICT")};
-    if (made.isEmpty())
+    if (changes.isEmpty())
         return Error{ErrorKind::Stale, QStringLiteral("the entry has changed since"),
                      QStringLiteral("CHANGED_SINCE")};
-    if (made.size() < wanted)
+    if (changes.size() < requestedCount)
         return Error{ErrorKind::Stale, QStringLiteral("some of the entries have changed since"),
                      QStringLiteral("SOME_CHANGED_SINCE")};
     return {};
 }
 
-Result<TakenBack> UndoWriter::takeBack(Transaction &transaction, const QList<EntryChange> &changes)
+Result<UndoResult> UndoWriter::revert(Transaction &transaction, const QList<EntryChange> &changes)
 {
-    TakenBack taken;
+    UndoResult result;
     for (const EntryChange &change : changes)
-        if (const auto done = takeBack(transaction, change, taken); !done)
+        if (const auto done = revert(transaction, change, result); !done)
             return done.error();
-    return taken;
+    return result;
 }
 
-Result<TakenBack> UndoWriter::undoDeletion(Transaction &transaction, const ClientEntryId &id)
+Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto entry = m_tables.entries.find(id);
+    const auto entry = m_context.entries.find(id);
     if (!entry)
         return entry.error();
-    const auto operations = m_tables.queue.unfinished(id);
+    const auto operations = m_context.queue.unfinishedOperations(id);
     if (!operations)
         return operations.error();
     if (!*entry || operations->isEmpty() || !isPendingDeletion(operations->last()))
-        return stale(QStringLiteral("the entry has no pending deletion"));
-    return takeBack(transaction, {EntryChange{id, (*entry)->fields, std::nullopt}});
+        return staleError(QStringLiteral("the entry has no pending deletion"));
+    return revert(transaction, {EntryChange{id, (*entry)->fields, std::nullopt}});
 }
 
-Result<void> UndoWriter::takeBack(Transaction &transaction, const EntryChange &change, TakenBack &taken)
+Result<void> UndoWriter::revert(Transaction &transaction, const EntryChange &change, UndoResult &result)
 {
-    const auto found = m_tables.entries.find(change.id);
-    if (!found)
-        return found.error();
+    const auto stored = m_context.entries.find(change.id);
+    if (!stored)
+        return stored.error();
     if (!change.after)
-        return *found ? bringBack(transaction, change, **found, taken)
-                      : makeAgain(transaction, change, taken);
-    if (!*found || (*found)->deleted)
+        return *stored ? restoreDeleted(transaction, change, **stored, result)
+                       : recreate(transaction, change, result);
+    if (!*stored || (*stored)->deleted)
         return {};
-    const Entry &shown = **found;
+    const Entry &entry = **stored;
     // What others made of other fields since stays; what they made of the same ones is in conflict with it.
-    const MergeOutcome rest = mergeFields(*change.after, change.before.value_or(*change.after), shown.fields);
-    const std::optional<EntryFields> back = change.before ? std::optional(rest.fields) : std::nullopt;
-    const bool isChangedSince = !rest.isClean() || (!back && shown.fields != change.after);
-    const auto unfinished = m_writer.unfinished(change.id);
-    if (!unfinished)
-        return unfinished.error();
-    const bool isOfServer = shown.server && unfinished->operations.isEmpty();
-    if (back == shown.fields || (isChangedSince && !isOfServer))
+    const MergeResult merged =
+        mergeFields(*change.after, change.before.value_or(*change.after), entry.fields);
+    const std::optional<EntryFields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
+    const bool isChangedSince = !merged.isConflictFree() || (!restored && entry.fields != change.after);
+    const auto pending = m_writer.pendingOperations(change.id);
+    if (!pending)
+        return pending.error();
+    const bool isSynced = entry.server && pending->operations.isEmpty();
+    if (restored == entry.fields || (isChangedSince && !isSynced))
         return {};
-    const Intent intent = isChangedSince ? contestedBackTo(back, change, shown) : backTo(back, shown);
-    if (unfinished->isContested() && !withdrawsLast(intent, shown.server, *unfinished))
-        return yield(transaction, change, shown, *unfinished, taken);
-    if (const auto written = m_writer.write(transaction, shown, intent, *unfinished); !written)
+    const Mutation mutation =
+        isChangedSince ? conflictingUndoMutation(restored, change, entry) : undoMutation(restored, entry);
+    if (pending->hasConflict() && !cancelsLastOperation(mutation, entry.server, *pending))
+        return acceptServerState(transaction, change, entry, *pending, result);
+    if (const auto written = m_writer.write(transaction, entry, mutation, *pending); !written)
         return written;
-    taken.made.append({change.id, shown.fields, back});
+    result.changes.append({change.id, entry.fields, restored});
     return {};
 }
 
 /// Without a change that is in conflict the other side stays. Where more stands here than that change, or
 /// nothing there, the person decides.
-Result<void> UndoWriter::yield(Transaction &transaction, const EntryChange &change, const Entry &shown,
-                               const Unfinished &unfinished, TakenBack &taken)
+Result<void> UndoWriter::acceptServerState(Transaction &transaction, const EntryChange &change,
+                                           const Entry &entry, const PendingOperations &pending,
+                                           UndoResult &result)
 {
-    taken.isInConflict = !isThere(shown.server) || unfinished.operations.size() > 1 ||
-                         change.before != unfinished.head()->base;
-    if (taken.isInConflict)
+    result.hasConflict = !existsOnServer(entry.server) || pending.operations.size() > 1 ||
+                         change.before != pending.head()->base;
+    if (result.hasConflict)
         return {};
-    if (const auto replaced = m_tables.replaceOperations(transaction, change.id, nullptr); !replaced)
+    if (const auto replaced = m_context.replaceOperations(transaction, change.id, nullptr); !replaced)
         return replaced;
-    taken.made.append({change.id, change.after, change.before});
-    return m_tables.settle(transaction, change.id, HistoryReason::Edited);
+    result.changes.append({change.id, change.after, change.before});
+    return m_context.updateSyncStatus(transaction, change.id, RevisionReason::Edited);
 }
 
 /// What is shown as deleted, since the server has not said yet that it is.
-Result<void> UndoWriter::bringBack(Transaction &transaction, const EntryChange &deletion, const Entry &known,
-                                   TakenBack &taken)
+Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryChange &deletion,
+                                        const Entry &entry, UndoResult &result)
 {
-    const auto unfinished = m_writer.unfinished(deletion.id);
-    if (!unfinished)
-        return unfinished.error();
-    if (!known.deleted || known.fields != *deletion.before || unfinished->operations.isEmpty())
+    const auto pending = m_writer.pendingOperations(deletion.id);
+    if (!pending)
+        return pending.error();
+    if (!entry.deleted || entry.fields != *deletion.before || pending->operations.isEmpty())
         return {};
-    const Intent intent = backTo(deletion.before, known);
-    if (!withdrawsLast(intent, known.server, *unfinished)) {
-        if (unfinished->isContested())
-            return yield(transaction, deletion, known, *unfinished, taken);
-        if (isOnItsWay(intent, *unfinished) && !unfinished->isRefused()) // which any change gives up
-            if (const auto givenUp = m_writer.giveUp(transaction, unfinished->operations.last()); !givenUp)
-                return givenUp;
+    const Mutation mutation = undoMutation(deletion.before, entry);
+    if (!cancelsLastOperation(mutation, entry.server, *pending)) {
+        if (pending->hasConflict())
+            return acceptServerState(transaction, deletion, entry, *pending, result);
+        if (isDeletionInFlight(mutation, *pending) && !pending->isRejected()) // which any change gives up
+            if (const auto canceled = m_writer.requestCancel(transaction, pending->operations.last());
+                !canceled)
+                return canceled;
     }
-    if (const auto written = m_writer.write(transaction, known, intent, *unfinished); !written)
+    if (const auto written = m_writer.write(transaction, entry, mutation, *pending); !written)
         return written;
-    taken.made.append({deletion.id, std::nullopt, deletion.before});
+    result.changes.append({deletion.id, std::nullopt, deletion.before});
     return {};
 }
 
 /// What is gone. Where the server had it, that keeps a tombstone: only who knows its version may bring the
 /// entry back, else the id is spent.
-Result<void> UndoWriter::makeAgain(Transaction &transaction, const EntryChange &deletion, TakenBack &taken)
+Result<void> UndoWriter::recreate(Transaction &transaction, const EntryChange &deletion, UndoResult &result)
 {
-    const auto operations = m_tables.queue.ofEntry(deletion.id);
+    const auto operations = m_context.queue.operationsOf(deletion.id);
     if (!operations)
         return operations.error();
     if (const auto tombstone = tombstoneOf(*operations)) {
-        const Entry gone{deletion.id, *deletion.before, true, tombstone, {}};
-        if (const auto inserted = m_tables.entries.insert(transaction, gone); !inserted)
+        const Entry deleted{deletion.id, *deletion.before, true, tombstone, {}};
+        if (const auto inserted = m_context.entries.insert(transaction, deleted); !inserted)
             return inserted;
-        taken.made.append({deletion.id, std::nullopt, deletion.before});
-        return m_writer.write(transaction, gone, backTo(deletion.before, gone), {});
+        result.changes.append({deletion.id, std::nullopt, deletion.before});
+        return m_writer.write(transaction, deleted, undoMutation(deletion.before, deleted), {});
     }
-    const auto isSpent = mayBeKnownThere(deletion.id);
-    if (!isSpent)
-        return isSpent.error();
-    const ClientEntryId id = *isSpent ? ClientEntryId::random(m_tables.random) : deletion.id;
+    const auto needsNewId = mayBeKnownToServer(deletion.id);
+    if (!needsNewId)
+        return needsNewId.error();
+    const ClientEntryId id = *needsNewId ? ClientEntryId::random(m_context.random) : deletion.id;
     if (const auto added = m_writer.add(transaction, id, *deletion.before); !added)
         return added;
-    taken.made.append({id, std::nullopt, deletion.before});
+    result.changes.append({id, std::nullopt, deletion.before});
     if (id != deletion.id)
-        taken.renamed.append({deletion.id, id});
+        result.renamed.append({deletion.id, id});
     return {};
 }
 
-Result<bool> UndoWriter::mayBeKnownThere(const ClientEntryId &id) const
+Result<bool> UndoWriter::mayBeKnownToServer(const ClientEntryId &id) const
 {
-    if (m_tables.account.isLocalOnly())
+    if (m_context.account.isLocalOnly())
         return false;
-    const auto operations = m_tables.queue.ofEntry(id);
+    const auto operations = m_context.queue.operationsOf(id);
     if (!operations)
         return operations.error();
     for (const Operation &operation : *operations) {
-        const auto traces = m_tables.attempts.traces(operation.id);
-        if (!traces)
-            return traces.error();
-        if (traces->answered || traces->mayHaveArrived)
+        const auto delivery = m_context.attempts.deliveryStatus(operation.id);
+        if (!delivery)
+            return delivery.error();
+        if (delivery->hasFinalResponse || delivery->mayHaveArrived)
             return true;
     }
     // Otherwise what the entry began with is forgotten by now.

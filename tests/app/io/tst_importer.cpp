@@ -22,12 +22,12 @@ namespace daybook::tst_importer {
 
 namespace {
 
-bool goOn(const ImportReport &, double) { return true; }
+bool alwaysContinue(const ImportReport &, double) { return true; }
 
 } // namespace
 
 /// Files on their way into a store and out of it, with nothing between but the file system.
-class TestImportFile : public QObject
+class TestImporter : public QObject
 {
     Q_OBJECT
 
@@ -35,55 +35,55 @@ private Q_SLOTS:
     void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void cleanup();
-    void r30DatesAndDecimalsByOneRule();
-    void whatIsOpenIsAskedNotGuessed();
-    void stoppedAnywhereTheSameFileAddsTheRest();
-    void killedAnywhereTheSameFileAddsTheRest();
-    void whatIsExportedComesBackAlike();
-    void jsonKnowsItsOwnEntries();
-    void whatWasTakenAlongComesBack_data();
-    void whatWasTakenAlongComesBack();
-    void whatOthersWroteMeanwhileStays();
-    void saysWhatIsWrongWithAFile_data();
-    void saysWhatIsWrongWithAFile();
-    void aStoreThatCannotBeOpenedEndsTheImport();
-    void aFullDiskLosesNothing();
-    void theCommandLineDoesTheSame();
+    void r30_usesOneDateAndDecimalFormatPerFile();
+    void reportsAmbiguousDateOrder();
+    void resumesAfterCancel();
+    void resumesAfterKill();
+    void exportRoundTrips();
+    void jsonPreservesEntryIds();
+    void restoresChangesExportedAtSignOut_data();
+    void restoresChangesExportedAtSignOut();
+    void keepsServerStateOfExportedConflict();
+    void reportsBadRows_data();
+    void reportsBadRows();
+    void reportsUnavailableDatabase();
+    void diskFullLosesNoData();
+    void cliImportsAndExports();
 
 private:
-    DataFolder data(const char *name = "data") const { return DataFolder(path(name)); }
+    ProfilePaths paths(const char *name = "data") const { return ProfilePaths(path(name)); }
     QString path(const char *name) const { return m_folder->filePath(QString::fromLatin1(name)); }
     QString write(const QByteArray &text, const char *name = "file.csv") const
     {
-        if (!overwrite(path(name), text))
+        if (!overwriteFile(path(name), text))
             qFatal("the file cannot be written");
         return path(name);
     }
-    QByteArray read(const char *name) const { return contents(path(name)); }
-    static AccountId accountOf(const DataFolder &folder) { return currentAccount(folder)->id; }
-    static ImportReport take(const DataFolder &folder, const QString &file, bool writes = true,
-                             const ImportProgress &goesOn = goOn)
+    QByteArray read(const char *name) const { return fileContents(path(name)); }
+    static AccountId accountOf(const ProfilePaths &folder) { return currentAccount(folder)->id; }
+    static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
+                                  const ImportProgress &shouldContinue = alwaysContinue)
     {
-        return importFile(folder, accountOf(folder), {file, {}, true, writes}, goesOn);
+        return importFile(folder, accountOf(folder), {file, {}, true, writes}, shouldContinue);
     }
-    static Result<qint64> exportAll(const DataFolder &folder, const QString &file)
+    static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
     {
-        return exportEntries(folder, accountOf(folder), file, ExistingFile::Refuse,
+        return exportEntries(folder, accountOf(folder), file, ExistingFile::Fail,
                              [](qint64) { return true; });
     }
-    static QList<EntryFields> all(const DataFolder &folder)
+    static QList<EntryFields> storedFields(const ProfilePaths &folder)
     {
-        const auto walk = *EntryWalk::begin(folder.databasePath(), accountOf(folder));
-        QList<EntryFields> found;
+        const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
+        QList<EntryFields> fields;
         for (;;) {
-            const QList<Entry> page = *walk->next();
+            const QList<Entry> page = *cursor->next();
             for (const Entry &entry : page)
-                found.append(entry.fields);
+                fields.append(entry.fields);
             if (page.isEmpty())
-                return found;
+                return fields;
         }
     }
-    static QByteArray manyRows(int count)
+    static QByteArray csvWithRows(int count)
     {
         QByteArray text = "time,value,note\n";
         for (int i = 0; i < count; ++i)
@@ -95,137 +95,139 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestImportFile::cleanup()
+void TestImporter::cleanup()
 {
     for (const char *name : {"data", "other"}) {
-        if (!QFile::exists(data(name).databasePath()))
+        if (!QFile::exists(paths(name).databasePath()))
             continue;
-        const auto connection = Connection::open(data(name).databasePath());
+        const auto connection = Connection::open(paths(name).databasePath());
         QVERIFY(connection);
-        QVERIFY(audit(**connection)->clean());
+        QVERIFY(checkIntegrity(**connection)->isClean());
     }
 }
 
-void TestImportFile::r30DatesAndDecimalsByOneRule()
+void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
 {
     const QString file = write("Date;Amount\r\n03/04/2026;45,85\r\n13/04/2026;1.234,56\r\n29-Jun-2022;7\r\n"
                                "31/02/2026;8\r\n");
-    const ImportReport preview = take(data(), file, false);
-    QCOMPARE(preview.rules.dateOrder, DateOrder::DayFirst);
-    QCOMPARE(preview.rules.decimalPoint, QLatin1Char(','));
-    QCOMPARE(preview.badRows, QList<BadRow>({{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}}));
-    QVERIFY(all(data()).isEmpty());
+    const ImportReport preview = runImport(paths(), file, false);
+    QCOMPARE(preview.format.dateOrder, DateOrder::DayFirst);
+    QCOMPARE(preview.format.decimalPoint, QLatin1Char(','));
+    QCOMPARE(preview.invalidRows,
+             QList<InvalidRow>({{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}}));
+    QVERIFY(storedFields(paths()).isEmpty());
 
-    const ImportReport done = take(data(), file);
-    QCOMPARE(done.added, 3);
-    QCOMPARE(done.first, preview.first);
+    const ImportReport report = runImport(paths(), file);
+    QCOMPARE(report.added, 3);
+    QCOMPARE(report.preview, preview.preview);
     QStringList stored;
-    for (const EntryFields &fields : all(data()))
+    for (const EntryFields &fields : storedFields(paths()))
         stored += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value.toString();
     QCOMPARE(stored, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
                                   QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
                                   QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
-    const ImportReport again = take(data(), file);
+    const ImportReport again = runImport(paths(), file);
     QCOMPARE(again.added, 0);
-    QCOMPARE(again.known, 3);
+    QCOMPARE(again.duplicates, 3);
 }
 
-void TestImportFile::whatIsOpenIsAskedNotGuessed()
+void TestImporter::reportsAmbiguousDateOrder()
 {
-    const ImportReport report = take(data(), write("03/04/2026,1.5\n05/06/2026,2\n"));
+    const ImportReport report = runImport(paths(), write("03/04/2026,1.5\n05/06/2026,2\n"));
     QVERIFY(!report.error);
-    QVERIFY(!report.rules.isComplete());
-    QCOMPARE(report.doubtfulDate, QStringLiteral("03/04/2026"));
+    QVERIFY(!report.format.isComplete());
+    QCOMPARE(report.ambiguousDate, QStringLiteral("03/04/2026"));
     QCOMPARE(report.columns.size(), 2);
-    QVERIFY(all(data()).isEmpty());
+    QVERIFY(storedFields(paths()).isEmpty());
 }
 
-void TestImportFile::stoppedAnywhereTheSameFileAddsTheRest()
+void TestImporter::resumesAfterCancel()
 {
     const int count = testSize(2100, 3000); // several pieces
-    const QString file = write(manyRows(count));
-    const ImportReport stopped = take(data(), file, true, [](const ImportReport &soFar, double done) {
-        return soFar.added == 0 || done == 1; // not once the first are in
-    });
+    const QString file = write(csvWithRows(count));
+    const ImportReport stopped =
+        runImport(paths(), file, true, [](const ImportReport &partial, double fraction) {
+            return partial.added == 0 || fraction == 1; // not once the first are in
+        });
     QVERIFY(stopped.added > 0 && stopped.added < count);
-    QCOMPARE(all(data()).size(), stopped.added);
-    const ImportReport rest = take(data(), file);
-    QCOMPARE(rest.added + stopped.added, count);
-    QCOMPARE(all(data()).size(), count);
+    QCOMPARE(storedFields(paths()).size(), stopped.added);
+    const ImportReport resumed = runImport(paths(), file);
+    QCOMPARE(resumed.added + stopped.added, count);
+    QCOMPARE(storedFields(paths()).size(), count);
 }
 
-void TestImportFile::killedAnywhereTheSameFileAddsTheRest()
+void TestImporter::resumesAfterKill()
 {
     const int count = testSize(2'000, 10'000);
-    const QString file = write(manyRows(count));
-    const Installation here(m_folder->path()); // on the same data folder
-    QCOMPARE(here.dataFolder(), data().path());
-    QVERIFY(all(data()).isEmpty()); // the store is there
-    const auto import = here.startCli({QStringLiteral("import"), file});
-    WAIT_VERIFY(!all(data()).isEmpty());
+    const QString file = write(csvWithRows(count));
+    const Installation installation(m_folder->path()); // on the same data folder
+    QCOMPARE(installation.dataFolder(), paths().path());
+    QVERIFY(storedFields(paths()).isEmpty()); // the store is there
+    const auto import = installation.startCli({QStringLiteral("import"), file});
+    WAIT_VERIFY(!storedFields(paths()).isEmpty());
     import->kill();
     QVERIFY(import->waitForFinished());
-    const qsizetype before = all(data()).size();
+    const qsizetype before = storedFields(paths()).size();
     QVERIFY(before < count);
-    QCOMPARE(take(data(), file).added, count - before);
-    QCOMPARE(all(data()).size(), count);
+    QCOMPARE(runImport(paths(), file).added, count - before);
+    QCOMPARE(storedFields(paths()).size(), count);
 }
 
 /// Whatever stands in it.
-void TestImportFile::whatIsExportedComesBackAlike()
+void TestImporter::exportRoundTrips()
 {
-    QVERIFY(all(data()).isEmpty()); // a new store takes long to make, and is copied from then on
-    int made = 0;
+    QVERIFY(storedFields(paths()).isEmpty()); // a new store takes long to make, and is copied from then on
+    int copyCount = 0;
     const auto newFolder = [&] {
-        const DataFolder folder = data(("copy" + QByteArray::number(++made)).constData());
-        RC_ASSERT(QDir().mkpath(folder.path()) && QFile::copy(data().databasePath(), folder.databasePath()));
+        const ProfilePaths folder = paths(("copy" + QByteArray::number(++copyCount)).constData());
+        RC_ASSERT(QDir().mkpath(folder.path()) && QFile::copy(paths().databasePath(), folder.databasePath()));
         return folder;
     };
-    const bool held = rc::check([&] {
-        const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(anyFields()));
-        const DataFolder from = newFolder();
+    const bool passed = rc::check([&] {
+        const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(arbitraryFields()));
+        const ProfilePaths from = newFolder();
         SystemClock clock;
         SystemRandom random;
-        const auto store = *AccountStore::open(from.databasePath(), accountOf(from), clock, random);
+        const auto store = *EntryStore::open(from.databasePath(), accountOf(from), clock, random);
         for (const EntryFields &fields : entries)
-            RC_ASSERT(store->addEntry(fields).ok());
+            RC_ASSERT(store->addEntry(fields).has_value());
         for (const char *suffix : {".csv", ".json"}) {
             const QString file = from.path() + QLatin1String(suffix);
             const auto written = exportAll(from, file);
-            RC_ASSERT(written.ok() && *written == static_cast<qint64>(entries.size()));
-            const DataFolder to = newFolder();
-            RC_ASSERT(take(to, file).bad == 0);
-            RC_ASSERT(all(to) == all(from));
-            RC_ASSERT(take(to, file).added == 0);
+            RC_ASSERT(written.has_value() && *written == static_cast<qint64>(entries.size()));
+            const ProfilePaths to = newFolder();
+            RC_ASSERT(runImport(to, file).invalid == 0);
+            RC_ASSERT(storedFields(to) == storedFields(from));
+            RC_ASSERT(runImport(to, file).added == 0);
         }
     });
-    QVERIFY(held);
+    QVERIFY(passed);
 }
 
-void TestImportFile::jsonKnowsItsOwnEntries()
+void TestImporter::jsonPreservesEntryIds()
 {
-    QCOMPARE(take(data(), write("2026-04-03,1,a\n2026-04-03,1,a\n2026-04-04,2,b\n")).added, 3);
+    QCOMPARE(runImport(paths(), write("2026-04-03,1,a\n2026-04-03,1,a\n2026-04-04,2,b\n")).added, 3);
     const QString file = path("all.json");
-    const auto exported = exportAll(data(), file);
+    const auto exported = exportAll(paths(), file);
     QCOMPARE(*exported, 3);
-    QCOMPARE(take(data(), file).known, 3);
-    QCOMPARE(take(data("other"), file).added, 3);
-    QCOMPARE(take(data("other"), file).known, 3);
-    const auto ids = [](const DataFolder &folder) {
-        QSet<ClientEntryId> found;
-        const auto walk = *EntryWalk::begin(folder.databasePath(), accountOf(folder));
-        const QList<Entry> entries = *walk->next();
+    QCOMPARE(runImport(paths(), file).duplicates, 3);
+    QCOMPARE(runImport(paths("other"), file).added, 3);
+    QCOMPARE(runImport(paths("other"), file).duplicates, 3);
+    const auto ids = [](const ProfilePaths &folder) {
+        QSet<ClientEntryId> entryIds;
+        const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
+        const QList<Entry> entries = *cursor->next();
         for (const Entry &entry : entries)
-            found.insert(entry.id);
-        return found;
+            entryIds.insert(entry.id);
+        return entryIds;
     };
-    QCOMPARE(ids(data()).size(), 3);
-    QCOMPARE(ids(data("other")), ids(data()));
-    const auto taken = exportAll(data(), file);
-    QCOMPARE(taken.error().kind, ErrorKind::InvalidArgument);
+    QCOMPARE(ids(paths()).size(), 3);
+    QCOMPARE(ids(paths("other")), ids(paths()));
+    const auto overwriteResult = exportAll(paths(), file);
+    QCOMPARE(overwriteResult.error().kind, ErrorKind::InvalidArgument);
 }
 
-void TestImportFile::whatWasTakenAlongComesBack_data()
+void TestImporter::restoresChangesExportedAtSignOut_data()
 {
     QTest::addColumn<QString>("name");
     for (const char *name : {"left.csv", "left.json"})
@@ -233,43 +235,46 @@ void TestImportFile::whatWasTakenAlongComesBack_data()
 }
 
 /// Somebody has signed out with an unsynced change in a file, and is back.
-void TestImportFile::whatWasTakenAlongComesBack()
+void TestImporter::restoresChangesExportedAtSignOut()
 {
     QFETCH(QString, name);
     const QString file = m_folder->filePath(name);
-    StoreWorld world(data().databasePath());
-    const ClientEntryId id = world.synced(120);
-    must(world.edit(id, fieldsWith(130)));
-    const auto handover = must(Handover::open(world.path, world.account.id, world.clock, world.random));
-    const QList<Entry> unsynced = must(handover->unsynced());
-    must(writeEntries(file, unsynced, ExistingFile::Refuse));
-    QCOMPARE(must(handover->discard(unsynced)), 1);
-    QCOMPARE(all(data()), QList{fieldsWith(120)});
-    QCOMPARE(take(data(), file).changed, 1);
-    QCOMPARE(all(data()), QList{fieldsWith(130)});
-    QCOMPARE(take(data(), file).taken(), 0);
+    StoreFixture fixture(paths().databasePath());
+    const ClientEntryId id = fixture.addSynced(120);
+    unwrap(fixture.edit(id, fieldsWith(130)));
+    const auto transfer =
+        unwrap(AccountTransfer::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
+    const QList<Entry> unsynced = unwrap(transfer->unsyncedEntries());
+    unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
+    QCOMPARE(unwrap(transfer->discard(unsynced)), 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(130)});
+    QCOMPARE(runImport(paths(), file).importedCount(), 0);
 }
 
 /// It was in conflict when it was given up, and nobody has decided that.
-void TestImportFile::whatOthersWroteMeanwhileStays()
+void TestImporter::keepsServerStateOfExportedConflict()
 {
-    StoreWorld world(data().databasePath());
-    const ClientEntryId id = world.synced(1);
-    must(world.edit(id, fieldsWith(2)));
-    const EntryFields theirs = fieldsWith(5, QStringLiteral("theirs"));
-    const AttemptEnd refused = attemptEnd(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
-    must(world.journal->recordConflict(world.lease(), refused, serverHas(2, theirs)));
-    const auto handover = must(Handover::open(world.path, world.account.id, world.clock, world.random));
-    const QList<Entry> unsynced = must(handover->unsynced());
+    StoreFixture fixture(paths().databasePath());
+    const ClientEntryId id = fixture.addSynced(1);
+    unwrap(fixture.edit(id, fieldsWith(2)));
+    const EntryFields serverFields = fieldsWith(5, QStringLiteral("theirs"));
+    const AttemptOutcome conflict =
+        attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
+    unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
+    const auto transfer =
+        unwrap(AccountTransfer::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
+    const QList<Entry> unsynced = unwrap(transfer->unsyncedEntries());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
-    must(writeEntries(file, unsynced, ExistingFile::Refuse));
-    must(handover->discard(unsynced));
-    QCOMPARE(take(data(), file).added, 1);
-    QCOMPARE(must(world.store->entry(id)).fields, theirs);
-    QCOMPARE(all(data()).size(), 2);
+    unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
+    unwrap(transfer->discard(unsynced));
+    QCOMPARE(runImport(paths(), file).added, 1);
+    QCOMPARE(unwrap(fixture.store->entry(id)).fields, serverFields);
+    QCOMPARE(storedFields(paths()).size(), 2);
 }
 
-void TestImportFile::saysWhatIsWrongWithAFile_data()
+void TestImporter::reportsBadRows_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<qint64>("added");
@@ -288,86 +293,91 @@ void TestImportFile::saysWhatIsWrongWithAFile_data()
     row("empty", "", 0, {});
 }
 
-void TestImportFile::saysWhatIsWrongWithAFile()
+void TestImporter::reportsBadRows()
 {
     QFETCH(QByteArray, text);
-    const ImportReport report = take(data(), write(text));
+    const ImportReport report = runImport(paths(), write(text));
     QVERIFY(!report.error);
     QTEST(report.added, "added");
     QList<qint64> lines;
-    for (const BadRow &row : report.badRows)
+    for (const InvalidRow &row : report.invalidRows)
         lines.append(row.line);
     QTEST(lines, "badLines");
 
-    const ImportReport missing = take(data(), path("no such file.csv"));
+    const ImportReport missing = runImport(paths(), path("no such file.csv"));
     QVERIFY(missing.error && missing.error->detail.contains(path("no such file.csv")));
-    QVERIFY(take(data(), m_folder->path()).error);
+    QVERIFY(runImport(paths(), m_folder->path()).error);
 }
 
 /// Whoever waits for its end has to hear of it.
-void TestImportFile::aStoreThatCannotBeOpenedEndsTheImport()
+void TestImporter::reportsUnavailableDatabase()
 {
     const QString file = write("03.04.2026;1,5\n");
-    const ImportReport report = importFile(DataFolder(file), accountOf(data()), {file, {}, true, true}, goOn);
+    const ImportReport report =
+        importFile(ProfilePaths(file), accountOf(paths()), {file, {}, true, true}, alwaysContinue);
     QVERIFY(report.error && report.isWritten);
 }
 
-void TestImportFile::aFullDiskLosesNothing()
+void TestImporter::diskFullLosesNoData()
 {
-    QCOMPARE(take(data(), write(manyRows(10))).added, 10);
-    const QString file = write(manyRows(500));
+    QCOMPARE(runImport(paths(), write(csvWithRows(10))).added, 10);
+    const QString file = write(csvWithRows(500));
     write("earlier", "all.csv");
-    const AccountId account = accountOf(data());
-    const auto window = *Connection::open(data().databasePath());
+    const AccountId account = accountOf(paths());
+    const auto connection = *Connection::open(paths().databasePath());
     {
         const FullDisk full;
-        const ImportReport report = importFile(data(), account, {file, {}, true, true}, goOn);
+        const ImportReport report = importFile(paths(), account, {file, {}, true, true}, alwaysContinue);
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
-        const auto exported = exportEntries(data(), account, path("all.csv"), ExistingFile::Replace,
+        const auto exported = exportEntries(paths(), account, path("all.csv"), ExistingFile::Replace,
                                             [](qint64) { return true; });
         QVERIFY(!exported && exported.error().detail.contains(path("all.csv")));
     }
     QCOMPARE(read("all.csv"), QByteArray("earlier"));
-    QCOMPARE(all(data()).size(), 10);
-    QCOMPARE(take(data(), file).added, 490);
+    QCOMPARE(storedFields(paths()).size(), 10);
+    QCOMPARE(runImport(paths(), file).added, 490);
 }
 
-void TestImportFile::theCommandLineDoesTheSame()
+void TestImporter::cliImportsAndExports()
 {
-    const Installation here(m_folder->path());
-    const auto run = [&here](const char *words) {
-        return here.cli(QString::fromLatin1(words).split(QLatin1Char(' ')));
+    const Installation installation(m_folder->path());
+    const auto run = [&installation](const char *arguments) {
+        return installation.runCli(QString::fromLatin1(arguments).split(QLatin1Char(' ')));
     };
     const QString folder = m_folder->path();
     const auto import = [&](const QStringList &options) {
-        return here.cli(QStringList{QStringLiteral("import"), path("file.csv"), QStringLiteral("--json")} +
-                        options);
+        return installation.runCli(
+            QStringList{QStringLiteral("import"), path("file.csv"), QStringLiteral("--json")} + options);
     };
     write("Date;Amount\n03/04/2026;45,85\n04/05/2026;x\n");
-    ProgramEnd end = import({});
-    QVERIFY2(end.exitCode == 2 && end.errors.contains("--dates") && end.errors.contains("03/04/2026"),
-             end.description());
-    end = import({QStringLiteral("--dates"), QStringLiteral("day-first"), QStringLiteral("--dry-run")});
-    QVERIFY2(end.exitCode == 4 && end.json().value(QLatin1String("added")).toInt() == 1, end.description());
-    QVERIFY(all(data()).isEmpty());
-    end = import({QStringLiteral("--dates"), QStringLiteral("month-first"), QStringLiteral("--category"),
-                  QStringLiteral("Food")});
-    QVERIFY2(end.exitCode == 4 && end.json().value(QLatin1String("bad")).toInt() == 1, end.description());
-    QCOMPARE(all(data()).value(0).category, QStringLiteral("Food"));
-    QCOMPARE(all(data()).value(0).recordedAt.toRfc3339(), QStringLiteral("2026-03-04T00:00:00+01:00"));
+    ProcessResult result = import({});
+    QVERIFY2(result.exitCode == 2 && result.errorOutput.contains("--dates") &&
+                 result.errorOutput.contains("03/04/2026"),
+             result.description());
+    result = import({QStringLiteral("--dates"), QStringLiteral("day-first"), QStringLiteral("--dry-run")});
+    QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("added")).toInt() == 1,
+             result.description());
+    QVERIFY(storedFields(paths()).isEmpty());
+    result = import({QStringLiteral("--dates"), QStringLiteral("month-first"), QStringLiteral("--category"),
+                     QStringLiteral("Food")});
+    QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("bad")).toInt() == 1,
+             result.description());
+    QCOMPARE(storedFields(paths()).value(0).category, QStringLiteral("Food"));
+    QCOMPARE(storedFields(paths()).value(0).recordedAt.toRfc3339(),
+             QStringLiteral("2026-03-04T00:00:00+01:00"));
 
     const QStringList exporting = {QStringLiteral("export"), path("out.csv")};
-    QCOMPARE(here.cli(exporting).exitCode, 0);
+    QCOMPARE(installation.runCli(exporting).exitCode, 0);
     QCOMPARE(read("out.csv"),
              QByteArray("recordedAt,value,category,note\r\n2026-03-04T00:00:00+01:00,45.85,Food,\r\n"));
-    QCOMPARE(here.cli(exporting).exitCode, 2); // it is there
+    QCOMPARE(installation.runCli(exporting).exitCode, 2); // it is there
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
     QCOMPARE(run("import x --column size=2").exitCode, 2);
     QCOMPARE(run("import x --separator dot").exitCode, 2);
 }
 
-DAYBOOK_TEST(TestImportFile)
+DAYBOOK_TEST(TestImporter)
 
 } // namespace daybook::tst_importer
 

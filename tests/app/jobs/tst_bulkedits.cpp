@@ -21,8 +21,8 @@ namespace daybook::tst_bulkedits {
 
 /// What is done with so many entries at once that the window must not wait for it, in the window with all
 /// that is behind it. Nobody is signed in.
-/// Each change must exceed BulkWork::manyEntries to run in the background.
-class TestManyEntries : public QObject
+/// Each change must exceed BulkEditJob::maxSynchronousEntries to run in the background.
+class TestBulkEdits : public QObject
 {
     Q_OBJECT
 
@@ -30,76 +30,76 @@ private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
     void init();
     void cleanup();
-    void anImportIsTakenBackInOneStep();
-    void thousandsAreDeletedWhileTheWindowIsUsed();
-    void whatIsDoneMeanwhileIsTakenBackFirst();
-    void whatFollowedIsTakenBackFirst();
-    void whatIsTypedDuringAnImportIsTakenBackFirst();
-    void quittingInTheMiddleAsksAndLeavesTheRest();
-    void quittingDuringAnImportAsks();
-    void theQuestionGoesWithItsReason();
+    void undoesImportInOneStep();
+    void deletesInBackground();
+    void undoesConcurrentEditFirst();
+    void undoesLatestQueuedDeletionFirst();
+    void undoesEntryAddedDuringImportFirst();
+    void quitDuringBulkEditPromptsAndCancels();
+    void quitDuringImportPrompts();
+    void quitPromptClosesWhenImportFinishes();
 
 private:
-    void import(int count);
-    void finishImport(int count);
+    void startImport(int count);
+    void importAndWait(int count);
     void add(const QString &note) const { addEntry(*m_application, note); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier);
-    void agree() const { driver().answer(QMessageBox::AcceptRole); }
+    void acceptPrompt() const { driver().clickMessageBoxButton(QMessageBox::AcceptRole); }
 
     MainWindow &window() const { return m_application->window(); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    EntryTable &table() const { return *window().findChild<EntryTable *>(); }
+    EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
     ImportDialog *dialog() const { return window().findChild<ImportDialog *>(); }
-    QMessageBox *question() const { return window().findChild<QMessageBox *>(); }
-    AccountStore &store() const { return m_application->sessions().session()->store(); }
-    qint64 entries() const { return store().measure({}, {}, 1'000'000)->count; }
+    QMessageBox *messageBox() const { return window().findChild<QMessageBox *>(); }
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    qint64 entryCount() const { return store().countRange({}, {}, 1'000'000)->count; }
     /// As the menu has it; empty where it cannot be chosen.
     QString menuText(const char *actionName) const;
 
-    static constexpr int patience = 30'000;
+    static constexpr int longTimeoutMs = 30'000;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Application> m_application;
 };
 
-void TestManyEntries::init()
+void TestBulkEdits::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
-    m_application = std::make_unique<Application>(DataFolder(m_folder->filePath(QStringLiteral("data"))));
+    m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(QStringLiteral("data"))));
     QVERIFY(m_application->start());
 }
 
-void TestManyEntries::cleanup()
+void TestBulkEdits::cleanup()
 {
     m_application.reset();
     const auto store = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
-    QVERIFY(store && audit(**store).value().clean());
+    QVERIFY(store && checkIntegrity(**store).value().isClean());
 }
 
 /// Has that many rows looked through and begins to add them.
-void TestManyEntries::import(int count)
+void TestBulkEdits::startImport(int count)
 {
     QFile file(m_folder->filePath(QStringLiteral("many.csv")));
     QVERIFY(file.open(QIODevice::WriteOnly));
     for (int i = 0; i < count; ++i)
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
-    window().files().importFrom(file.fileName());
+    window().importExport().importFile(file.fileName());
     auto *button = dialog()->findChild<QPushButton *>(QStringLiteral("import"));
-    QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), longTimeoutMs);
     button->click();
 }
 
-void TestManyEntries::finishImport(int count)
+void TestBulkEdits::importAndWait(int count)
 {
-    import(count);
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
+    startImport(count);
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), longTimeoutMs);
     dialog()->reject();
     WAIT_VERIFY(!dialog());
     WAIT_COMPARE(table().model()->rowCount(), count);
 }
 
-void TestManyEntries::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
+void TestBulkEdits::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
     window().activateWindow(); // which nobody does where there is no window manager
     QVERIFY(QTest::qWaitForWindowActive(&window()));
@@ -107,67 +107,67 @@ void TestManyEntries::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
     QTest::keyClick(&table(), key, modifiers);
 }
 
-QString TestManyEntries::menuText(const char *actionName) const
+QString TestBulkEdits::menuText(const char *actionName) const
 {
     const QAction &action = driver().action(actionName);
     return action.isEnabled() ? action.text() : QString();
 }
 
-void TestManyEntries::anImportIsTakenBackInOneStep()
+void TestBulkEdits::undoesImportInOneStep()
 {
     const int count = testSize(250, 1'200);
-    finishImport(count);
-    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Import));
+    importAndWait(count);
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Import));
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Import), patience);
-    QCOMPARE(entries(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(MutationKind::Import), longTimeoutMs);
+    QCOMPARE(entryCount(), 0);
     QCOMPARE(menuText("undoAction"), QString());
     press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Import), patience);
-    QCOMPARE(entries(), count);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Import), longTimeoutMs);
+    QCOMPARE(entryCount(), count);
     WAIT_COMPARE(table().model()->rowCount(), count);
 }
 
-void TestManyEntries::thousandsAreDeletedWhileTheWindowIsUsed()
+void TestBulkEdits::deletesInBackground()
 {
     const int count = testSize(500, 3'000);
-    finishImport(count);
+    importAndWait(count);
     press(Qt::Key_A, Qt::ControlModifier);
     press(Qt::Key_Delete);
-    QVERIFY(question() && question()->text().contains(QLocale().toString(count)));
-    QSet<qint64> seen; // by a window that is alive meanwhile
-    QTimer look;
-    connect(&look, &QTimer::timeout, this, [&] { seen.insert(entries()); });
-    look.start(1);
-    agree();
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Delete), patience);
-    look.stop();
-    QVERIFY2(seen.size() >= testSize(3, 5), qPrintable(QString::number(seen.size())));
-    QCOMPARE(entries(), 0);
+    QVERIFY(messageBox() && messageBox()->text().contains(QLocale().toString(count)));
+    QSet<qint64> observedCounts; // by a window that is alive meanwhile
+    QTimer pollTimer;
+    connect(&pollTimer, &QTimer::timeout, this, [&] { observedCounts.insert(entryCount()); });
+    pollTimer.start(1);
+    acceptPrompt();
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Delete), longTimeoutMs);
+    pollTimer.stop();
+    QVERIFY2(observedCounts.size() >= testSize(3, 5), qPrintable(QString::number(observedCounts.size())));
+    QCOMPARE(entryCount(), 0);
     WAIT_COMPARE(table().model()->rowCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Delete), patience);
-    QCOMPARE(entries(), count);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(MutationKind::Delete), longTimeoutMs);
+    QCOMPARE(entryCount(), count);
 }
 
-void TestManyEntries::whatIsDoneMeanwhileIsTakenBackFirst()
+void TestBulkEdits::undoesConcurrentEditFirst()
 {
     const int count = testSize(250, 1'000);
-    finishImport(count);
+    importAndWait(count);
     press(Qt::Key_Z, Qt::ControlModifier);
     QCOMPARE(menuText("undoAction"), QString()); // until it is done
     add(QStringLiteral("meanwhile"));
-    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Add));
-    QTRY_COMPARE_WITH_TIMEOUT(entries(), 1, patience);
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Add));
+    QTRY_COMPARE_WITH_TIMEOUT(entryCount(), 1, longTimeoutMs);
     WAIT_COMPARE(menuText("redoAction"), QString()); // a new intent ends what could be done again
     press(Qt::Key_Z, Qt::ControlModifier);
-    WAIT_COMPARE(entries(), 0);
+    WAIT_COMPARE(entryCount(), 0);
 }
 
-void TestManyEntries::whatFollowedIsTakenBackFirst()
+void TestBulkEdits::undoesLatestQueuedDeletionFirst()
 {
     const int count = testSize(420, 1'000);
-    finishImport(count);
+    importAndWait(count);
     QList<ClientEntryId> ids;
     for (const Entry &entry : *store().entriesAfter({}, {}, count))
         ids.append(entry.id);
@@ -185,68 +185,68 @@ void TestManyEntries::whatFollowedIsTakenBackFirst()
             driver().deleteSelectedEntries();
         }
     }
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(IntentKind::Delete), patience);
-    QCOMPARE(entries(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Delete), longTimeoutMs);
+    QCOMPARE(entryCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(IntentKind::Delete), patience);
-    QCOMPARE(entries(), count / 2);
-    QVERIFY(store().entry(ids.last()).ok());
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(MutationKind::Delete), longTimeoutMs);
+    QCOMPARE(entryCount(), count / 2);
+    QVERIFY(store().entry(ids.last()).has_value());
 }
 
-void TestManyEntries::whatIsTypedDuringAnImportIsTakenBackFirst()
+void TestBulkEdits::undoesEntryAddedDuringImportFirst()
 {
     const int count = testSize(250, 3'000);
-    import(count);
+    startImport(count);
     add(QStringLiteral("meanwhile"));
     QVERIFY(dialog()->isImporting());
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), longTimeoutMs);
     dialog()->reject();
     WAIT_VERIFY(!dialog());
-    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Add));
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Add));
     press(Qt::Key_Z, Qt::ControlModifier);
-    WAIT_COMPARE(entries(), count);
-    QCOMPARE(menuText("undoAction"), undoText(IntentKind::Import));
+    WAIT_COMPARE(entryCount(), count);
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Import));
 }
 
-void TestManyEntries::quittingInTheMiddleAsksAndLeavesTheRest()
+void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()
 {
     constexpr int count = 1'000;
-    finishImport(count);
+    importAndWait(count);
     press(Qt::Key_Z, Qt::ControlModifier);
     QVERIFY(!window().close());
-    QVERIFY(question());
-    QTRY_VERIFY_WITH_TIMEOUT(entries() < count, patience);
+    QVERIFY(messageBox());
+    QTRY_VERIFY_WITH_TIMEOUT(entryCount() < count, longTimeoutMs);
     m_application.reset();
-    m_application = std::make_unique<Application>(DataFolder(m_folder->filePath(QStringLiteral("data"))));
+    m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(QStringLiteral("data"))));
     QVERIFY(m_application->start());
-    QVERIFY(entries() > 0);
+    QVERIFY(entryCount() > 0);
 }
 
-void TestManyEntries::quittingDuringAnImportAsks()
+void TestBulkEdits::quitDuringImportPrompts()
 {
     QSignalSpy closed(&window(), &MainWindow::closed);
-    import(testSize(1'500, 20'000));
+    startImport(testSize(1'500, 20'000));
     QVERIFY(!window().close());
-    QVERIFY(question() && question()->text().contains(window().files().leftHalfDone()));
-    question()->reject();
-    WAIT_VERIFY(!question());
+    QVERIFY(messageBox() && messageBox()->text().contains(window().importExport().pendingWorkWarning()));
+    messageBox()->reject();
+    WAIT_VERIFY(!messageBox());
     QVERIFY(dialog()->isImporting() && closed.isEmpty());
     window().close();
-    agree();
+    acceptPrompt();
     QCOMPARE(closed.size(), 1);
 }
 
-void TestManyEntries::theQuestionGoesWithItsReason()
+void TestBulkEdits::quitPromptClosesWhenImportFinishes()
 {
-    import(testSize(250, 3'000));
+    startImport(testSize(250, 3'000));
     window().close();
-    QVERIFY(question());
-    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), patience);
-    WAIT_VERIFY(!question());
+    QVERIFY(messageBox());
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), longTimeoutMs);
+    WAIT_VERIFY(!messageBox());
     QVERIFY(window().isVisible());
 }
 
-DAYBOOK_TEST(TestManyEntries)
+DAYBOOK_TEST(TestBulkEdits)
 
 } // namespace daybook::tst_bulkedits
 

@@ -9,29 +9,29 @@
 namespace daybook::tst_notifier {
 
 /// What shows the notices of all programs on a desktop.
-class Desktop final : public QObject
+class FakeNotificationService final : public QObject
 {
     Q_OBJECT
     Q_CLASSINFO("D-Bus Interface", "org.freedesktop.Notifications")
 
 public:
-    QMap<uint, QString> shown;
+    QMap<uint, QString> notifications;
 
 public Q_SLOTS:
-    uint Notify(const QString &program, uint replaced, const QString &, const QString &, const QString &text,
-                const QStringList &actions, const QVariantMap &, int)
+    uint Notify(const QString &appName, uint replacesId, const QString &, const QString &,
+                const QString &text, const QStringList &actions, const QVariantMap &, int)
     {
-        if (!program.isEmpty() && actions.size() == 2)
-            shown[replaced != 0 ? replaced : ++m_last] = text;
-        return replaced != 0 ? replaced : m_last;
+        if (!appName.isEmpty() && actions.size() == 2)
+            notifications[replacesId != 0 ? replacesId : ++m_lastId] = text;
+        return replacesId != 0 ? replacesId : m_lastId;
     }
-    void CloseNotification(uint id) { shown.remove(id); }
+    void CloseNotification(uint id) { notifications.remove(id); }
 
 Q_SIGNALS:
     void ActionInvoked(uint id, const QString &action);
 
 private:
-    uint m_last = 0;
+    uint m_lastId = 0;
 };
 
 class TestNotifier : public QObject
@@ -49,7 +49,7 @@ private Q_SLOTS:
         qputenv("DBUS_SESSION_BUS_ADDRESS", address);
         QDBusConnection bus =
             QDBusConnection::connectToBus(QString::fromLatin1(address), QStringLiteral("desktop"));
-        QVERIFY(bus.registerObject(QStringLiteral("/org/freedesktop/Notifications"), &m_desktop,
+        QVERIFY(bus.registerObject(QStringLiteral("/org/freedesktop/Notifications"), &m_service,
                                    QDBusConnection::ExportAllSlots | QDBusConnection::ExportAllSignals));
         QVERIFY(bus.registerService(QStringLiteral("org.freedesktop.Notifications")));
     }
@@ -60,28 +60,28 @@ private Q_SLOTS:
         m_bus.waitForFinished();
     }
 
-    void showsEachCauseUntilItIsGone()
+    void showsAndClosesNotifications()
     {
         Notifier notifier;
-        QSignalSpy chosen(&notifier, &Notifier::chosen);
-        notifier.setText(Notice::Conflict, QStringLiteral("a conflict"));
-        notifier.setText(Notice::SignInAgain, QStringLiteral("sign in"));
-        WAIT_COMPARE(m_desktop.shown.values(),
+        QSignalSpy activatedSpy(&notifier, &Notifier::activated);
+        notifier.setText(Notification::Conflict, QStringLiteral("a conflict"));
+        notifier.setText(Notification::SignInAgain, QStringLiteral("sign in"));
+        WAIT_COMPARE(m_service.notifications.values(),
                      (QStringList{QStringLiteral("a conflict"), QStringLiteral("sign in")}));
-        Q_EMIT m_desktop.ActionInvoked(77, QStringLiteral("default")); // another program's
-        Q_EMIT m_desktop.ActionInvoked(2, QStringLiteral("default"));
-        WAIT_COMPARE(chosen.size(), 1);
-        notifier.setText(Notice::Conflict, {});
-        WAIT_COMPARE(m_desktop.shown.values(), QStringList{QStringLiteral("sign in")});
-        notifier.setText(Notice::NeedsAttention, QStringLiteral("for a moment"));
-        notifier.setText(Notice::NeedsAttention, {}); // before the desktop has answered
-        notifier.setText(Notice::SignInAgain, {});
-        WAIT_VERIFY(m_desktop.shown.isEmpty());
+        Q_EMIT m_service.ActionInvoked(77, QStringLiteral("default")); // another program's
+        Q_EMIT m_service.ActionInvoked(2, QStringLiteral("default"));
+        WAIT_COMPARE(activatedSpy.size(), 1);
+        notifier.setText(Notification::Conflict, {});
+        WAIT_COMPARE(m_service.notifications.values(), QStringList{QStringLiteral("sign in")});
+        notifier.setText(Notification::NeedsAttention, QStringLiteral("for a moment"));
+        notifier.setText(Notification::NeedsAttention, {}); // before the desktop has answered
+        notifier.setText(Notification::SignInAgain, {});
+        WAIT_VERIFY(m_service.notifications.isEmpty());
     }
 
 private:
     QProcess m_bus;
-    Desktop m_desktop;
+    FakeNotificationService m_service;
 };
 
 DAYBOOK_TEST(TestNotifier)

@@ -5,12 +5,12 @@
 
 namespace daybook::tst_accountselector {
 
-class TestAccountChoice : public QObject
+class TestAccountSelector : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theShortestIsFound_data()
+    void usesFewestOptions_data()
     {
         QTest::addColumn<int>("index");
         QTest::addColumn<QString>("options");
@@ -21,20 +21,20 @@ private Q_SLOTS:
         QTest::newRow("in capitals") << 3 << QStringLiteral("--username ANA --account-id a-3");
     }
 
-    void theShortestIsFound()
+    void usesFewestOptions()
     {
         QFETCH(int, index);
-        const QList<Account> all = {
+        const QList<Account> accounts = {
             account("bob", "https://one.example", "b-1"), account("ana", "https://one.example", "a-1"),
             account("ana", "https://two.example", "a-2"), account("ANA", "https://two.example", "a-3")};
-        const AccountChoice choice = choiceOf(all[index], all);
-        QTEST(choice.toOptions(), "options");
-        for (const Account &each : all)
-            QCOMPARE(choice.fits(each), each == all[index]);
+        const AccountSelector selector = selectorFor(accounts[index], accounts);
+        QTEST(selector.toOptions(), "options");
+        for (const Account &candidate : accounts)
+            QCOMPARE(selector.matches(candidate), candidate == accounts[index]);
     }
 
     /// It is pasted into a terminal, and servers let people choose their names.
-    void aNameRunsNothing_data()
+    void quotesUsernameForShell_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("options");
@@ -49,20 +49,20 @@ private Q_SLOTS:
         row("아나", "--username '아나'");
     }
 
-    void aNameRunsNothing()
+    void quotesUsernameForShell()
     {
         QFETCH(QString, name);
-        QTEST(AccountChoice({name, {}, {}}).toOptions(), "options");
+        QTEST(AccountSelector({name, {}, {}}).toOptions(), "options");
     }
 
-    void anotherFolderIsNamed()
+    void includesNonDefaultDataFolder()
     {
-        const AccountChoice ana{QStringLiteral("ana"), {}, {}};
-        QCOMPARE(commandLine(DataFolder({}), QStringLiteral("export x.csv"), ana),
+        const AccountSelector ana{QStringLiteral("ana"), {}, {}};
+        QCOMPARE(cliCommandLine(ProfilePaths({}), QStringLiteral("export x.csv"), ana),
                  QStringLiteral("daybook-cli export x.csv --username ana"));
-        QCOMPARE(
-            commandLine(DataFolder(QStringLiteral("/no such/folder")), QStringLiteral("export x.csv"), ana),
-            QStringLiteral("daybook-cli --data '/no such/folder' export x.csv --username ana"));
+        QCOMPARE(cliCommandLine(ProfilePaths(QStringLiteral("/no such/folder")),
+                                QStringLiteral("export x.csv"), ana),
+                 QStringLiteral("daybook-cli --data '/no such/folder' export x.csv --username ana"));
     }
 
 private:
@@ -76,7 +76,7 @@ private:
     }
 };
 
-DAYBOOK_TEST(TestAccountChoice)
+DAYBOOK_TEST(TestAccountSelector)
 
 } // namespace daybook::tst_accountselector
 

@@ -5,7 +5,7 @@
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
-namespace daybook::tst_checkcommand {
+namespace daybook::server::tst_checkcommand {
 
 using namespace Qt::StringLiterals;
 
@@ -34,10 +34,10 @@ private Q_SLOTS:
         QFETCH(QByteArray, statements);
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"server.sqlite"_s);
-        QVERIFY(statements.isEmpty() ? overwrite(path, {}) : prepare(path, hasSchema, statements));
-        const QByteArray before = contents(path);
+        QVERIFY(statements.isEmpty() ? overwriteFile(path, {}) : prepare(path, hasSchema, statements));
+        const QByteArray before = fileContents(path);
         QTEST(ServerProcess(path).run({u"check"_s}), "exitCode");
-        QVERIFY(contents(path) == before);
+        QVERIFY(fileContents(path) == before);
     }
 
     void maintenanceNeverCreatesDatabase()
@@ -48,9 +48,9 @@ private Q_SLOTS:
             QCOMPARE(ServerProcess(path).run({command}), 1);
             QVERIFY(!QFile::exists(path));
             for (const QByteArray &content : {QByteArray(), QByteArray(4096, 'x')}) {
-                QVERIFY(overwrite(path, content));
+                QVERIFY(overwriteFile(path, content));
                 QCOMPARE(ServerProcess(path).run({command}), 1);
-                QCOMPARE(contents(path), content);
+                QCOMPARE(fileContents(path), content);
             }
         }
     }
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void leavesPostgresqlDatabaseUnchanged()
     {
         PostgresqlServer postgresql;
-        const QString url = postgresql.newDatabase();
+        const QString url = postgresql.createDatabase();
         const auto check = [&url] { return ServerProcess(url).run({u"check"_s}); };
         QCOMPARE(check(), 1);
         // Without CASCADE, dropping the schema fails if it contains a table.
@@ -75,11 +75,11 @@ private Q_SLOTS:
 private:
     /// Runs \p statements, which are separated by semicolons. Creates the schema first if \p createSchema is
     /// set.
-    static bool prepare(const QString &where, bool createSchema, const QByteArray &statements)
+    static bool prepare(const QString &location, bool createSchema, const QByteArray &statements)
     {
         const QByteArrayList list = statements.split(';');
-        const auto database = Database::open(where);
-        bool ok = database.ok() && (!createSchema || migrate(**database).ok());
+        const auto database = Database::open(location);
+        bool ok = database.has_value() && (!createSchema || migrate(**database).has_value());
         for (const QByteArray &statement : list)
             ok = ok && (*database)->run(statement.constData());
         return ok;
@@ -91,6 +91,6 @@ private:
 
 DAYBOOK_TEST(TestCheckCommand)
 
-} // namespace daybook::tst_checkcommand
+} // namespace daybook::server::tst_checkcommand
 
 #include "tst_checkcommand.moc"

@@ -3,7 +3,7 @@
 
 #include <QTemporaryDir>
 
-namespace daybook::tst_serveroptions {
+namespace daybook::server::tst_serveroptions {
 
 using namespace std::chrono_literals;
 
@@ -17,25 +17,25 @@ QProcessEnvironment environment(const QStringList &assignments = {})
     return result;
 }
 
-QStringList words(const QString &line)
+QStringList commandLine(const QString &line)
 {
     return QStringList(QStringLiteral("daybook-server")) + line.split(QLatin1Char(' '), Qt::SkipEmptyParts);
 }
 
 } // namespace
 
-class OptionsTest : public QObject
+class TestServerOptions : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void defaults()
+    void usesDefaults()
     {
-        const auto options = readServerOptions(words(QStringLiteral("serve")),
-                                               environment({QStringLiteral("HOME=/home/somebody")}));
+        const auto options = parseServerOptions(commandLine(QStringLiteral("serve")),
+                                                environment({QStringLiteral("HOME=/home/somebody")}));
         QVERIFY(options);
         QCOMPARE(options->command, ServerOptions::Command::Serve);
-        QCOMPARE(options->service.databasePath,
+        QCOMPARE(options->service.databaseLocation,
                  QStringLiteral("/home/somebody/.local/share/daybook-server/server.sqlite"));
         QCOMPARE(options->listenHost, QStringLiteral("127.0.0.1"));
         QCOMPARE(options->listenPort, quint16(8640));
@@ -45,15 +45,15 @@ private Q_SLOTS:
         QVERIFY(options->service.tombstoneRetention == 400 * 24h);
     }
 
-    void theDataFolderOfTheEnvironmentIsUsed()
+    void honorsXdgDataHome()
     {
-        const auto options = readServerOptions(words(QStringLiteral("serve")),
-                                               environment({QStringLiteral("XDG_DATA_HOME=/data")}));
+        const auto options = parseServerOptions(commandLine(QStringLiteral("serve")),
+                                                environment({QStringLiteral("XDG_DATA_HOME=/data")}));
         QVERIFY(options);
-        QCOMPARE(options->service.databasePath, QStringLiteral("/data/daybook-server/server.sqlite"));
+        QCOMPARE(options->service.databaseLocation, QStringLiteral("/data/daybook-server/server.sqlite"));
     }
 
-    void everyCommandIsKnown()
+    void parsesEveryCommand()
     {
         using Command = ServerOptions::Command;
         const QList<std::pair<QString, Command>> commands = {
@@ -69,22 +69,22 @@ private Q_SLOTS:
             {QStringLiteral("check"), Command::Check},
             {QStringLiteral("restored"), Command::BeginEpoch}};
         for (const auto &[line, command] : commands) {
-            const auto options = readServerOptions(words(line), environment());
+            const auto options = parseServerOptions(commandLine(line), environment());
             QVERIFY2(options, qPrintable(line));
             QCOMPARE(options->command, command);
         }
     }
 
-    void everyOptionIsRead()
+    void parsesEveryOption()
     {
-        const auto options = readServerOptions(
-            words(
+        const auto options = parseServerOptions(
+            commandLine(
                 QStringLiteral("serve --database sqlite:///a/b#c.db --listen [::]:0 --registration open "
                                "--response-retention 90m --tombstone-retention 2h --requests-per-minute 600 "
                                "--allow-plain-http --allow-private-webhooks --trusted-proxy ::1")),
             environment());
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
-        QCOMPARE(options->service.databasePath, QStringLiteral("/a/b#c.db"));
+        QCOMPARE(options->service.databaseLocation, QStringLiteral("/a/b#c.db"));
         QCOMPARE(options->listenHost, QStringLiteral("::"));
         QCOMPARE(options->listenPort, quint16(0));
         QVERIFY(options->service.registrationOpen);
@@ -96,31 +96,31 @@ private Q_SLOTS:
         QCOMPARE(options->trustedProxy, QStringLiteral("::1"));
     }
 
-    void encryptionMayBeReachedFromOutside()
+    void tlsAllowsPublicListenAddress()
     {
-        const auto options = readServerOptions(
-            words(QStringLiteral("serve --listen 0.0.0.0:443 --tls-cert /a.pem --tls-key /b.pem")),
+        const auto options = parseServerOptions(
+            commandLine(QStringLiteral("serve --listen 0.0.0.0:443 --tls-cert /a.pem --tls-key /b.pem")),
             environment());
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
         QCOMPARE(options->tlsCertificate, QStringLiteral("/a.pem"));
         QCOMPARE(options->tlsKey, QStringLiteral("/b.pem"));
     }
 
-    void accountCommands()
+    void parsesAccountOptions()
     {
-        const auto add = readServerOptions(
-            words(QStringLiteral("account add --username ann --display-name Ann")), environment());
+        const auto add = parseServerOptions(
+            commandLine(QStringLiteral("account add --username ann --display-name Ann")), environment());
         QVERIFY(add);
         QCOMPARE(add->command, ServerOptions::Command::AddAccount);
         QCOMPARE(add->username, QStringLiteral("ann"));
         QCOMPARE(add->displayName, QStringLiteral("Ann"));
         const auto passwd =
-            readServerOptions(words(QStringLiteral("account passwd --username ann")), environment());
+            parseServerOptions(commandLine(QStringLiteral("account passwd --username ann")), environment());
         QVERIFY(passwd);
         QCOMPARE(passwd->command, ServerOptions::Command::ChangePassword);
     }
 
-    void theNearestSourceWins_data()
+    void appliesSourcePrecedence_data()
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QStringList>("variables");
@@ -141,7 +141,7 @@ private Q_SLOTS:
                                      << 4;
     }
 
-    void theNearestSourceWins()
+    void appliesSourcePrecedence()
     {
         QFETCH(QString, arguments);
         QFETCH(QStringList, variables);
@@ -153,20 +153,20 @@ private Q_SLOTS:
         config.write(file);
         config.close();
 
-        const auto byArgument = readServerOptions(
-            words(QStringLiteral("serve --config %1 %2").arg(path, arguments)), environment(variables));
+        const auto byArgument = parseServerOptions(
+            commandLine(QStringLiteral("serve --config %1 %2").arg(path, arguments)), environment(variables));
         QVERIFY2(byArgument, byArgument ? "" : qPrintable(byArgument.error().detail));
         QTEST(int(byArgument->listenPort), "port");
         QCOMPARE(byArgument->service.registrationOpen, !file.isEmpty());
 
-        const auto byVariable = readServerOptions(
-            words(QStringLiteral("serve %1").arg(arguments)),
+        const auto byVariable = parseServerOptions(
+            commandLine(QStringLiteral("serve %1").arg(arguments)),
             environment(variables + QStringList{QStringLiteral("DAYBOOK_SERVER_CONFIG=%1").arg(path)}));
         QVERIFY(byVariable);
         QTEST(int(byVariable->listenPort), "port");
     }
 
-    void mistakesAreNamed_data()
+    void reportsUsageError_data()
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QStringList>("variables");
@@ -217,19 +217,19 @@ private Q_SLOTS:
             {QStringLiteral("DAYBOOK_SERVER_ALLOW_PLAIN_HTTP=yes")});
     }
 
-    void mistakesAreNamed()
+    void reportsUsageError()
     {
         QFETCH(QString, arguments);
         QFETCH(QStringList, variables);
         QFETCH(QString, named);
-        const auto options = readServerOptions(words(arguments), environment(variables));
+        const auto options = parseServerOptions(commandLine(arguments), environment(variables));
         QVERIFY(!options);
         QCOMPARE(options.error().kind, ErrorKind::InvalidArgument);
         QVERIFY2(options.error().detail.contains(named), qPrintable(options.error().detail));
         QVERIFY2(options.error().detail.endsWith(QLatin1Char('.')), qPrintable(options.error().detail));
     }
 
-    void mistakesInTheFileAreNamedByLine_data()
+    void reportsConfigFileError_data()
     {
         QTest::addColumn<QByteArray>("file");
         QTest::addColumn<QString>("named");
@@ -243,7 +243,7 @@ private Q_SLOTS:
                                      << QStringLiteral("server.conf, registration");
     }
 
-    void mistakesInTheFileAreNamedByLine()
+    void reportsConfigFileError()
     {
         QFETCH(QByteArray, file);
         QFETCH(QString, named);
@@ -252,17 +252,17 @@ private Q_SLOTS:
         QVERIFY(config.open(QIODevice::WriteOnly));
         config.write(file);
         config.close();
-        const auto options = readServerOptions(
-            words(QStringLiteral("serve --config %1").arg(config.fileName())), environment());
+        const auto options = parseServerOptions(
+            commandLine(QStringLiteral("serve --config %1").arg(config.fileName())), environment());
         QVERIFY(!options);
         QVERIFY2(options.error().detail.contains(named), qPrintable(options.error().detail));
     }
 
-    void helpNamesEveryCommandAndOption()
+    void helpListsCommandsAndOptions()
     {
-        QVERIFY(readServerOptions(words(QStringLiteral("--help")), environment())->command ==
+        QVERIFY(parseServerOptions(commandLine(QStringLiteral("--help")), environment())->command ==
                 ServerOptions::Command::ShowHelp);
-        QVERIFY(readServerOptions(words(QStringLiteral("--version")), environment())->command ==
+        QVERIFY(parseServerOptions(commandLine(QStringLiteral("--version")), environment())->command ==
                 ServerOptions::Command::ShowVersion);
         const QString help = serverHelp();
         for (const char *word :
@@ -274,8 +274,8 @@ private Q_SLOTS:
     }
 };
 
-DAYBOOK_TEST(OptionsTest)
+DAYBOOK_TEST(TestServerOptions)
 
-} // namespace daybook::tst_serveroptions
+} // namespace daybook::server::tst_serveroptions
 
 #include "tst_serveroptions.moc"

@@ -19,26 +19,26 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-namespace daybook::tst_serverprogram {
+namespace daybook::server::tst_serverprogram {
 
 namespace {
 
-constexpr int patience = 20'000; // milliseconds; only a failing test waits so long
+constexpr int processTimeoutMs = 20'000; // milliseconds; only a failing test waits so long
 
-struct Outcome
+struct ProcessResult
 {
     int status = -1;
     QByteArray output;
     QByteArray errors;
 };
 
-Outcome run(const QStringList &arguments, const QByteArray &input = {})
+ProcessResult run(const QStringList &arguments, const QByteArray &input = {})
 {
     ChildProcess process;
     process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), arguments);
     process.write(input);
     process.closeWriteChannel();
-    if (!process.waitForFinished(patience) || process.exitStatus() != QProcess::NormalExit)
+    if (!process.waitForFinished(processTimeoutMs) || process.exitStatus() != QProcess::NormalExit)
         return {};
     return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
@@ -47,17 +47,17 @@ QByteArray exchange(const QUrl &server, const QByteArray &request)
 {
     QTcpSocket socket;
     socket.connectToHost(server.host(), static_cast<quint16>(server.port()));
-    if (!socket.waitForConnected(patience))
+    if (!socket.waitForConnected(processTimeoutMs))
         return {};
     socket.write(request);
-    QByteArray reply;
-    while (socket.waitForReadyRead(patience))
-        reply += socket.readAll();
-    return reply;
+    QByteArray response;
+    while (socket.waitForReadyRead(processTimeoutMs))
+        response += socket.readAll();
+    return response;
 }
 
 /// Status line, header lines and body of the reply to a sign-in.
-QByteArray session(const QUrl &server, const QByteArray &password)
+QByteArray signInResponse(const QUrl &server, const QByteArray &password)
 {
     const QByteArray body = "{\"username\":\"ann\",\"password\":\"" + password + "\",\"deviceName\":\"\"}";
     return exchange(server, "POST /v1/sessions HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
@@ -65,16 +65,17 @@ QByteArray session(const QUrl &server, const QByteArray &password)
                                 QByteArray::number(body.size()) + "\r\n\r\n" + body);
 }
 
-QByteArray signIn(const QUrl &server, const QByteArray &password)
+QByteArray signInStatus(const QUrl &server, const QByteArray &password)
 {
-    return session(server, password).left(12);
+    return signInResponse(server, password).left(12);
 }
 
 /// The header lines that say who is asking.
-QByteArray signedIn(const QUrl &server, const QByteArray &password)
+QByteArray authHeaders(const QUrl &server, const QByteArray &password)
 {
-    const QByteArray reply = session(server, password);
-    const QJsonObject object = QJsonDocument::fromJson(reply.mid(reply.indexOf("\r\n\r\n") + 4)).object();
+    const QByteArray response = signInResponse(server, password);
+    const QJsonObject object =
+        QJsonDocument::fromJson(response.mid(response.indexOf("\r\n\r\n") + 4)).object();
     const auto text = [](const QJsonValue &value) { return value.toString().toLatin1(); };
     return "Authorization: Bearer " + text(object[QLatin1StringView("accessToken")]) +
            "\r\nDaybook-Account: " +
@@ -83,30 +84,30 @@ QByteArray signedIn(const QUrl &server, const QByteArray &password)
 
 const QByteArray entryPath = "/v1/entries/11111111-1111-4111-8111-111111111111";
 
-QByteArray createRequest(const QByteArray &who, const QByteArray &value)
+QByteArray createRequest(const QByteArray &headers, const QByteArray &value)
 {
     const QByteArray body = "{\"schemaVersion\":1,\"clientEntryId\":\"11111111-1111-4111-8111-111111111111\","
                             "\"value\":" +
                             value + ",\"recordedAt\":\"2026-01-13T09:10:00+09:00\"}";
     return "POST /v1/entries HTTP/1.1\r\nHost: a\r\nIdempotency-Key: one-key\r\n"
            "Content-Type: application/json\r\nContent-Length: " +
-           QByteArray::number(body.size()) + "\r\n" + who + "\r\n" + body;
+           QByteArray::number(body.size()) + "\r\n" + headers + "\r\n" + body;
 }
 
 /// Something that lasts as long as the object.
-using Lasting = std::shared_ptr<void>;
+using ScopeGuard = std::shared_ptr<void>;
 
 /// No file of \p process can grow beyond \p size.
-Lasting fullDisk(pid_t process, qint64 size)
+ScopeGuard limitFileSize(pid_t process, qint64 size)
 {
-    const rlimit none{static_cast<rlim_t>(size), RLIM_INFINITY};
+    const rlimit limit{static_cast<rlim_t>(size), RLIM_INFINITY};
     const auto before = std::make_shared<rlimit>();
-    prlimit(process, RLIMIT_FSIZE, &none, before.get());
+    prlimit(process, RLIMIT_FSIZE, &limit, before.get());
     return {nullptr, [process, before](void *) { prlimit(process, RLIMIT_FSIZE, before.get(), nullptr); }};
 }
 
 /// Another program writes to the SQLite file and does not end.
-Lasting lock(const QString &path)
+ScopeGuard lockDatabase(const QString &path)
 {
     const QString name = QStringLiteral("lock");
     auto database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
@@ -119,12 +120,12 @@ Lasting lock(const QString &path)
 } // namespace
 
 /// The program as its operator meets it: command line, signals, exit status.
-class ServerProgramTest : public QObject
+class TestServerProgram : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void mistakesEndItWithOneSentence_data()
+    void reportsErrorOnOneLine_data()
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("status");
@@ -160,7 +161,7 @@ private Q_SLOTS:
             QStringLiteral("account add --username ann --database sqlite://%1/new.sqlite"), 1, "password");
     }
 
-    void mistakesEndItWithOneSentence()
+    void reportsErrorOnOneLine()
     {
         QFETCH(QStringList, arguments);
         QTemporaryDir folder;
@@ -168,12 +169,12 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(QByteArray(4096, 'x'));
         file.close();
-        QTcpServer neighbour;
-        QVERIFY(neighbour.listen(QHostAddress::LocalHost));
+        QTcpServer portOwner;
+        QVERIFY(portOwner.listen(QHostAddress::LocalHost));
         arguments.replaceInStrings(QStringLiteral("%1"), folder.path());
-        arguments.replaceInStrings(QStringLiteral("%2"), QString::number(neighbour.serverPort()));
+        arguments.replaceInStrings(QStringLiteral("%2"), QString::number(portOwner.serverPort()));
 
-        const Outcome outcome = run(arguments);
+        const ProcessResult outcome = run(arguments);
         QTEST(outcome.status, "status");
         QFETCH(QByteArray, named);
         QVERIFY2(outcome.errors.contains(named), outcome.errors.constData());
@@ -183,24 +184,24 @@ private Q_SLOTS:
         QCOMPARE(outcome.output, "");
     }
 
-    void helpAndVersion()
+    void printsHelpAndVersion()
     {
-        const Outcome help = run({QStringLiteral("--help")});
+        const ProcessResult help = run({QStringLiteral("--help")});
         QCOMPARE(help.status, 0);
         QVERIFY(help.output.contains("account add"));
-        const Outcome version = run({QStringLiteral("--version")});
+        const ProcessResult version = run({QStringLiteral("--version")});
         QCOMPARE(version.status, 0);
         QVERIFY(version.output.startsWith("daybook-server "));
     }
 
-    void signalsEndItInOrder_data()
+    void exitsCleanlyOnSignal_data()
     {
         QTest::addColumn<int>("signal");
         QTest::newRow("SIGTERM") << SIGTERM;
         QTest::newRow("SIGINT") << SIGINT;
     }
 
-    void signalsEndItInOrder()
+    void exitsCleanlyOnSignal()
     {
         QFETCH(int, signal);
         QTemporaryDir folder;
@@ -212,37 +213,37 @@ private Q_SLOTS:
         QCOMPARE(server.waitForExit(), 0);
     }
 
-    void whatHasBegunIsAnsweredBeforeTheEnd()
+    void completesActiveRequestBeforeExit()
     {
         QTemporaryDir folder;
         ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("correct horse")));
         QVERIFY(server.start());
-        const QByteArray who = signedIn(server.url(), "correct horse");
-        const QByteArray request = createRequest(who + "Expect: 100-continue\r\n", "1.5");
+        const QByteArray headers = authHeaders(server.url(), "correct horse");
+        const QByteArray request = createRequest(headers + "Expect: 100-continue\r\n", "1.5");
         const qsizetype body = request.indexOf("\r\n\r\n") + 4;
-        RawClient begun(server.url());
-        begun.send(request.left(body));
-        QCOMPARE(begun.receive(false).status, 100);
+        RawClient client(server.url());
+        client.send(request.left(body));
+        QCOMPARE(client.receive(false).status, 100);
         QCOMPARE(::kill(static_cast<pid_t>(server.processId()), SIGTERM), 0);
         WAIT_VERIFY(!RawClient(server.url()).isConnected());
-        begun.send(request.mid(body));
-        const Reply reply = begun.receive();
-        QCOMPARE(reply.status, 201);
-        QCOMPARE(reply.header("Connection"), "close");
+        client.send(request.mid(body));
+        const RawResponse response = client.receive();
+        QCOMPARE(response.status, 201);
+        QCOMPARE(response.header("Connection"), "close");
         QCOMPARE(server.waitForExit(), 0);
     }
 
-    void aSecondSignalEndsItAtOnce()
+    void secondSignalExitsImmediately()
     {
         QTemporaryDir folder;
         ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
         QVERIFY(server.start());
         QTcpSocket slow;
         slow.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
-        QVERIFY(slow.waitForConnected(patience));
+        QVERIFY(slow.waitForConnected(processTimeoutMs));
         slow.write("POST / HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n");
-        QVERIFY(slow.waitForReadyRead(patience)); // has begun, so draining waits for the body
+        QVERIFY(slow.waitForReadyRead(processTimeoutMs)); // has begun, so draining waits for the body
 
         const auto process = static_cast<pid_t>(server.processId());
         QCOMPARE(::kill(process, SIGTERM), 0);
@@ -252,45 +253,45 @@ private Q_SLOTS:
         QCOMPARE(slow.readAll().left(12), "HTTP/1.1 100"); // it was not waited for
     }
 
-    void encryptsWithItsCertificate()
+    void servesHttps()
     {
         QTemporaryDir folder;
-        const Certificate own;
-        ServerProcess server(
-            folder.filePath(QStringLiteral("server.sqlite")),
-            {QStringLiteral("--tls-cert"), own.certificate(), QStringLiteral("--tls-key"), own.key()});
+        const SelfSignedCertificate certificate;
+        ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")),
+                             {QStringLiteral("--tls-cert"), certificate.certificatePath(),
+                              QStringLiteral("--tls-key"), certificate.keyPath()});
         QVERIFY(server.start());
         QCOMPARE(server.url().scheme(), QStringLiteral("https"));
-        RawClient client(server.url(), own.certificate());
+        RawClient client(server.url(), certificate.certificatePath());
         client.send(get("/readyz"));
         QCOMPARE(client.receive().status, 200);
         QCOMPARE(server.terminate(), 0);
     }
 
-    void accountsOutliveAPowerCut()
+    void accountsSurviveCrash()
     {
         QTemporaryDir folder;
         ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("correct horse")));
         QVERIFY(server.start());
         const QUrl url = server.url();
-        QCOMPARE(signIn(url, "correct horse"), "HTTP/1.1 201");
+        QCOMPARE(signInStatus(url, "correct horse"), "HTTP/1.1 201");
         server.kill();
         QVERIFY(server.start());
         QCOMPARE(server.url(), url);
-        QCOMPARE(signIn(url, "correct horse"), "HTTP/1.1 201");
-        QCOMPARE(signIn(url, "another horse"), "HTTP/1.1 401");
+        QCOMPARE(signInStatus(url, "correct horse"), "HTTP/1.1 201");
+        QCOMPARE(signInStatus(url, "another horse"), "HTTP/1.1 401");
         QCOMPARE(server.terminate(), 0);
     }
 
-    void copiesOfOneRequestAtOnceAreOneEntry()
+    void concurrentDuplicatesCreateOneEntry()
     {
         QTemporaryDir folder;
         ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("correct horse")));
         QVERIFY(server.start());
-        const QByteArray who = signedIn(server.url(), "correct horse");
-        const QByteArray request = createRequest(who, "1.5");
+        const QByteArray headers = authHeaders(server.url(), "correct horse");
+        const QByteArray request = createRequest(headers, "1.5");
 
         constexpr int copies = 5;
         std::vector<std::unique_ptr<RawClient>> clients;
@@ -303,10 +304,10 @@ private Q_SLOTS:
         QByteArrayList bodies;
         QByteArrayList replayed;
         for (const auto &client : clients) {
-            const Reply reply = client->receive();
-            QCOMPARE(reply.status, 201);
-            bodies.append(reply.body);
-            replayed.append(reply.header("Idempotent-Replayed"));
+            const RawResponse response = client->receive();
+            QCOMPARE(response.status, 201);
+            bodies.append(response.body);
+            replayed.append(response.header("Idempotent-Replayed"));
         }
         QVERIFY(bodies.front().contains("\"value\":1.5"));
         QCOMPARE(bodies.count(bodies.front()), copies);
@@ -314,56 +315,57 @@ private Q_SLOTS:
         QCOMPARE(replayed.count("true"), copies - 1);
 
         RawClient client(server.url());
-        client.send(createRequest(who, "2"));
-        const Reply refused = client.receive();
-        QCOMPARE(refused.status, 409);
-        QCOMPARE(code(refused), "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
-        client.send(get(entryPath, who));
-        const Reply entry = client.receive();
+        client.send(createRequest(headers, "2"));
+        const RawResponse rejected = client.receive();
+        QCOMPARE(rejected.status, 409);
+        QCOMPARE(problemCode(rejected), "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
+        client.send(get(entryPath, headers));
+        const RawResponse entry = client.receive();
         QCOMPARE(entry.status, 200);
         QCOMPARE(entry.header("ETag"), "\"1\"");
         QCOMPARE(entry.body, bodies.front());
     }
 
-    void storageThatFailsIsToldAndNothingIsRemembered_data()
+    void storageFailureReturns503WithoutRecord_data()
     {
-        QTest::addColumn<qint64>("room");
+        QTest::addColumn<qint64>("freeBytes");
         QTest::newRow("disk full") << qint64(0);
         QTest::newRow("room for less than an entry") << qint64(12 * 1024);
         QTest::newRow("database locked") << qint64(-1);
     }
 
-    void storageThatFailsIsToldAndNothingIsRemembered()
+    void storageFailureReturns503WithoutRecord()
     {
-        QFETCH(qint64, room);
+        QFETCH(qint64, freeBytes);
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("server.sqlite"));
         ServerProcess server(path);
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("correct horse")));
         QVERIFY(server.start());
-        const QByteArray request = createRequest(signedIn(server.url(), "correct horse"), "1.5");
+        const QByteArray request = createRequest(authHeaders(server.url(), "correct horse"), "1.5");
         RawClient client(server.url());
         {
             const qint64 size = QFileInfo(path + QStringLiteral("-wal")).size();
             const auto failure =
-                room < 0 ? lock(path) : fullDisk(static_cast<pid_t>(server.processId()), size + room);
+                freeBytes < 0 ? lockDatabase(path)
+                              : limitFileSize(static_cast<pid_t>(server.processId()), size + freeBytes);
             client.send(request);
-            const Reply refused = client.receive();
-            QCOMPARE(refused.status, 503);
-            QCOMPARE(code(refused), "STORAGE_UNAVAILABLE");
-            QVERIFY(refused.header("Retry-After").toInt() > 0);
+            const RawResponse rejected = client.receive();
+            QCOMPARE(rejected.status, 503);
+            QCOMPARE(problemCode(rejected), "STORAGE_UNAVAILABLE");
+            QVERIFY(rejected.header("Retry-After").toInt() > 0);
             client.send(get("/readyz"));
             QCOMPARE(client.receive().status, 503);
             client.send(get("/livez"));
             QCOMPARE(client.receive().status, 200);
         }
         client.send(request);
-        const Reply done = client.receive();
-        QCOMPARE(done.status, 201);
-        QCOMPARE(done.header("Idempotent-Replayed"), "false");
+        const RawResponse executed = client.receive();
+        QCOMPARE(executed.status, 201);
+        QCOMPARE(executed.header("Idempotent-Replayed"), "false");
     }
 
-    void databasesAreLookedAfterWhileTheServerRuns()
+    void maintenanceCommandsWorkWhileServing()
     {
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("server.sqlite"));
@@ -375,21 +377,21 @@ private Q_SLOTS:
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("correct horse")));
         QVERIFY(server.start());
         RawClient client(server.url());
-        const QByteArray who = signedIn(server.url(), "correct horse");
-        client.send(createRequest(who, "1.5"));
+        const QByteArray headers = authHeaders(server.url(), "correct horse");
+        client.send(createRequest(headers, "1.5"));
         QCOMPARE(client.receive().status, 201);
 
         QCOMPARE(maintain("purge", path).status, 0);
         QCOMPARE(maintain("restored", path).status, 0);
         QCOMPARE(maintain("check", path).output, "the database is sound\n");
-        client.send(get(entryPath, who));
+        client.send(get(entryPath, headers));
         QCOMPARE(client.receive().status, 200);
-        const QString elsewhere = folder.filePath(QStringLiteral("other.sqlite"));
-        QCOMPARE(maintain("check", elsewhere).status, 1);
-        QVERIFY(!QFile::exists(elsewhere));
+        const QString missingPath = folder.filePath(QStringLiteral("other.sqlite"));
+        QCOMPARE(maintain("check", missingPath).status, 1);
+        QVERIFY(!QFile::exists(missingPath));
     }
 
-    void passwordsCanBeChanged()
+    void changesPassword()
     {
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("server.sqlite"));
@@ -401,11 +403,11 @@ private Q_SLOTS:
         QCOMPARE(run(command, "second password\n").status, 0);
         QCOMPARE(run(command, "short\n").status, 1);
         QVERIFY(server.start());
-        QCOMPARE(signIn(server.url(), "second password"), "HTTP/1.1 201");
-        QCOMPARE(signIn(server.url(), "first password"), "HTTP/1.1 401");
+        QCOMPARE(signInStatus(server.url(), "second password"), "HTTP/1.1 201");
+        QCOMPARE(signInStatus(server.url(), "first password"), "HTTP/1.1 401");
     }
 
-    void anAccountIsRemovedOnceThatIsConfirmed()
+    void accountRemovalRequiresConfirmation()
     {
         QTemporaryDir folder;
         ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
@@ -419,7 +421,7 @@ private Q_SLOTS:
         QCOMPARE(server.run(command + QStringList(QStringLiteral("--yes"))), 0);
     }
 
-    void passwordsTypedAreNotShown()
+    void passwordPromptDisablesEcho()
     {
         const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
         QVERIFY(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
@@ -431,22 +433,23 @@ private Q_SLOTS:
                       {QStringLiteral("account"), QStringLiteral("add"), QStringLiteral("--username"),
                        QStringLiteral("ann"), QStringLiteral("--database"),
                        QStringLiteral("sqlite://") + folder.filePath(QStringLiteral("server.sqlite"))});
-        QByteArray asked;
-        while (!asked.contains("Password: ") && process.waitForReadyRead(patience))
-            asked += process.readAllStandardError();
+        QByteArray prompt;
+        while (!prompt.contains("Password: ") && process.waitForReadyRead(processTimeoutMs))
+            prompt += process.readAllStandardError();
         const QByteArray typed = "correct horse\n";
         QCOMPARE(::write(terminal, typed.constData(), static_cast<size_t>(typed.size())), typed.size());
-        QVERIFY(process.waitForFinished(patience));
+        QVERIFY(process.waitForFinished(processTimeoutMs));
         QCOMPARE(process.exitCode(), 0);
-        QByteArray shown(4096, '\0');
-        shown.resize(qMax<qsizetype>(0, ::read(terminal, shown.data(), static_cast<size_t>(shown.size()))));
-        QVERIFY2(!shown.contains("horse"), shown.constData());
+        QByteArray echoed(4096, '\0');
+        echoed.resize(
+            qMax<qsizetype>(0, ::read(terminal, echoed.data(), static_cast<size_t>(echoed.size()))));
+        QVERIFY2(!echoed.contains("horse"), echoed.constData());
         ::close(terminal);
     }
 };
 
-DAYBOOK_TEST(ServerProgramTest)
+DAYBOOK_TEST(TestServerProgram)
 
-} // namespace daybook::tst_serverprogram
+} // namespace daybook::server::tst_serverprogram
 
 #include "tst_serverprogram.moc"

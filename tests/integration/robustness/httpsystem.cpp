@@ -10,20 +10,20 @@ namespace daybook {
 
 namespace {
 
-constexpr Milliseconds patience = std::chrono::seconds(30);
+constexpr Milliseconds runUntilTimeout = std::chrono::seconds(30);
 
 /// The client's own network, with a deadline that a test can wait for.
-class HastyNetwork final : public Transport
+class DeadlineTransport final : public Transport
 {
 public:
-    explicit HastyNetwork(const Milliseconds &deadline) : m_deadline(deadline) {}
+    explicit DeadlineTransport(const Milliseconds &deadline) : m_deadline(deadline) {}
 
     [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                       Handler handler) override
     {
-        TransportRequest hasty = request;
-        hasty.deadline = m_deadline;
-        return m_network.send(hasty, std::move(handler));
+        TransportRequest adjusted = request;
+        adjusted.timeout = m_deadline;
+        return m_network.send(adjusted, std::move(handler));
     }
 
 private:
@@ -31,14 +31,14 @@ private:
     const Milliseconds &m_deadline;
 };
 
-TransportRequest parsed(const QByteArray &bytes)
+TransportRequest parseRawRequest(const QByteArray &bytes)
 {
     const qsizetype headEnd = bytes.indexOf("\r\n\r\n");
     QList<QByteArray> lines = bytes.left(headEnd).split('\n');
-    const QList<QByteArray> words = lines.takeFirst().split(' ');
+    const QList<QByteArray> requestLine = lines.takeFirst().split(' ');
     TransportRequest request;
-    request.method = words[0];
-    request.url = QUrl::fromEncoded(words[1]);
+    request.method = requestLine[0];
+    request.url = QUrl::fromEncoded(requestLine[1]);
     for (const QByteArray &line : lines) {
         const qsizetype colon = line.indexOf(':');
         request.headers.emplaceBack(line.left(colon), line.mid(colon + 1).trimmed());
@@ -55,49 +55,51 @@ QByteArray withoutToken(QByteArray request)
 }
 
 /// Of a request that does what the operation says; empty for one that only asks.
-QByteArray keyOf(const QByteArray &request)
+QByteArray idempotencyKeyOf(const QByteArray &request)
 {
-    return request.startsWith("GET ") ? QByteArray() : headerOf(parsed(request), header::idempotencyKey);
+    return request.startsWith("GET ") ? QByteArray()
+                                      : headerValue(parseRawRequest(request), header::idempotencyKey);
 }
 
 } // namespace
 
-HttpSystem::HttpSystem(const KnownPerson &known)
-    : front([this](const QByteArray &request) { return answer(request); }),
-      m_system(known, front.url(QString()).toString())
+HttpSystem::HttpSystem(const SeededServer &seed)
+    : proxy([this](const QByteArray &request) { return handler(request); }),
+      m_system(seed, proxy.url(QString()).toString())
 {
-    serverIsBack();
+    restoreServer();
 }
 
-ScriptedServer::Step HttpSystem::ask(const QByteArray &request)
+ScriptedServer::Step HttpSystem::forward(const QByteArray &request)
 {
-    return {.bytes = bytesOf(m_system.ask(parsed(request)))};
+    return {.bytes = serializeResponse(m_system.forward(parseRawRequest(request)))};
 }
 
-void HttpSystem::serverIsBack()
+void HttpSystem::restoreServer()
 {
-    answer = [this](const QByteArray &request) { return ask(request); };
-    deadline = exchangeDeadline;
+    handler = [this](const QByteArray &request) { return forward(request); };
+    deadline = requestTimeout;
 }
 
 void HttpSystem::start()
 {
-    client.start(std::make_unique<HastyNetwork>(deadline), std::make_unique<HastyNetwork>(deadline));
+    client.start(std::make_unique<DeadlineTransport>(deadline),
+                 std::make_unique<DeadlineTransport>(deadline));
 }
 
-bool HttpSystem::runUntil(const std::function<bool()> &isOver)
+bool HttpSystem::runUntil(const std::function<bool()> &condition)
 {
-    const QDeadlineTimer end(patience);
+    const QDeadlineTimer end(runUntilTimeout);
     QTimer heartbeat; // where no event comes, the end does
-    heartbeat.start(patience / 100);
-    while (!isOver()) {
+    heartbeat.start(runUntilTimeout / 100);
+    while (!condition()) {
         if (end.hasExpired())
             return false;
-        client.askSession();
-        client.answerReading();
-        if (client.facts.nextAttemptAt && client.wakeup->pending()) {
-            client.clock.advance(*client.wakeup->pending());
-            client.wakeup->fire();
+        client.processSessionTimer();
+        client.respondToPull();
+        if (client.status.nextAttemptAt && client.timer->remainingTime()) {
+            client.clock.advance(*client.timer->remainingTime());
+            client.timer->fire();
         } else { // a reply is awaited
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -114,28 +116,28 @@ bool HttpSystem::runUntilSynced()
 QList<QByteArray> HttpSystem::transmissions(const ClientEntryId &id) const
 {
     const QByteArray key = client.operation(id).id.toString().toLatin1();
-    QList<QByteArray> found;
-    for (const QByteArray &request : front.requests()) {
-        if (keyOf(request) == key)
-            found += withoutToken(request);
+    QList<QByteArray> matching;
+    for (const QByteArray &request : proxy.requests()) {
+        if (idempotencyKeyOf(request) == key)
+            matching += withoutToken(request);
     }
-    return found;
+    return matching;
 }
 
-QStringList HttpSystem::complaints() const
+QStringList HttpSystem::violations() const
 {
-    QStringList complaints = m_system.complaints();
+    QStringList violations = m_system.violations();
     QHash<QByteArray, QByteArray> first;
-    for (const QByteArray &request : front.requests()) {
-        const QByteArray key = keyOf(request);
+    for (const QByteArray &request : proxy.requests()) {
+        const QByteArray key = idempotencyKeyOf(request);
         if (!key.isEmpty() && first.value(key, withoutToken(request)) != withoutToken(request))
-            complaints += QStringLiteral("not the same again: ") + QString::fromLatin1(key);
+            violations += QStringLiteral("not the same again: ") + QString::fromLatin1(key);
         first.insert(key, withoutToken(request));
     }
-    return complaints;
+    return violations;
 }
 
-QByteArray bytesOf(const TransportReply &reply)
+QByteArray serializeResponse(const TransportReply &reply)
 {
     QByteArray headers;
     for (const auto &[name, value] : reply.headers)

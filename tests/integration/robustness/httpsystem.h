@@ -11,36 +11,36 @@ namespace daybook {
 class HttpSystem
 {
 public:
-    explicit HttpSystem(const KnownPerson &known);
+    explicit HttpSystem(const SeededServer &seed);
     Q_DISABLE_COPY_MOVE(HttpSystem)
 
     /// The server's own answer.
-    ScriptedServer::Step ask(const QByteArray &request);
-    void serverIsBack();
+    ScriptedServer::Step forward(const QByteArray &request);
+    void restoreServer();
     /// As if the program had been started, again if it ran.
     void start();
     /// Lets replies come and waits end until \p isOver; false where it does not come to that.
-    bool runUntil(const std::function<bool()> &isOver);
+    bool runUntil(const std::function<bool()> &condition);
     bool runUntilSynced();
 
     /// The transmissions of the last operation of an entry, without the access token.
     QList<QByteArray> transmissions(const ClientEntryId &id) const;
-    /// As WholeSystem's; each transmission of an operation was the same, too.
-    QStringList complaints() const;
+    /// As InProcessSystem's; each transmission of an operation was the same, too.
+    QStringList violations() const;
 
-    ScriptedServer::Answer answer; ///< what becomes of a request
-    ScriptedServer front;
-    Milliseconds deadline = exchangeDeadline; ///< of each exchange
+    ScriptedServer::Handler handler; ///< what becomes of a request
+    ScriptedServer proxy;
+    Milliseconds deadline = requestTimeout; ///< of each exchange
 
 private:
-    WholeSystem m_system;
+    InProcessSystem m_system;
 
 public:
-    SyncWorld &client = m_system.client;
-    ServiceFixture &server = m_system.server;
+    SyncFixture &client = m_system.client;
+    server::ServiceFixture &server = m_system.server;
 };
 
 /// A reply as it goes over the wire.
-QByteArray bytesOf(const TransportReply &reply);
+QByteArray serializeResponse(const TransportReply &reply);
 
 } // namespace daybook

@@ -9,12 +9,12 @@ using namespace std::chrono_literals;
 namespace {
 
 /// Sends \p request through the faults of \p lab to the server of \p system and waits for the response.
-TransportReply sendThrough(FaultLab &lab, WholeSystem &system, TransportRequest request)
+TransportReply sendThrough(FaultFixture &lab, InProcessSystem &system, TransportRequest request)
 {
-    request.deadline = 5ms; // An endless response lasts until the deadline.
+    request.timeout = 5ms; // An endless response lasts until the deadline.
     lab.send(request);
-    if (lab.network.openCount() > 0)
-        lab.network.answerLast(system.ask(lab.network.last()));
+    if (lab.network.inFlightCount() > 0)
+        lab.network.respondToLast(system.forward(lab.network.lastRequest()));
     if (!QTest::qWaitFor([&] { return !lab.replies.isEmpty(); }, testTimeoutMs))
         qFatal("The faulty transport delivered no response.");
     return lab.replies.takeLast();
@@ -27,7 +27,7 @@ class TestFaultConvergence : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_known = KnownPerson::signedUp(); }
+    void initTestCase() { m_seed = SeededServer::create(); }
 
     void clientAndServerAgreeAfterFault_data()
     {
@@ -45,12 +45,12 @@ private Q_SLOTS:
     void clientAndServerAgreeAfterFault()
     {
         QFETCH(const Fault, injected);
-        WholeSystem system(m_known);
-        AccountStore &store = *system.client.store;
-        FaultLab lab(QList<Fault>{});
+        InProcessSystem system(m_seed);
+        EntryStore &store = *system.client.store;
+        FaultFixture lab(QList<Fault>{});
         system.network = [&](const TransportRequest &request) { return sendThrough(lab, system, request); };
         const auto sync = [&](const QList<Fault> &faults) {
-            lab.faulty.setFaults(faults);
+            lab.injector.setFaults(faults);
             system.start();
             system.run(20s);
         };
@@ -67,10 +67,10 @@ private Q_SLOTS:
                 entry && !entry->deleted ? QString::number(entry->fields.value.thousandths()) : QString();
             const QString query =
                 QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND client_entry_id = '%1'");
-            QCOMPARE(local, system.server.read(query.arg(id.toString())));
-            QVERIFY(system.client.isSound());
+            QCOMPARE(local, system.server.querySql(query.arg(id.toString())));
+            QVERIFY(system.client.passesIntegrityCheck());
         };
-        const QList<ClientEntryId> ids = system.client.add(2);
+        const QList<ClientEntryId> ids = system.client.addEntries(2);
         sync({});
 
         QVERIFY(store.deleteEntries({ids[0]}));
@@ -78,23 +78,23 @@ private Q_SLOTS:
 
         const Entry original = store.entry(ids[1]).value();
         EntryFields edited = original.fields;
-        edited.value = DecimalValue::fromThousandths(71'000).value();
+        edited.value = Decimal::fromThousandths(71'000).value();
         QVERIFY(store.editEntry({ids[1], original.fields, original.server->version, edited}));
         verifyConvergence(ids[1]);
 
-        verifyConvergence(system.client.add(1).first());
+        verifyConvergence(system.client.addEntries(1).first());
 
         // Discarding a create whose response was lost requests its receipt and then deletes the entry.
-        const ClientEntryId withdrawn = system.client.add(1).first();
-        lab.faulty.setFaults({fault("lose-reply")});
+        const ClientEntryId canceled = system.client.addEntries(1).first();
+        lab.injector.setFaults({parseFault("lose-reply")});
         system.start();
         system.run(0ms);
-        QVERIFY(store.discardChange(withdrawn));
-        verifyConvergence(withdrawn);
+        QVERIFY(store.discardChange(canceled));
+        verifyConvergence(canceled);
     }
 
 private:
-    KnownPerson m_known;
+    SeededServer m_seed;
 };
 
 DAYBOOK_TEST(TestFaultConvergence)

@@ -23,26 +23,26 @@
 namespace daybook::tst_robustness_application {
 
 /// The window's program when its disk or its data file is in trouble, and when it is told to end meanwhile.
-class TestRobustnessProgram : public QObject
+class TestRobustnessApplication : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
     void cleanup();
-    void r24_aFullDiskLosesNothing();
-    void r26_aDamagedStoreIsRescuedAtTheStart();
-    void r26_damageFoundMeanwhileLeadsToARescue();
-    void whatIsInTheWayIsExplained_data();
-    void whatIsInTheWayIsExplained();
-    void quittingNeverHangs_data();
-    void quittingNeverHangs();
+    void r24_diskFullLosesNoData();
+    void r26_recoversCorruptDatabaseAtStartup();
+    void r26_offersRecoveryOnReadError();
+    void explainsUnusableDatabase_data();
+    void explainsUnusableDatabase();
+    void quitNeverHangs_data();
+    void quitNeverHangs();
 
 private:
     void start()
     {
         m_application.reset();
-        m_application = std::make_unique<Application>(data());
+        m_application = std::make_unique<Application>(paths());
         QVERIFY(m_application->start());
     }
     void signIn()
@@ -54,13 +54,13 @@ private:
         driver().signIn(m_server->url(), QStringLiteral("ana"), password);
     }
     void add(const QString &note) const { addEntry(*m_application, note); }
-    DataFolder data() const { return DataFolder(m_folder->filePath(QStringLiteral("data"))); }
+    ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(QStringLiteral("data"))); }
     MainWindow &window() const { return m_application->window(); }
-    AccountStore &store() const { return m_application->sessions().session()->store(); }
-    QStringList notes() const { return notesIn(*m_application); }
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    QStringList notes() const { return storedNotes(*m_application); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
 
-    static constexpr int patience = 30'000;
+    static constexpr int syncTimeoutMs = 30'000;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ServerProcess> m_server;
     std::unique_ptr<Application> m_application;
@@ -71,19 +71,19 @@ namespace {
 QString fullText(const QMessageBox &box) { return box.text() + QLatin1Char('\n') + box.informativeText(); }
 
 /// Chooses one answer after the other in dialogs that are waited for, and keeps what they said.
-class Answers
+class MessageBoxResponder
 {
 public:
-    explicit Answers(QList<QMessageBox::ButtonRole> buttons) : m_buttons(std::move(buttons))
+    explicit MessageBoxResponder(QList<QMessageBox::ButtonRole> buttons) : m_buttons(std::move(buttons))
     {
-        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { answer(); });
+        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { respond(); });
         m_timer.start(1);
     }
-    const QStringList &heard() const { return m_heard; }
-    qsizetype left() const { return m_buttons.size(); }
+    const QStringList &texts() const { return m_texts; }
+    qsizetype remaining() const { return m_buttons.size(); }
 
 private:
-    void answer()
+    void respond()
     {
         auto *box = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
         if (!box || m_buttons.isEmpty())
@@ -92,43 +92,43 @@ private:
             if (box->buttonRole(button) != m_buttons.first())
                 continue;
             m_buttons.removeFirst();
-            m_heard += fullText(*box);
+            m_texts += fullText(*box);
             button->click();
             return;
         }
     }
 
     QList<QMessageBox::ButtonRole> m_buttons;
-    QStringList m_heard;
+    QStringList m_texts;
     QTimer m_timer;
 };
 
 /// Nobody special, who may not write where others only may read.
-class Unprivileged
+class UnprivilegedScope
 {
 public:
-    Unprivileged()
+    UnprivilegedScope()
     {
-        if (m_before == 0 && seteuid(65534) != 0)
+        if (m_previousUid == 0 && seteuid(65534) != 0)
             qFatal("root cannot be somebody else");
     }
-    ~Unprivileged()
+    ~UnprivilegedScope()
     {
-        if (seteuid(m_before) != 0)
+        if (seteuid(m_previousUid) != 0)
             qFatal("nobody cannot be root again");
     }
-    Q_DISABLE_COPY_MOVE(Unprivileged)
+    Q_DISABLE_COPY_MOVE(UnprivilegedScope)
 
 private:
-    uid_t m_before = geteuid();
+    uid_t m_previousUid = geteuid();
 };
 
 constexpr auto readable = QFile::ReadOwner | QFile::ReadGroup | QFile::ReadOther;
-constexpr auto enterable = readable | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther;
+constexpr auto traversable = readable | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther;
 
 } // namespace
 
-void TestRobustnessProgram::init()
+void TestRobustnessApplication::init()
 {
     qputenv("TZ", "UTC");
     m_folder = std::make_unique<QTemporaryDir>();
@@ -137,21 +137,21 @@ void TestRobustnessProgram::init()
     start();
 }
 
-void TestRobustnessProgram::cleanup()
+void TestRobustnessApplication::cleanup()
 {
     m_application.reset();
     m_server.reset();
-    if (const auto store = Connection::open(data().databasePath()))
-        QVERIFY(audit(**store).value().clean());
+    if (const auto store = Connection::open(paths().databasePath()))
+        QVERIFY(checkIntegrity(**store).value().isClean());
 }
 
 /// While an entry is typed and another one is confirmed.
-void TestRobustnessProgram::r24_aFullDiskLosesNothing()
+void TestRobustnessApplication::r24_diskFullLosesNoData()
 {
     signIn();
     m_server->suspend();
     add(QStringLiteral("on its way"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     const Entry entry = store().entriesAfter({}, {}, 1).value().first();
     auto *value = window().findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
     value->setText(QStringLiteral("72.4"));
@@ -162,7 +162,7 @@ void TestRobustnessProgram::r24_aFullDiskLosesNothing()
         QVERIFY(driver().showsText(errorText(diskFull)));
         QCOMPARE(value->text(), QStringLiteral("72.4"));
         driver().editEntry(entry.id, QStringLiteral("0"), QStringLiteral("edited"));
-        auto *editor = driver().dialog<EntryEditor>();
+        auto *editor = driver().dialog<EntryEditDialog>();
         QVERIFY(editor);
         editor->reject();
         m_server->resume();
@@ -172,117 +172,117 @@ void TestRobustnessProgram::r24_aFullDiskLosesNothing()
     QTest::keyClick(value, Qt::Key_Return);
     QCOMPARE(value->text(), QString());
     driver().trigger("syncNowAction");
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     QCOMPARE(notes().size(), 2);
 
     m_application.reset();
-    QVERIFY(QDir().rename(data().path(), m_folder->filePath(QStringLiteral("former"))));
+    QVERIFY(QDir().rename(paths().path(), m_folder->filePath(QStringLiteral("former"))));
     start(); // as on another computer: what the server has
     driver().signIn(m_server->url(), QStringLiteral("ana"), QStringLiteral("correct horse battery"));
-    QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
 }
 
-void TestRobustnessProgram::r26_aDamagedStoreIsRescuedAtTheStart()
+void TestRobustnessApplication::r26_recoversCorruptDatabaseAtStartup()
 {
     for (const char *note : {"one", "two", "three"})
         add(QString::fromLatin1(note));
     m_application.reset();
-    QFile file(data().databasePath());
+    QFile file(paths().databasePath());
     QVERIFY(file.open(QIODevice::ReadWrite));
     file.write(QByteArray(4096, '\0'));
     file.close();
 
-    Application damaged(data());
-    const auto started = damaged.start();
+    Application application(paths());
+    const auto started = application.start();
     QVERIFY(!started);
     QCOMPARE(started.error().kind, ErrorKind::StoreCorrupt);
-    const Answers answers({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
-    QVERIFY(helpWithStore(started.error(), data()));
-    QCOMPARE(answers.heard().first(), fullText(StoreProblem(started.error(), data().path())));
-    QVERIFY(answers.heard().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
+    const MessageBoxResponder responder({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
+    QVERIFY(handleDatabaseError(started.error(), paths()));
+    QCOMPARE(responder.texts().first(), fullText(DatabaseErrorDialog(started.error(), paths().path())));
+    QVERIFY(responder.texts().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
     start();
     QCOMPARE(notes().size(), 3);
 }
 
-void TestRobustnessProgram::r26_damageFoundMeanwhileLeadsToARescue()
+void TestRobustnessApplication::r26_offersRecoveryOnReadError()
 {
     add(QStringLiteral("one"));
     QTimer::singleShot(0, &window(), [this] {
         Q_EMIT m_application->sessions().session()->model().readFailed({ErrorKind::StoreCorrupt, {}});
     });
-    const Answers answers({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
-    QCOMPARE(QApplication::exec(), Application::rescueWanted);
+    const MessageBoxResponder responder({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
+    QCOMPARE(QApplication::exec(), Application::recoveryExitCode);
     m_application.reset();
-    QVERIFY(rescueStore(data()));
+    QVERIFY(runRecovery(paths()));
     start();
     QCOMPARE(notes(), QStringList{QStringLiteral("one")});
 }
 
-void TestRobustnessProgram::whatIsInTheWayIsExplained_data()
+void TestRobustnessApplication::explainsUnusableDatabase_data()
 {
-    QTest::addColumn<QString>("trouble");
+    QTest::addColumn<QString>("scenario");
     QTest::addColumn<ErrorKind>("kind");
     QTest::newRow("a newer store") << QStringLiteral("newer") << ErrorKind::StoreTooNew;
     QTest::newRow("a read-only folder") << QStringLiteral("read-only") << ErrorKind::StoreReadOnly;
 }
 
-void TestRobustnessProgram::whatIsInTheWayIsExplained()
+void TestRobustnessApplication::explainsUnusableDatabase()
 {
-    QFETCH(const QString, trouble);
+    QFETCH(const QString, scenario);
     QFETCH(const ErrorKind, kind);
-    const QString explanation = fullText(StoreProblem({kind, {}}, data().path()));
-    QVERIFY(explanation != fullText(StoreProblem({ErrorKind::StoreUnavailable, {}}, data().path())));
-    const bool isNewer = trouble == QLatin1String("newer");
-    const QString path = data().databasePath();
+    const QString explanation = fullText(DatabaseErrorDialog({kind, {}}, paths().path()));
+    QVERIFY(explanation != fullText(DatabaseErrorDialog({ErrorKind::StoreUnavailable, {}}, paths().path())));
+    const bool isNewer = scenario == QLatin1String("newer");
+    const QString path = paths().databasePath();
     if (isNewer)
         QVERIFY(execute(**Connection::open(path), QStringLiteral("PRAGMA user_version = 99")));
     m_application.reset();
     const auto before = QFileInfo(path).lastModified();
-    QVERIFY(QFile::setPermissions(m_folder->path(), enterable | QFile::WriteOwner));
+    QVERIFY(QFile::setPermissions(m_folder->path(), traversable | QFile::WriteOwner));
     if (!isNewer)
-        QVERIFY(QFile::setPermissions(path, readable) && QFile::setPermissions(data().path(), enterable));
+        QVERIFY(QFile::setPermissions(path, readable) && QFile::setPermissions(paths().path(), traversable));
     {
-        std::optional<Unprivileged> nobody;
+        std::optional<UnprivilegedScope> unprivileged;
         if (!isNewer)
-            nobody.emplace();
+            unprivileged.emplace();
         const auto opened = Connection::open(path);
         QVERIFY(!opened);
-        const Answers answers({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
-        QCOMPARE(helpWithStore(opened.error(), data()), !isNewer);
-        QCOMPARE(answers.heard().first(), explanation);
+        const MessageBoxResponder responder({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
+        QCOMPARE(handleDatabaseError(opened.error(), paths()), !isNewer);
+        QCOMPARE(responder.texts().first(), explanation);
     }
     QCOMPARE(QFileInfo(path).lastModified(), before);
-    QVERIFY(QFile::setPermissions(data().path(), enterable | QFile::WriteOwner));
+    QVERIFY(QFile::setPermissions(paths().path(), traversable | QFile::WriteOwner));
     QVERIFY(QFile::setPermissions(path, readable | QFile::WriteOwner));
 }
 
-void TestRobustnessProgram::quittingNeverHangs_data()
+void TestRobustnessApplication::quitNeverHangs_data()
 {
-    QTest::addColumn<QString>("meanwhile");
+    QTest::addColumn<QString>("activity");
     QTest::newRow("a request is under way") << QStringLiteral("request");
     QTest::newRow("another program writes") << QStringLiteral("lock");
     QTest::newRow("a file comes in") << QStringLiteral("import");
 }
 
-void TestRobustnessProgram::quittingNeverHangs()
+void TestRobustnessApplication::quitNeverHangs()
 {
-    QFETCH(const QString, meanwhile);
+    QFETCH(const QString, activity);
     const int importRows = testSize(8'000, 20'000); // an import stops only between blocks of 64 KiB
     signIn();
     m_server->suspend();
     add(QStringLiteral("on its way"));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, patience);
-    const auto other = Connection::open(data().databasePath());
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
+    const auto connection = Connection::open(paths().databasePath());
     std::optional<Transaction> lock;
-    if (meanwhile == QLatin1String("lock"))
-        lock.emplace(Transaction::begin(**other).value());
-    if (meanwhile == QLatin1String("import")) {
+    if (activity == QLatin1String("lock"))
+        lock.emplace(Transaction::begin(**connection).value());
+    if (activity == QLatin1String("import")) {
         QFile file(m_folder->filePath(QStringLiteral("bank.csv")));
         QVERIFY(file.open(QIODevice::WriteOnly));
         for (int i = 0; i < importRows; ++i)
             file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
         file.close();
-        window().files().importFrom(file.fileName());
+        window().importExport().importFile(file.fileName());
         auto *import =
             window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
         WAIT_VERIFY(import->isEnabled());
@@ -290,13 +290,13 @@ void TestRobustnessProgram::quittingNeverHangs()
         WAIT_VERIFY(notes().size() > 1);
     }
     m_application.reset(); // must return although the server stays suspended and the lock stays held
-    if (meanwhile == QLatin1String("import"))
-        QVERIFY(audit(**other).value().entries < importRows);
+    if (activity == QLatin1String("import"))
+        QVERIFY(checkIntegrity(**connection).value().entries < importRows);
     else
-        QCOMPARE(countAbortedAttempts(**other), lock ? 0 : 1);
+        QCOMPARE(countAbortedAttempts(**connection), lock ? 0 : 1);
 }
 
-DAYBOOK_TEST(TestRobustnessProgram)
+DAYBOOK_TEST(TestRobustnessApplication)
 
 } // namespace daybook::tst_robustness_application
 

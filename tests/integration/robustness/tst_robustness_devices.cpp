@@ -10,41 +10,42 @@ namespace daybook::tst_robustness_devices {
 using namespace std::chrono_literals;
 
 /// What a person finds on several computers, or on one that has travelled.
-class tst_RobustnessComputers : public QObject
+class TestRobustnessDevices : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_known = KnownPerson::signedUp(); }
+    void initTestCase() { m_seed = SeededServer::create(); }
 
     void init()
     {
-        liveIn("Europe/London");
-        m = std::make_unique<WholeSystem>(m_known);
-        m_laptop = std::make_unique<SyncWorld>();
+        setTimeZone("Europe/London");
+        m_system = std::make_unique<InProcessSystem>(m_seed);
+        m_laptop = std::make_unique<SyncFixture>();
         m_laptop->random = SeededRandom(8); // no two computers make the same ids
-        m_laptop->tokens->tokens = m->client.tokens->tokens;
-        m_laptop->answerEntries =
-            m_laptop->answerChanges = [this](const TransportRequest &request) { return m->ask(request); };
-        m->start();
+        m_laptop->tokens->tokens = m_system->client.tokens->tokens;
+        m_laptop->entryHandler = m_laptop->changesHandler = [this](const TransportRequest &request) {
+            return m_system->forward(request);
+        };
+        m_system->start();
         m_laptop->start();
     }
 
     void cleanup()
     {
-        QVERIFY(m_laptop->isSound());
-        QCOMPARE(m->complaints(), QStringList());
+        QVERIFY(m_laptop->passesIntegrityCheck());
+        QCOMPARE(m_system->violations(), QStringList());
         m_laptop.reset();
-        m.reset();
+        m_system.reset();
     }
 
     void r12_recordedTimesDoNotMove();
-    void r20_changesFromTwoComputers_data();
-    void r20_changesFromTwoComputers();
-    void r20_changesOfDifferentFieldsAreBothKept();
+    void r20_concurrentEditsConflict_data();
+    void r20_concurrentEditsConflict();
+    void r20_mergesEditsOfDifferentFields();
 
 private:
-    static void liveIn(const char *zone)
+    static void setTimeZone(const char *zone)
     {
         qputenv("TZ", zone);
         ::tzset();
@@ -52,13 +53,13 @@ private:
 
     static EntryFields fieldsOf(int value, Instant at)
     {
-        return {DecimalValue::fromThousandths(1000 * value).value(), recordedHere(at), {}, {}};
+        return {Decimal::fromThousandths(1000 * value).value(), withLocalOffset(at), {}, {}};
     }
 
-    void syncDesk()
+    void syncDesktop()
     {
-        m->client.worker->syncNow();
-        m->run(1s);
+        m_system->client.worker->syncNow();
+        m_system->run(1s);
     }
     void syncLaptop()
     {
@@ -67,146 +68,148 @@ private:
     }
 
     /// As an editor does that was opened when \p seen was shown.
-    static void save(const SyncWorld &computer, const Entry &seen, const EntryFields &fields)
+    static void save(const SyncFixture &device, const Entry &base, const EntryFields &fields)
     {
-        QVERIFY(computer.store->editEntry({seen.id, seen.fields,
-                                           seen.server ? std::optional(seen.server->version) : std::nullopt,
-                                           fields}));
+        QVERIFY(device.store->editEntry({base.id, base.fields,
+                                         base.server ? std::optional(base.server->version) : std::nullopt,
+                                         fields}));
     }
-    static void change(const SyncWorld &computer, const ClientEntryId &id, int value)
+    static void setValue(const SyncFixture &device, const ClientEntryId &id, int value)
     {
-        const Entry seen = computer.store->entry(id).value();
-        EntryFields fields = seen.fields;
-        fields.value = DecimalValue::fromThousandths(1000 * value).value();
-        save(computer, seen, fields);
+        const Entry base = device.store->entry(id).value();
+        EntryFields fields = base.fields;
+        fields.value = Decimal::fromThousandths(1000 * value).value();
+        save(device, base, fields);
     }
 
     /// The values of all entries that a computer shows.
-    static QStringList valuesOn(const SyncWorld &computer)
+    static QStringList valuesOn(const SyncFixture &device)
     {
         QStringList values;
-        const QList<Entry> entries = computer.store->entriesAfter({}, {}, 100).value();
+        const QList<Entry> entries = device.store->entriesAfter({}, {}, 100).value();
         for (const Entry &entry : entries)
             values.append(entry.fields.value.toString());
         return values;
     }
 
     /// Whether the value can be found in the entry's past.
-    static bool isKept(const SyncWorld &computer, int value)
+    static bool isInHistory(const SyncFixture &device, int value)
     {
-        const auto found = selectFirst(*Connection::open(computer.path()).value(),
+        const auto count = selectFirst(*Connection::open(device.path()).value(),
                                        QStringLiteral("SELECT count(*) FROM entry_history WHERE value = ?"),
                                        readNumber, 1000 * value);
-        return found.value().value() > 0;
+        return count.value().value() > 0;
     }
 
-    KnownPerson m_known;
-    std::unique_ptr<WholeSystem> m;
-    std::unique_ptr<SyncWorld> m_laptop;
+    SeededServer m_seed;
+    std::unique_ptr<InProcessSystem> m_system;
+    std::unique_ptr<SyncFixture> m_laptop;
 };
 
 /// An entry of each half of the year; in June only the note of January's is edited; then the computer
 /// travels.
-void tst_RobustnessComputers::r12_recordedTimesDoNotMove()
+void TestRobustnessDevices::r12_recordedTimesDoNotMove()
 {
     const Instant summer = fromEpochMilliseconds(1'781'510'400'000); // 15 June 2026, 08:00 UTC
     const Instant winter = fromEpochMilliseconds(1'768'467'600'000); // 15 January 2026, 09:00 UTC
-    const ClientEntryId january = m->client.store->addEntry(fieldsOf(1, winter)).value();
-    m->client.clock.setNow(summer);
-    QVERIFY(m->client.store->addEntry(fieldsOf(2, summer)));
-    const Entry seen = m->client.store->entry(january).value();
-    EntryFields noted = seen.fields;
-    noted.note = QStringLiteral("in June");
-    save(m->client, seen, noted);
-    syncDesk();
+    const ClientEntryId january = m_system->client.store->addEntry(fieldsOf(1, winter)).value();
+    m_system->client.clock.setNow(summer);
+    QVERIFY(m_system->client.store->addEntry(fieldsOf(2, summer)));
+    const Entry base = m_system->client.store->entry(january).value();
+    EntryFields withNote = base.fields;
+    withNote.note = QStringLiteral("in June");
+    save(m_system->client, base, withNote);
+    syncDesktop();
     for (const char *zone : {"Australia/Brisbane", "America/Los_Angeles", "Europe/London"}) {
-        liveIn(zone);
-        m->start();
-        m->run(1min);
+        setTimeZone(zone);
+        m_system->start();
+        m_system->run(1min);
         syncLaptop();
-        QCOMPARE(m->exchanges().size(), 2U); // nothing was sent again
-        for (const SyncWorld *computer : {&m->client, m_laptop.get()}) {
-            const QList<Entry> entries = computer->store->entriesAfter({}, {}, 10).value();
+        QCOMPARE(m_system->exchanges().size(), 2U); // nothing was sent again
+        for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
+            const QList<Entry> entries = device->store->entriesAfter({}, {}, 10).value();
             QCOMPARE(entries.size(), 2);
             QCOMPARE(entries[0].fields.recordedAt.instant, summer);
             QCOMPARE(entries[1].fields.recordedAt.instant, winter);
             QCOMPARE(recordedDay(entries[0].fields.recordedAt), QDate(2026, 6, 15));
             QCOMPARE(recordedDay(entries[1].fields.recordedAt), QDate(2026, 1, 15));
             for (const Entry &entry : entries)
-                QVERIFY(recordedTimeText(entry.fields.recordedAt, QLocale::c())
-                            .startsWith(QLatin1String("09:00")));
-            QCOMPARE(computer->summary().unfinished(), 0);
+                QVERIFY(
+                    timeOfDayText(entry.fields.recordedAt, QLocale::c()).startsWith(QLatin1String("09:00")));
+            QCOMPARE(device->summary().unfinished(), 0);
         }
     }
 }
 
-void tst_RobustnessComputers::r20_changesFromTwoComputers_data()
+void TestRobustnessDevices::r20_concurrentEditsConflict_data()
 {
     QTest::addColumn<bool>("isEditorOpen");
-    QTest::addColumn<bool>("keepsOwn");
+    QTest::addColumn<bool>("keepsLocal");
     for (const bool isEditorOpen : {false, true}) {
-        for (const bool keepsOwn : {false, true})
+        for (const bool keepsLocal : {false, true})
             QTest::addRow("%s, the person keeps %s", isEditorOpen ? "an open editor" : "both offline",
-                          keepsOwn ? "the own" : "the other")
-                << isEditorOpen << keepsOwn;
+                          keepsLocal ? "the own" : "the other")
+                << isEditorOpen << keepsLocal;
     }
 }
 
 /// 71 on one, 72 on the other: a question on the one that comes second, and one answer everywhere.
-void tst_RobustnessComputers::r20_changesFromTwoComputers()
+void TestRobustnessDevices::r20_concurrentEditsConflict()
 {
     QFETCH(const bool, isEditorOpen);
-    QFETCH(const bool, keepsOwn);
-    const ClientEntryId id = m->client.store->addEntry(fieldsOf(70, m->client.clock.now())).value();
-    syncDesk();
+    QFETCH(const bool, keepsLocal);
+    const ClientEntryId id =
+        m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    syncDesktop();
     syncLaptop();
     QCOMPARE(valuesOn(*m_laptop), QStringList{QStringLiteral("70")});
-    const Entry seen = m_laptop->store->entry(id).value();
+    const Entry base = m_laptop->store->entry(id).value();
 
-    change(m->client, id, 71);
-    syncDesk();
+    setValue(m_system->client, id, 71);
+    syncDesktop();
     if (isEditorOpen) {
         syncLaptop();
         QCOMPARE(valuesOn(*m_laptop), QStringList{QStringLiteral("71")});
     }
-    save(*m_laptop, seen, fieldsOf(72, seen.fields.recordedAt.instant));
+    save(*m_laptop, base, fieldsOf(72, base.fields.recordedAt.instant));
     syncLaptop();
-    QCOMPARE(m_laptop->badge(id), SyncState::Conflict);
-    const Entry contested = m_laptop->store->entry(id).value();
-    QCOMPARE(contested.fields.value.toString(), QStringLiteral("72"));
-    QCOMPARE(contested.server->fields.value.toString(), QStringLiteral("71"));
+    QCOMPARE(m_laptop->syncState(id), SyncState::Conflict);
+    const Entry conflicting = m_laptop->store->entry(id).value();
+    QCOMPARE(conflicting.fields.value.toString(), QStringLiteral("72"));
+    QCOMPARE(conflicting.server->fields.value.toString(), QStringLiteral("71"));
 
-    QVERIFY(keepsOwn ? m_laptop->store->sendAsNew(id) : m_laptop->store->discardChange(id));
+    QVERIFY(keepsLocal ? m_laptop->store->sendAsNew(id) : m_laptop->store->discardChange(id));
     syncLaptop();
-    syncDesk();
-    const QStringList expected{keepsOwn ? QStringLiteral("72") : QStringLiteral("71")};
-    QCOMPARE(valuesOn(m->client), expected);
+    syncDesktop();
+    const QStringList expected{keepsLocal ? QStringLiteral("72") : QStringLiteral("71")};
+    QCOMPARE(valuesOn(m_system->client), expected);
     QCOMPARE(valuesOn(*m_laptop), expected);
-    QVERIFY(isKept(keepsOwn ? m->client : *m_laptop, keepsOwn ? 71 : 72));
+    QVERIFY(isInHistory(keepsLocal ? m_system->client : *m_laptop, keepsLocal ? 71 : 72));
 }
 
-void tst_RobustnessComputers::r20_changesOfDifferentFieldsAreBothKept()
+void TestRobustnessDevices::r20_mergesEditsOfDifferentFields()
 {
-    const ClientEntryId id = m->client.store->addEntry(fieldsOf(70, m->client.clock.now())).value();
-    syncDesk();
+    const ClientEntryId id =
+        m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    syncDesktop();
     syncLaptop();
-    change(m->client, id, 71);
-    const Entry seen = m_laptop->store->entry(id).value();
-    EntryFields noted = seen.fields;
-    noted.note = QStringLiteral("after breakfast");
-    save(*m_laptop, seen, noted);
-    syncDesk();
+    setValue(m_system->client, id, 71);
+    const Entry base = m_laptop->store->entry(id).value();
+    EntryFields withNote = base.fields;
+    withNote.note = QStringLiteral("after breakfast");
+    save(*m_laptop, base, withNote);
+    syncDesktop();
     syncLaptop();
-    syncDesk();
-    for (const SyncWorld *computer : {&m->client, m_laptop.get()}) {
-        const Entry entry = computer->store->entry(id).value();
+    syncDesktop();
+    for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
+        const Entry entry = device->store->entry(id).value();
         QCOMPARE(entry.sync.state, SyncState::Synced);
         QCOMPARE(entry.fields.value.toString(), QStringLiteral("71"));
         QCOMPARE(entry.fields.note, QStringLiteral("after breakfast"));
     }
 }
 
-DAYBOOK_TEST(tst_RobustnessComputers)
+DAYBOOK_TEST(TestRobustnessDevices)
 
 } // namespace daybook::tst_robustness_devices
 

@@ -9,77 +9,80 @@
 namespace daybook::tst_robustness_http {
 
 using namespace std::chrono_literals;
-using Served = ScriptedServer::Step;
+using ResponseStep = ScriptedServer::Step;
 
 namespace {
 
-const QByteArray page = "<html>Sign in to this network</html>";
-constexpr Milliseconds longestProbeWait = 5min;
+const QByteArray captivePortalPage = "<html>Sign in to this network</html>";
+constexpr Milliseconds maxProbeInterval = 5min;
 
-Served redirect(int status, const QUrl &to)
+ResponseStep redirect(int status, const QUrl &to)
 {
-    return {.bytes = bytesOf(foreignReply(status, {}, {{"Location", to.toEncoded()}}))};
+    return {.bytes = serializeResponse(foreignReply(status, {}, {{"Location", to.toEncoded()}}))};
 }
 
 /// Hears whatever anybody says, and never answers.
-const Served hears{.answersAnything = true};
+const ResponseStep silentListener{.respondEarly = true};
 
 } // namespace
 
 /// Requirements on what lies between client and server, over real sockets: the client's own network, the
 /// server's own handlers, and a front between them that misbehaves.
-class tst_RobustnessHttp : public QObject
+class TestRobustnessHttp : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_known = KnownPerson::signedUp(); }
-    void init() { m = std::make_unique<HttpSystem>(m_known); }
+    void initTestCase() { m_seed = SeededServer::create(); }
+    void init() { m_system = std::make_unique<HttpSystem>(m_seed); }
     void cleanup()
     {
-        QCOMPARE(m->complaints(), QStringList());
-        m.reset();
+        QCOMPARE(m_system->violations(), QStringList());
+        m_system.reset();
     }
 
-    void r01_aLostReplyDoesNotDuplicate_data();
-    void r01_aLostReplyDoesNotDuplicate();
-    void r02_aRepeatAfterWeeksIsRecognised_data();
-    void r02_aRepeatAfterWeeksIsRecognised();
-    void r06_anEntryThatAlwaysFailsDoesNotHoldOthers_data();
-    void r06_anEntryThatAlwaysFailsDoesNotHoldOthers();
-    void r07_aReplyTooManyConfirmsNothing_data();
-    void r07_aReplyTooManyConfirmsNothing();
-    void r07_onlyAGenuineConfirmationCounts_data();
-    void r07_onlyAGenuineConfirmationCounts();
+    void r01_lostResponseCreatesNoDuplicate_data();
+    void r01_lostResponseCreatesNoDuplicate();
+    void r02_recognizesRetryAfterKeyExpiry_data();
+    void r02_recognizesRetryAfterKeyExpiry();
+    void r06_failingEntryDoesNotBlockOthers_data();
+    void r06_failingEntryDoesNotBlockOthers();
+    void r07_ignoresSurplusResponse_data();
+    void r07_ignoresSurplusResponse();
+    void r07_captivePortalAcknowledgesNothing_data();
+    void r07_captivePortalAcknowledgesNothing();
     void r08_redirectsAreNotFollowed_data();
     void r08_redirectsAreNotFollowed();
-    void r08_aRefreshIsNotRedirected();
-    void r09_aLimitOutlastsARestart_data();
-    void r09_aLimitOutlastsARestart();
-    void r29_theServerRetiresConnections_data();
-    void r29_theServerRetiresConnections();
+    void r08_tokenRefreshIsNotRedirected();
+    void r09_retryAfterSurvivesRestart_data();
+    void r09_retryAfterSurvivesRestart();
+    void r29_survivesClosedConnections_data();
+    void r29_survivesClosedConnections();
     void r29_http2IsNotOffered();
 
 private:
-    int serverCount() const { return m->server.read(QStringLiteral("SELECT count(*) FROM entries")).toInt(); }
+    int serverCount() const
+    {
+        return m_system->server.querySql(QStringLiteral("SELECT count(*) FROM entries")).toInt();
+    }
     bool isFor(const QByteArray &request, const ClientEntryId &id) const
     {
-        return request.contains(m->client.operation(id).id.toString().toLatin1());
+        return request.contains(m_system->client.operation(id).id.toString().toLatin1());
     }
     /// Lets that much time pass on the client's clock, or a little more.
     bool run(Milliseconds length)
     {
-        const Instant end = m->client.clock.now() + length;
-        return m->runUntil([&] { return m->client.clock.now() >= end; });
+        const Instant end = m_system->client.clock.now() + length;
+        return m_system->runUntil([&] { return m_system->client.clock.now() >= end; });
     }
 
-    KnownPerson m_known;
-    std::unique_ptr<HttpSystem> m;
+    SeededServer m_seed;
+    std::unique_ptr<HttpSystem> m_system;
 };
 
-void tst_RobustnessHttp::r01_aLostReplyDoesNotDuplicate_data()
+void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate_data()
 {
-    QTest::addColumn<QByteArray>("lastSeen"); // of the reply, before the connection is cut
+    QTest::addColumn<QByteArray>("cutAfter"); // of the reply, before the connection is cut
     QTest::newRow("nothing") << QByteArray();
     QTest::newRow("half the status line") << QByteArray("HTTP/1.1 2");
     QTest::newRow("the head") << QByteArray("\r\n\r\n");
@@ -87,111 +90,114 @@ void tst_RobustnessHttp::r01_aLostReplyDoesNotDuplicate_data()
 }
 
 /// The third of five is committed; then the connection is cut, as often as the attempt is transmitted.
-void tst_RobustnessHttp::r01_aLostReplyDoesNotDuplicate()
+void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate()
 {
-    QFETCH(const QByteArray, lastSeen);
-    const auto ids = m->client.add(5);
+    QFETCH(const QByteArray, cutAfter);
+    const auto ids = m_system->client.addEntries(5);
     const ClientEntryId third = ids[2];
-    m->answer = [&](const QByteArray &request) {
-        Served step = m->ask(request);
-        if (isFor(request, third) && m->client.operation(third).attemptCount == 1) {
-            step.bytes.truncate(lastSeen.isEmpty() ? 0 : step.bytes.indexOf(lastSeen) + lastSeen.size());
-            step.closes = true;
+    m_system->handler = [&](const QByteArray &request) {
+        ResponseStep step = m_system->forward(request);
+        if (isFor(request, third) && m_system->client.operation(third).attemptCount == 1) {
+            step.bytes.truncate(cutAfter.isEmpty() ? 0 : step.bytes.indexOf(cutAfter) + cutAfter.size());
+            step.closeConnection = true;
         }
         return step;
     };
-    m->start();
-    QVERIFY(m->runUntilSynced());
+    m_system->start();
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 5);
-    QCOMPARE(m->client.store->entriesAfter({}, {}, 10).value().size(), 5);
-    QVERIFY(m->transmissions(third).size() >= 2);
-    QVERIFY(m->client.attempts(third).last().replayed);
+    QCOMPARE(m_system->client.store->entriesAfter({}, {}, 10).value().size(), 5);
+    QVERIFY(m_system->transmissions(third).size() >= 2);
+    QVERIFY(m_system->client.attempts(third).last().replayed);
     for (const ClientEntryId &id : ids) {
         if (id != third)
-            QCOMPARE(m->transmissions(id).size(), 1);
+            QCOMPARE(m_system->transmissions(id).size(), 1);
     }
 }
 
-void tst_RobustnessHttp::r02_aRepeatAfterWeeksIsRecognised_data()
+void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry_data()
 {
-    QTest::addColumn<bool>("editedMeanwhile");
+    QTest::addColumn<bool>("isEditedRemotely");
     QTest::newRow("as it was") << false;
     QTest::newRow("edited elsewhere meanwhile") << true;
 }
 
 /// The reply is lost, and the computer stays off until the server has forgotten what it had said.
-void tst_RobustnessHttp::r02_aRepeatAfterWeeksIsRecognised()
+void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
 {
-    QFETCH(const bool, editedMeanwhile);
-    const ClientEntryId id = m->client.add(1).first();
-    m->answer = [this](const QByteArray &request) {
-        m->ask(request);
-        return Served{.closes = true};
+    QFETCH(const bool, isEditedRemotely);
+    const ClientEntryId id = m_system->client.addEntries(1).first();
+    m_system->handler = [this](const QByteArray &request) {
+        m_system->forward(request);
+        return ResponseStep{.closeConnection = true};
     };
-    m->start();
-    QVERIFY(m->runUntil([&] { return m->client.badge(id) == SyncState::AwaitingReply; }));
-    m->client.worker.reset();
-    if (editedMeanwhile)
-        m->server.ask(
-            requestOf(update("elsewhere", "\"1\"", "72", id.toString().toLatin1()), m_known.person));
-    for (FakeClock *clock : {&m->client.clock, &m->server.clock})
+    m_system->start();
+    QVERIFY(m_system->runUntil([&] { return m_system->client.syncState(id) == SyncState::AwaitingReply; }));
+    m_system->client.worker.reset();
+    if (isEditedRemotely)
+        m_system->server.send(server::makeRequest(
+            server::update("elsewhere", "\"1\"", "72", id.toString().toLatin1()), m_seed.user));
+    for (FakeClock *clock : {&m_system->client.clock, &m_system->server.clock})
         clock->advance(24h * 45);
-    QVERIFY(m->server.service().purge()); // the server's clean-up
-    m->serverIsBack();
-    m->start();
-    QVERIFY(m->runUntilSynced());
-    QCOMPARE(m->client.store->operations(id).value().size(), 1);
+    QVERIFY(m_system->server.service().purge()); // the server's clean-up
+    m_system->restoreServer();
+    m_system->start();
+    QVERIFY(m_system->runUntilSynced());
+    QCOMPARE(m_system->client.store->operations(id).value().size(), 1);
 
-    const EntryFields shown = m->client.store->entry(id).value().fields;
-    EntryEdit edit{id, shown, 1, shown};
+    const EntryFields current = m_system->client.store->entry(id).value().fields;
+    EntryEdit edit{id, current, 1, current};
     edit.fields.note = QStringLiteral("it goes on from there");
-    QVERIFY(m->client.store->editEntry(edit));
-    m->client.worker->wake(AttemptTrigger::NewOperation);
-    QVERIFY(m->runUntilSynced());
-    QCOMPARE(m->server.read(QStringLiteral("SELECT value, version, note FROM entries")),
-             (editedMeanwhile ? QStringLiteral("72000 3 ") : QStringLiteral("1000 2 ")) + edit.fields.note);
+    QVERIFY(m_system->client.store->editEntry(edit));
+    m_system->client.worker->wake(AttemptTrigger::NewOperation);
+    QVERIFY(m_system->runUntilSynced());
+    QCOMPARE(m_system->server.querySql(QStringLiteral("SELECT value, version, note FROM entries")),
+             (isEditedRemotely ? QStringLiteral("72000 3 ") : QStringLiteral("1000 2 ")) + edit.fields.note);
 }
 
-void tst_RobustnessHttp::r06_anEntryThatAlwaysFailsDoesNotHoldOthers_data()
+void TestRobustnessHttp::r06_failingEntryDoesNotBlockOthers_data()
 {
-    QTest::addColumn<Served>("step");
-    QTest::addColumn<bool>("afterAnOutage");
-    for (const bool afterAnOutage : {false, true}) {
-        const char *when = afterAnOutage ? ", after an outage" : "";
-        QTest::addRow("a firewall takes it for an attack%s", when)
-            << Served{.bytes = bytesOf(foreignReply(403, page))} << afterAnOutage;
-        QTest::addRow("a gateway's server dies of it%s", when)
-            << Served{.bytes = bytesOf(foreignReply(502, page))} << afterAnOutage;
-        QTest::addRow("the server fails on it%s", when)
-            << Served{.bytes = bytesOf(problemReply(500, "INTERNAL_ERROR"))} << afterAnOutage;
-        QTest::addRow("the connection is cut%s", when) << Served{.closes = true} << afterAnOutage;
+    QTest::addColumn<ResponseStep>("step");
+    QTest::addColumn<bool>("afterOutage");
+    for (const bool afterOutage : {false, true}) {
+        const char *suffix = afterOutage ? ", after an outage" : "";
+        QTest::addRow("a firewall takes it for an attack%s", suffix)
+            << ResponseStep{.bytes = serializeResponse(foreignReply(403, captivePortalPage))} << afterOutage;
+        QTest::addRow("a gateway's server dies of it%s", suffix)
+            << ResponseStep{.bytes = serializeResponse(foreignReply(502, captivePortalPage))} << afterOutage;
+        QTest::addRow("the server fails on it%s", suffix)
+            << ResponseStep{.bytes = serializeResponse(problemReply(500, "INTERNAL_ERROR"))} << afterOutage;
+        QTest::addRow("the connection is cut%s", suffix)
+            << ResponseStep{.closeConnection = true} << afterOutage;
     }
 }
 
 /// The oldest entry of all never gets through, and nobody says that it is its own fault.
-void tst_RobustnessHttp::r06_anEntryThatAlwaysFailsDoesNotHoldOthers()
+void TestRobustnessHttp::r06_failingEntryDoesNotBlockOthers()
 {
-    QFETCH(const Served, step);
-    QFETCH(const bool, afterAnOutage);
-    const auto ids = m->client.add(10);
-    m->answer = [&](const QByteArray &request) { return isFor(request, ids[0]) ? step : m->ask(request); };
-    if (afterAnOutage)
-        m->front.stopListening();
-    m->start();
-    if (afterAnOutage) {
+    QFETCH(const ResponseStep, step);
+    QFETCH(const bool, afterOutage);
+    const auto ids = m_system->client.addEntries(10);
+    m_system->handler = [&](const QByteArray &request) {
+        return isFor(request, ids[0]) ? step : m_system->forward(request);
+    };
+    if (afterOutage)
+        m_system->proxy.stopListening();
+    m_system->start();
+    if (afterOutage) {
         QVERIFY(run(1h));
-        m->front.listenAgain();
+        m_system->proxy.resumeListening();
     }
-    const Instant start = m->client.clock.now();
-    QVERIFY(m->runUntil([this] { return m->client.summary().unfinished() == 1; }));
-    QVERIFY(m->client.clock.now() - start <= (afterAnOutage ? 2 * longestProbeWait : 10s));
-    QVERIFY(isUnsynced(m->client.badge(ids[0])));
-    m->serverIsBack();
-    QVERIFY(m->runUntilSynced());
+    const Instant start = m_system->client.clock.now();
+    QVERIFY(m_system->runUntil([this] { return m_system->client.summary().unfinished() == 1; }));
+    QVERIFY(m_system->client.clock.now() - start <= (afterOutage ? 2 * maxProbeInterval : 10s));
+    QVERIFY(isUnsynced(m_system->client.syncState(ids[0])));
+    m_system->restoreServer();
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 10);
 }
 
-void tst_RobustnessHttp::r07_onlyAGenuineConfirmationCounts_data()
+void TestRobustnessHttp::r07_captivePortalAcknowledgesNothing_data()
 {
     QTest::addColumn<bool>("redirects");
     QTest::addColumn<bool>("sessionEnds");
@@ -202,33 +208,34 @@ void tst_RobustnessHttp::r07_onlyAGenuineConfirmationCounts_data()
 }
 
 /// Five minutes behind the sign-in page of a network.
-void tst_RobustnessHttp::r07_onlyAGenuineConfirmationCounts()
+void TestRobustnessHttp::r07_captivePortalAcknowledgesNothing()
 {
     QFETCH(const bool, redirects);
     QFETCH(const bool, sessionEnds);
-    const auto ids = m->client.add(10);
+    const auto ids = m_system->client.addEntries(10);
     if (sessionEnds)
-        m->client.tokens->tokens->accessToken = QStringLiteral("outdated");
-    bool isCaught = !sessionEnds;
-    m->answer = [&](const QByteArray &request) {
-        if (!std::exchange(isCaught, true))
-            return m->ask(request);
+        m_system->client.tokens->tokens->accessToken = QStringLiteral("outdated");
+    bool isIntercepted = !sessionEnds;
+    m_system->handler = [&](const QByteArray &request) {
+        if (!std::exchange(isIntercepted, true))
+            return m_system->forward(request);
         if (redirects && !request.contains("/login"))
-            return redirect(302, m->front.url(QStringLiteral("/login")));
-        return Served{.bytes = bytesOf(foreignReply(200, page, {{"Content-Type", "text/html"}}))};
+            return redirect(302, m_system->proxy.url(QStringLiteral("/login")));
+        return ResponseStep{.bytes = serializeResponse(
+                                foreignReply(200, captivePortalPage, {{"Content-Type", "text/html"}}))};
     };
-    m->start();
+    m_system->start();
     for (int minute = 0; minute < 5; ++minute) {
         QVERIFY(run(1min));
-        QCOMPARE(m->client.summary().waiting(), 10);
-        QCOMPARE(m->client.facts.connection, SyncFacts::Connection::NotResponding);
+        QCOMPARE(m_system->client.summary().queued(), 10);
+        QCOMPARE(m_system->client.status.connection, ServiceStatus::Connection::NotResponding);
     }
-    m->serverIsBack();
-    QVERIFY(m->runUntilSynced());
+    m_system->restoreServer();
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 10);
 }
 
-void tst_RobustnessHttp::r07_aReplyTooManyConfirmsNothing_data()
+void TestRobustnessHttp::r07_ignoresSurplusResponse_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<bool>("twice");
@@ -237,26 +244,26 @@ void tst_RobustnessHttp::r07_aReplyTooManyConfirmsNothing_data()
 }
 
 /// The reply to one deletion must not be taken for that to the next one on the same connection.
-void tst_RobustnessHttp::r07_aReplyTooManyConfirmsNothing()
+void TestRobustnessHttp::r07_ignoresSurplusResponse()
 {
     QFETCH(const QByteArray, before);
     QFETCH(const bool, twice);
-    const auto ids = m->client.add(20);
-    m->start();
-    QVERIFY(m->runUntilSynced());
-    QVERIFY(m->client.store->deleteEntries(ids));
-    m->answer = [&](const QByteArray &request) {
-        Served step = m->ask(request);
+    const auto ids = m_system->client.addEntries(20);
+    m_system->start();
+    QVERIFY(m_system->runUntilSynced());
+    QVERIFY(m_system->client.store->deleteEntries(ids));
+    m_system->handler = [&](const QByteArray &request) {
+        ResponseStep step = m_system->forward(request);
         step.bytes = before + step.bytes + (twice ? step.bytes : QByteArray());
         return step;
     };
-    m->start();
-    QVERIFY(m->runUntilSynced());
-    QCOMPARE(m->server.read(QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted")),
+    m_system->start();
+    QVERIFY(m_system->runUntilSynced());
+    QCOMPARE(m_system->server.querySql(QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted")),
              QStringLiteral("0"));
 }
 
-void tst_RobustnessHttp::r08_redirectsAreNotFollowed_data()
+void TestRobustnessHttp::r08_redirectsAreNotFollowed_data()
 {
     QTest::addColumn<int>("status");
     QTest::addColumn<QString>("to"); // with the port of another server
@@ -266,117 +273,119 @@ void tst_RobustnessHttp::r08_redirectsAreNotFollowed_data()
     }
 }
 
-void tst_RobustnessHttp::r08_redirectsAreNotFollowed()
+void TestRobustnessHttp::r08_redirectsAreNotFollowed()
 {
     QFETCH(const int, status);
     QFETCH(QString, to);
-    const ScriptedServer elsewhere({hears});
-    to.replace(QStringLiteral("%1"), QString::number(elsewhere.url().port()));
-    const ClientEntryId id = m->client.add(1).first();
-    m->answer = [&](const QByteArray &) { return redirect(status, QUrl(to)); };
-    m->start();
+    const ScriptedServer otherServer({silentListener});
+    to.replace(QStringLiteral("%1"), QString::number(otherServer.url().port()));
+    const ClientEntryId id = m_system->client.addEntries(1).first();
+    m_system->handler = [&](const QByteArray &) { return redirect(status, QUrl(to)); };
+    m_system->start();
     QVERIFY(run(1min));
-    QCOMPARE(m->client.badge(id), SyncState::AwaitingReply);
-    QVERIFY(m->client.operation(id).lastErrorDetail.contains(QLatin1String("a redirect")));
-    m->serverIsBack();
-    QVERIFY(m->runUntilSynced());
+    QCOMPARE(m_system->client.syncState(id), SyncState::AwaitingReply);
+    QVERIFY(m_system->client.operation(id).lastErrorDetail.contains(QLatin1String("a redirect")));
+    m_system->restoreServer();
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 1);
-    for (const QByteArray &request : m->front.requests())
+    for (const QByteArray &request : m_system->proxy.requests())
         QVERIFY(request.startsWith("POST /v1/entries HTTP/1.1\r\n"));
-    QCOMPARE(elsewhere.requests(), QList<QByteArray>());
+    QCOMPARE(otherServer.requests(), QList<QByteArray>());
 }
 
 /// What opens the account goes to its server only, and its loss there signs nobody out.
-void tst_RobustnessHttp::r08_aRefreshIsNotRedirected()
+void TestRobustnessHttp::r08_tokenRefreshIsNotRedirected()
 {
-    const ScriptedServer elsewhere({hears});
-    m->client.add(1);
-    m->client.tokens->tokens->accessToken = QStringLiteral("outdated");
-    m->answer = [&](const QByteArray &request) {
-        return request.contains("/sessions/refresh") ? redirect(307, elsewhere.url()) : m->ask(request);
+    const ScriptedServer otherServer({silentListener});
+    m_system->client.addEntries(1);
+    m_system->client.tokens->tokens->accessToken = QStringLiteral("outdated");
+    m_system->handler = [&](const QByteArray &request) {
+        return request.contains("/sessions/refresh") ? redirect(307, otherServer.url())
+                                                     : m_system->forward(request);
     };
-    m->start();
+    m_system->start();
     QVERIFY(run(1min));
-    QCOMPARE(m->client.facts.connection, SyncFacts::Connection::NotResponding);
-    m->serverIsBack();
-    QVERIFY(m->runUntilSynced());
-    QCOMPARE(elsewhere.requests(), QList<QByteArray>());
+    QCOMPARE(m_system->client.status.connection, ServiceStatus::Connection::NotResponding);
+    m_system->restoreServer();
+    QVERIFY(m_system->runUntilSynced());
+    QCOMPARE(otherServer.requests(), QList<QByteArray>());
 }
 
-void tst_RobustnessHttp::r09_aLimitOutlastsARestart_data()
+void TestRobustnessHttp::r09_retryAfterSurvivesRestart_data()
 {
     QTest::addColumn<QByteArray>("retryAfter");
     QTest::newRow("seconds") << QByteArray("600");
     QTest::newRow("a date") << QByteArray("Tue, 13 Jan 2026 08:10:00 GMT");
 }
 
-void tst_RobustnessHttp::r09_aLimitOutlastsARestart()
+void TestRobustnessHttp::r09_retryAfterSurvivesRestart()
 {
     QFETCH(const QByteArray, retryAfter);
-    m->client.add(10);
-    m->answer = [&](const QByteArray &) {
-        return Served{.bytes = bytesOf(foreignReply(503, page, {{"Retry-After", retryAfter}}))};
+    m_system->client.addEntries(10);
+    m_system->handler = [&](const QByteArray &) {
+        return ResponseStep{
+            .bytes = serializeResponse(foreignReply(503, captivePortalPage, {{"Retry-After", retryAfter}}))};
     };
-    const Instant asked = m->client.clock.now();
-    m->start();
+    const Instant limitedAt = m_system->client.clock.now();
+    m_system->start();
     QVERIFY(run(1min));
-    m->serverIsBack();
-    const qsizetype sent = m->front.requests().size();
+    m_system->restoreServer();
+    const qsizetype sent = m_system->proxy.requests().size();
     for (int restart = 0; restart < 3; ++restart) {
-        m->start();
+        m_system->start();
         QVERIFY(run(1min));
-        QCOMPARE(m->front.requests().size(), sent);
+        QCOMPARE(m_system->proxy.requests().size(), sent);
     }
-    QVERIFY(m->runUntil([&] { return m->front.requests().size() > sent; }));
-    QVERIFY(m->client.clock.now() - asked >= 10min);
-    QVERIFY(m->client.clock.now() - asked <= 11min);
-    QVERIFY(m->runUntilSynced());
+    QVERIFY(m_system->runUntil([&] { return m_system->proxy.requests().size() > sent; }));
+    QVERIFY(m_system->client.clock.now() - limitedAt >= 10min);
+    QVERIFY(m_system->client.clock.now() - limitedAt <= 11min);
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 10);
 }
 
-void tst_RobustnessHttp::r29_theServerRetiresConnections_data()
+void TestRobustnessHttp::r29_survivesClosedConnections_data()
 {
-    QTest::addColumn<bool>("all");
+    QTest::addColumn<bool>("closesAll");
     QTest::newRow("the one that was answered last") << false;
     QTest::newRow("all, as if there were but one") << true;
 }
 
 /// After every ten requests, without a word; half-way the front is restarted.
-void tst_RobustnessHttp::r29_theServerRetiresConnections()
+void TestRobustnessHttp::r29_survivesClosedConnections()
 {
-    QFETCH(const bool, all);
+    QFETCH(const bool, closesAll);
     const int count = testSize(60, 200);
-    m->client.add(count);
+    m_system->client.addEntries(count);
     int served = 0;
-    m->answer = [&](const QByteArray &request) {
-        Served step = m->ask(request);
+    m_system->handler = [&](const QByteArray &request) {
+        ResponseStep step = m_system->forward(request);
         ++served;
-        step.closes = served % 10 == 0;
-        step.stopsListening = served == count / 2;
-        if (step.stopsListening || (all && step.closes))
-            m->front.closeConnections();
+        step.closeConnection = served % 10 == 0;
+        step.closeListener = served == count / 2;
+        if (step.closeListener || (closesAll && step.closeConnection))
+            m_system->proxy.closeConnections();
         return step;
     };
-    m->start();
-    QVERIFY(m->runUntil([&] { return served >= count / 2 && !m->client.facts.busy; }));
+    m_system->start();
+    QVERIFY(m_system->runUntil([&] { return served >= count / 2 && !m_system->client.status.isBusy; }));
     QVERIFY(serverCount() < count);
-    m->front.listenAgain();
-    QVERIFY(m->runUntilSynced());
+    m_system->proxy.resumeListening();
+    QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), count);
 }
 
 /// HTTP/2 has ways of its own to end requests under way together; the client speaks HTTP/1.1 only, where a
 /// reply without a status is none.
-void tst_RobustnessHttp::r29_http2IsNotOffered()
+void TestRobustnessHttp::r29_http2IsNotOffered()
 {
-    const QByteArray offer = "\x02h2"; // among the protocols of the TLS greeting
-    const ScriptedServer server({hears});
+    const QByteArray alpnH2 = "\x02h2"; // among the protocols of the TLS greeting
+    const ScriptedServer server({silentListener});
     QUrl url = server.url();
     url.setScheme(QStringLiteral("https"));
     QNetworkAccessManager manager;
     const std::unique_ptr<QNetworkReply> control(manager.get(QNetworkRequest(url)));
     WAIT_COMPARE(server.requests().size(), 1);
-    QVERIFY(server.requests()[0].contains(offer)); // what Qt does if it may
+    QVERIFY(server.requests()[0].contains(alpnH2)); // what Qt does if it may
 
     NetworkTransport transport;
     TransportRequest request;
@@ -384,10 +393,10 @@ void tst_RobustnessHttp::r29_http2IsNotOffered()
     request.url = url;
     const auto call = transport.send(request, [](const TransportReply &) {});
     WAIT_COMPARE(server.requests().size(), 2);
-    QVERIFY(!server.requests()[1].contains(offer));
+    QVERIFY(!server.requests()[1].contains(alpnH2));
 }
 
-DAYBOOK_TEST(tst_RobustnessHttp)
+DAYBOOK_TEST(TestRobustnessHttp)
 
 } // namespace daybook::tst_robustness_http
 

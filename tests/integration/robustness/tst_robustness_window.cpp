@@ -18,42 +18,41 @@ namespace daybook::tst_robustness_window {
 using namespace std::chrono_literals;
 
 /// What a person does in the window, with the store behind it as the program has it.
-class tst_RobustnessWindow : public QObject
+class TestRobustnessWindow : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { qputenv("TZ", "UTC"); }
-    void init() { m_world = std::make_unique<StoreWorld>(); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
     void cleanup()
     {
         close();
-        QCOMPARE(m_world->audited(), QString());
-        m_world.reset();
+        QCOMPARE(m_fixture->integrityViolations(), QString());
+        m_fixture.reset();
     }
 
-    void r13_decimalComma_data();
-    void r13_decimalComma();
-    void r23_backgroundSyncDoesNotDisturb();
+    void r13_acceptsDecimalComma_data();
+    void r13_acceptsDecimalComma();
+    void r23_syncPreservesFocusAndSelection();
 
 private:
     /// As after a start of the program.
     void open()
     {
         close();
-        m_world->store =
-            must(AccountStore::open(m_world->path, m_world->account.id, m_world->clock, m_world->random));
-        AccountStore *store = m_world->store.get();
-        m_model = std::make_unique<EntryTableModel>(*store, m_world->clock);
-        m_window = std::make_unique<MainWindow>(m_world->clock);
-        QObject::connect(store, &AccountStore::entriesChanged, m_model.get(),
-                         &EntryTableModel::entriesChanged);
+        m_fixture->store = unwrap(
+            EntryStore::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
+        EntryStore *store = m_fixture->store.get();
+        m_model = std::make_unique<EntryTableModel>(*store, m_fixture->clock);
+        m_window = std::make_unique<MainWindow>(m_fixture->clock);
+        QObject::connect(store, &EntryStore::entriesChanged, m_model.get(), &EntryTableModel::entriesChanged);
         QObject::connect(
             m_window.get(), &MainWindow::addEntryRequested, store,
-            [=, this](const EntryFields &fields) { m_window->entryAdded(must(store->addEntry(fields))); });
+            [=, this](const EntryFields &fields) { m_window->entryAdded(unwrap(store->addEntry(fields))); });
         QObject::connect(m_window.get(), &MainWindow::editEntryRequested, store,
                          [=, this](const EntryEdit &edit) {
-                             must(store->editEntry(edit));
+                             unwrap(store->editEntry(edit));
                              m_window->entryEdited(edit.id);
                          });
         m_window->setEntryModel(m_model.get());
@@ -75,7 +74,7 @@ private:
         m_model.reset();
     }
 
-    EntryTable &table() const { return *m_window->findChild<EntryTable *>(); }
+    EntryTableView &table() const { return *m_window->findChild<EntryTableView *>(); }
     QLineEdit &field(const char *name) const
     {
         return *m_window->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
@@ -94,33 +93,34 @@ private:
         return ids;
     }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
     std::unique_ptr<EntryTableModel> m_model;
     std::unique_ptr<MainWindow> m_window;
 };
 
-void tst_RobustnessWindow::r13_decimalComma_data()
+void TestRobustnessWindow::r13_acceptsDecimalComma_data()
 {
     QTest::addColumn<QLocale>("locale");
-    QTest::addColumn<QString>("way");
+    QTest::addColumn<QString>("inputMethod");
     for (const QLocale &locale : {QLocale(QLocale::German), QLocale(QLocale::Russian)})
-        for (const char *way : {"typed", "keypad", "pasted"})
-            QTest::addRow("%s, %s", qPrintable(locale.name()), way) << locale << QString::fromLatin1(way);
+        for (const char *inputMethod : {"typed", "keypad", "pasted"})
+            QTest::addRow("%s, %s", qPrintable(locale.name()), inputMethod)
+                << locale << QString::fromLatin1(inputMethod);
 }
 
-void tst_RobustnessWindow::r13_decimalComma()
+void TestRobustnessWindow::r13_acceptsDecimalComma()
 {
     QFETCH(QLocale, locale);
-    QFETCH(QString, way);
+    QFETCH(QString, inputMethod);
     QLocale::setDefault(locale);
     open();
     QLineEdit &value = field("Value");
-    if (way == QLatin1String("pasted")) {
+    if (inputMethod == QLatin1String("pasted")) {
         QGuiApplication::clipboard()->setText(QStringLiteral("93.5"));
         QTest::keyClick(&value, Qt::Key_V, Qt::ControlModifier);
     } else {
         QTest::keyClicks(&value, QStringLiteral("93"));
-        if (way == QLatin1String("keypad")) // where it is printed with a point
+        if (inputMethod == QLatin1String("keypad")) // where it is printed with a point
             QTest::sendKeyEvent(QTest::Click, &value, Qt::Key_Period, QStringLiteral("."),
                                 Qt::KeypadModifier);
         else
@@ -131,7 +131,7 @@ void tst_RobustnessWindow::r13_decimalComma()
     QTest::keyClick(&value, Qt::Key_Return);
 
     for (const char *note : {"", "after a run"}) { // saved as it is, then with another field
-        const Entry stored = must(m_world->store->entriesAfter({}, {}, 2)).value(0);
+        const Entry stored = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
         QCOMPARE(stored.fields.value.thousandths(), 93'500);
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
         table().setFocus();
@@ -145,17 +145,17 @@ void tst_RobustnessWindow::r13_decimalComma()
         WAIT_VERIFY(!m_window->findChild<QDialog *>());
         activate();
     }
-    const Entry stored = must(m_world->store->entriesAfter({}, {}, 2)).value(0);
+    const Entry stored = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
     QCOMPARE(stored.fields.value.thousandths(), 93'500);
     QCOMPARE(stored.fields.note, QStringLiteral("after a run"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
 }
 
 /// 50 entries with one time are confirmed, one a second, while a note of 2,000 characters is typed.
-void tst_RobustnessWindow::r23_backgroundSyncDoesNotDisturb()
+void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
 {
     for (int i = 0; i < 50; ++i)
-        m_world->add(i);
+        m_fixture->add(i);
     open();
     const QList<ClientEntryId> before = order();
     QCOMPARE(before.size(), 50);
@@ -168,13 +168,13 @@ void tst_RobustnessWindow::r23_backgroundSyncDoesNotDisturb()
 
     QString typed;
     for (int second = 0; second < 50; ++second) {
-        const QString words = QStringLiteral("forty characters are typed each second, ");
-        QTest::keyClicks(&note, words);
-        typed += words;
-        m_world->clock.advance(1s);
-        const Lease lease = m_world->lease();
-        const Entry sent = must(m_world->store->entry(lease.operation.entryId));
-        m_world->confirm(lease, serverHas(1, sent.fields));
+        const QString text = QStringLiteral("forty characters are typed each second, ");
+        QTest::keyClicks(&note, text);
+        typed += text;
+        m_fixture->clock.advance(1s);
+        const Lease lease = m_fixture->lease();
+        const Entry sent = unwrap(m_fixture->store->entry(lease.operation.entryId));
+        m_fixture->acknowledge(lease, makeServerState(1, sent.fields));
         m_model->entriesChanged({sent.id});
         QCoreApplication::processEvents();
         QVERIFY(note.hasFocus());
@@ -185,12 +185,12 @@ void tst_RobustnessWindow::r23_backgroundSyncDoesNotDisturb()
         QCOMPARE(table().verticalScrollBar()->value(), scrolled);
         QCOMPARE(order(), before);
     }
-    QCOMPARE(must(m_world->store->entryCounts()).notSynced, 0);
+    QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, 0);
     open();
     QCOMPARE(order(), before);
 }
 
-DAYBOOK_TEST(tst_RobustnessWindow)
+DAYBOOK_TEST(TestRobustnessWindow)
 
 } // namespace daybook::tst_robustness_window
 

@@ -8,28 +8,28 @@ class TestTrend : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void keepsFewValuesAsTheyAre()
+    void keepsSmallSeriesUnchanged()
     {
         const QList<qint64> values{70'200, 74'900, 71'000};
-        TrendThinner thinner(at(0), at(2));
+        M4Downsampler downsampler(at(0), at(2));
         for (int i = 0; i < values.size(); ++i)
-            thinner.add(point(i, values[i]));
-        const Trend trend = thinner.take();
+            downsampler.add(point(i, values[i]));
+        const Trend trend = downsampler.finish();
         QCOMPARE(trend.count, 3);
         QCOMPARE(trend.points, QList({point(0, 70'200), point(1, 74'900), point(2, 71'000)}));
     }
 
     /// A saw of 100,000 values with one spike up and one down, which any picture has to show.
-    void keepsWhatAPictureNeedsOfMany()
+    void downsamplingKeepsExtremes()
     {
         constexpr int count = 100'000;
-        TrendThinner thinner(at(0), at(count - 1));
+        M4Downsampler downsampler(at(0), at(count - 1));
         for (int i = 0; i < count; ++i)
-            thinner.add(point(i, i == 33'333 ? 999'000 : i == 77'777 ? -5 : 1000 + i % 10));
-        const Trend trend = thinner.take();
+            downsampler.add(point(i, i == 33'333 ? 999'000 : i == 77'777 ? -5 : 1000 + i % 10));
+        const Trend trend = downsampler.finish();
         QCOMPARE(trend.count, count);
-        QVERIFY(trend.points.size() <= 4 * TrendThinner::stretches);
-        QVERIFY(trend.points.size() > 3 * TrendThinner::stretches);
+        QVERIFY(trend.points.size() <= 4 * M4Downsampler::bucketCount);
+        QVERIFY(trend.points.size() > 3 * M4Downsampler::bucketCount);
         QVERIFY(trend.points.contains(point(33'333, 999'000)));
         QVERIFY(trend.points.contains(point(77'777, -5)));
         QCOMPARE(trend.points.first(), point(0, 1000));
@@ -39,12 +39,12 @@ private Q_SLOTS:
             [](const TrendPoint &a, const TrendPoint &b) { return a.key.position < b.key.position; }));
     }
 
-    void allAtOneTimeAreOneStretch()
+    void equalTimestampsShareOneBucket()
     {
-        TrendThinner thinner(at(0), at(0));
+        M4Downsampler downsampler(at(0), at(0));
         for (int i = 0; i < 5000; ++i)
-            thinner.add({{i}, {at(0), {}}, *DecimalValue::fromThousandths(i == 20 ? 90 : 50)});
-        const Trend trend = thinner.take();
+            downsampler.add({{i}, {at(0), {}}, *Decimal::fromThousandths(i == 20 ? 90 : 50)});
+        const Trend trend = downsampler.finish();
         QCOMPARE(trend.count, 5000);
         QCOMPARE(trend.points.size(), 3);
         QCOMPARE(trend.points[1].value.thousandths(), 90);
@@ -54,7 +54,7 @@ private:
     static Instant at(int minute) { return fromEpochMilliseconds(minute * 60'000LL); }
     static TrendPoint point(int minute, qint64 thousandths)
     {
-        return {{minute}, {at(minute), {}}, *DecimalValue::fromThousandths(thousandths)};
+        return {{minute}, {at(minute), {}}, *Decimal::fromThousandths(thousandths)};
     }
 };
 

@@ -15,25 +15,25 @@ class TestCsv : public QObject
 private Q_SLOTS:
     void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
 
-    void findsTheEncoding_data();
-    void findsTheEncoding();
-    void aBrokenCharacterIsNoOtherEncoding();
-    void takesRowsApart_data();
-    void takesRowsApart();
-    void readsNumbers_data();
-    void readsNumbers();
-    void readsTimes_data();
-    void readsTimes();
-    void readsAWholeFileByOneRule_data();
-    void readsAWholeFileByOneRule();
-    void aDayMayBeginLater();
-    void aMonthMayBeginAsAnother();
-    void whatIsKnownIsNotGuessed();
-    void theClocksArePutBackInALog();
-    void formulasAreTextAndComeBack();
+    void detectsEncoding_data();
+    void detectsEncoding();
+    void truncatedCharacterIsStillUtf8();
+    void splitsRows_data();
+    void splitsRows();
+    void parsesNumbers_data();
+    void parsesNumbers();
+    void parsesTimes_data();
+    void parsesTimes();
+    void detectsOneFormatPerFile_data();
+    void detectsOneFormatPerFile();
+    void handlesDstGapAtMidnight();
+    void prefersExactMonthName();
+    void keepsExplicitFormatSettings();
+    void resolvesAmbiguousDstTimeFromPreviousRow();
+    void formulaEscapingRoundTrips();
 };
 
-void TestCsv::findsTheEncoding_data()
+void TestCsv::detectsEncoding_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<TextEncoding>("encoding");
@@ -56,14 +56,14 @@ void TestCsv::findsTheEncoding_data()
     row("UTF-16 BE", QByteArray("\0001\0;", 4), Utf16BigEndian, QStringLiteral("1;"));
 }
 
-void TestCsv::findsTheEncoding()
+void TestCsv::detectsEncoding()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(TextEncoding, encoding);
-    EncodingGuess guess;
+    EncodingDetector detector;
     for (const char byte : bytes) // wherever a file is cut into pieces
-        guess.add(QByteArrayView(&byte, 1));
-    QCOMPARE(guess.encoding(), encoding);
+        detector.add(QByteArrayView(&byte, 1));
+    QCOMPARE(detector.encoding(), encoding);
     TextDecoder decoder(encoding);
     QString text;
     for (const char byte : bytes)
@@ -72,14 +72,14 @@ void TestCsv::findsTheEncoding()
 }
 
 /// Some programs shorten texts within a character.
-void TestCsv::aBrokenCharacterIsNoOtherEncoding()
+void TestCsv::truncatedCharacterIsStillUtf8()
 {
-    EncodingGuess guess;
-    guess.add("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30));
-    QCOMPARE(guess.encoding(), TextEncoding::Utf8);
+    EncodingDetector detector;
+    detector.add("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30));
+    QCOMPARE(detector.encoding(), TextEncoding::Utf8);
 }
 
-void TestCsv::takesRowsApart_data()
+void TestCsv::splitsRows_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QList<CsvRow>>("rows");
@@ -101,22 +101,22 @@ void TestCsv::takesRowsApart_data()
     row("spaces belong to cells", " a , b", {{1, cells(" a / b"), false}});
 }
 
-void TestCsv::takesRowsApart()
+void TestCsv::splitsRows()
 {
     QFETCH(QString, text);
-    CsvReader whole(QLatin1Char(','));
-    QList<CsvRow> rows = whole.read(text);
-    rows += whole.end();
+    CsvReader singleChunk(QLatin1Char(','));
+    QList<CsvRow> rows = singleChunk.read(text);
+    rows += singleChunk.finish();
     QTEST(rows, "rows");
-    CsvReader pieces(QLatin1Char(','));
+    CsvReader chunked(QLatin1Char(','));
     rows.clear();
     for (const QChar c : text)
-        rows += pieces.read(QStringView(&c, 1));
-    rows += pieces.end();
+        rows += chunked.read(QStringView(&c, 1));
+    rows += chunked.finish();
     QTEST(rows, "rows");
 }
 
-void TestCsv::readsNumbers_data()
+void TestCsv::parsesNumbers_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("withPoint");
@@ -155,14 +155,14 @@ void TestCsv::readsNumbers_data()
     row("03.04.2026", "", "");
 }
 
-void TestCsv::readsNumbers()
+void TestCsv::parsesNumbers()
 {
     QFETCH(QString, text);
-    QTEST(plainNumber(text, QLatin1Char('.')).value_or(QString()), "withPoint");
-    QTEST(plainNumber(text, QLatin1Char(',')).value_or(QString()), "withComma");
+    QTEST(normalizeNumber(text, QLatin1Char('.')).value_or(QString()), "withPoint");
+    QTEST(normalizeNumber(text, QLatin1Char(',')).value_or(QString()), "withComma");
 }
 
-void TestCsv::readsTimes_data()
+void TestCsv::parsesTimes_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<DateOrder>("order");
@@ -205,75 +205,75 @@ void TestCsv::readsTimes_data()
     row("12.5", DayFirst, "");
 }
 
-void TestCsv::readsTimes()
+void TestCsv::parsesTimes()
 {
     QFETCH(QString, text);
     QFETCH(DateOrder, order);
-    const auto written = WrittenTime::read(text);
-    const auto at = written ? written->recordedAt(order) : Error{ErrorKind::InvalidTime, {}};
-    QTEST(at ? at->toRfc3339() : QString(), "time");
+    const auto parsed = ParsedDateTime::parse(text);
+    const auto dateTime = parsed ? parsed->toOffsetDateTime(order) : Error{ErrorKind::InvalidTime, {}};
+    QTEST(dateTime ? dateTime->toRfc3339() : QString(), "time");
 }
 
 namespace {
 
 /// The rules in short: separator, decimal point, order of dates, columns; `?` for what only a person knows.
-QString inShort(const CsvRules &rules)
+QString summarize(const CsvFormat &format)
 {
     QString text =
-        QString(*rules.separator) + rules.decimalPoint.value_or(QLatin1Char('?')) +
-        (rules.dateOrder ? QLatin1Char("DMY"[static_cast<int>(*rules.dateOrder)]) : QLatin1Char('?'));
-    for (const std::optional<int> &column : rules.columns)
+        QString(*format.separator) + format.decimalPoint.value_or(QLatin1Char('?')) +
+        (format.dateOrder ? QLatin1Char("DMY"[static_cast<int>(*format.dateOrder)]) : QLatin1Char('?'));
+    for (const std::optional<int> &column : format.columns)
         text += *column == noColumn ? QStringLiteral("-") : QString::number(*column);
     return text;
 }
 
-QString inShort(const std::variant<EntryFields, BadRow> &read)
+QString summarize(const std::variant<EntryFields, InvalidRow> &result)
 {
-    if (const auto *bad = std::get_if<BadRow>(&read))
+    if (const auto *invalid = std::get_if<InvalidRow>(&result))
         return QStringLiteral("line %1: %2 %3")
-            .arg(bad->line)
-            .arg(bad->why == ErrorKind::InvalidValue  ? QStringLiteral("value")
-                 : bad->why == ErrorKind::InvalidTime ? QStringLiteral("time")
-                                                      : QStringLiteral("other"))
-            .arg(bad->text);
-    const auto &fields = std::get<EntryFields>(read);
+            .arg(invalid->line)
+            .arg(invalid->reason == ErrorKind::InvalidValue  ? QStringLiteral("value")
+                 : invalid->reason == ErrorKind::InvalidTime ? QStringLiteral("time")
+                                                             : QStringLiteral("other"))
+            .arg(invalid->text);
+    const auto &fields = std::get<EntryFields>(result);
     return QStringList{fields.value.toString(), fields.recordedAt.toRfc3339().left(16), fields.category,
                        fields.note}
         .join(QLatin1Char('|'));
 }
 
-QStringList readAll(const QString &text, CsvRules &rules)
+QStringList readAll(const QString &text, CsvFormat &format)
 {
-    if (!rules.separator)
-        rules.separator = guessSeparator(text);
-    CsvReader reader(*rules.separator);
-    const QList<CsvRow> rows = reader.read(text) + reader.end();
-    CsvGuess guess;
+    if (!format.separator)
+        format.separator = detectSeparator(text);
+    CsvReader reader(*format.separator);
+    const QList<CsvRow> rows = reader.read(text) + reader.finish();
+    CsvSniffer sniffer;
     for (const CsvRow &row : rows)
-        guess.add(row);
-    rules = guess.complete(rules);
+        sniffer.addRow(row);
+    format = sniffer.completeFormat(format);
     QStringList entries;
-    std::optional<Instant> before;
+    std::optional<Instant> previous;
     for (const CsvRow &row : rows) {
-        if (!rules.isComplete() || row.line <= rules.namesLine)
+        if (!format.isComplete() || row.line <= format.headerLine)
             continue;
-        const auto read = readCsvEntry(row, rules, before);
-        if (const auto *fields = std::get_if<EntryFields>(&read))
-            before = fields->recordedAt.instant;
-        entries += inShort(read);
+        const auto result = readCsvEntry(row, format, previous);
+        if (const auto *fields = std::get_if<EntryFields>(&result))
+            previous = fields->recordedAt.instant;
+        entries += summarize(result);
     }
     return entries;
 }
 
 } // namespace
 
-void TestCsv::readsAWholeFileByOneRule_data()
+void TestCsv::detectsOneFormatPerFile_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("rules");
     QTest::addColumn<QStringList>("entries");
-    const auto row = [](const char *label, const char *text, const char *rules, const char *entries = "") {
-        QTest::newRow(label) << QString::fromUtf8(text) << QString::fromUtf8(rules)
+    const auto row = [](const char *label, const char *text, const char *format, const char *entries = "") {
+        QTest::newRow(label) << QString::fromUtf8(text) << QString::fromUtf8(format)
                              << QString::fromUtf8(entries).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     };
     row("R-30", "Date;Amount\n03/04/2026;45,85\n13/04/2026;1.234,56\n29-Jun-2022;7\n31/02/2026;8\n",
@@ -333,74 +333,75 @@ void TestCsv::readsAWholeFileByOneRule_data()
     row("nothing", "", ",.D------");
 }
 
-void TestCsv::readsAWholeFileByOneRule()
+void TestCsv::detectsOneFormatPerFile()
 {
     QFETCH(QString, text);
-    CsvRules rules;
-    const QStringList entries = readAll(text, rules);
-    QTEST(inShort(rules), "rules");
+    CsvFormat format;
+    const QStringList entries = readAll(text, format);
+    QTEST(summarize(format), "rules");
     QTEST(entries, "entries");
 }
 
 /// In Chile clocks are put forward at midnight.
-void TestCsv::aDayMayBeginLater()
+void TestCsv::handlesDstGapAtMidnight()
 {
     qputenv("TZ", "America/Santiago");
     const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
     for (const auto *text : {"2026-09-06", "2026-09-06 00:00:00"}) {
-        const auto at = WrittenTime::read(QString::fromLatin1(text))->recordedAt(DateOrder::DayFirst);
-        QVERIFY(at);
-        QCOMPARE(at->toRfc3339(), QStringLiteral("2026-09-06T01:00:00-03:00"));
+        const auto dateTime =
+            ParsedDateTime::parse(QString::fromLatin1(text))->toOffsetDateTime(DateOrder::DayFirst);
+        QVERIFY(dateTime);
+        QCOMPARE(dateTime->toRfc3339(), QStringLiteral("2026-09-06T01:00:00-03:00"));
     }
 }
 
-void TestCsv::aMonthMayBeginAsAnother()
+void TestCsv::prefersExactMonthName()
 {
-    const auto locale = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+    const auto locale = qScopeGuard([previous = QLocale()] { QLocale::setDefault(previous); });
     QLocale::setDefault(QLocale(QLocale::Czech));
     for (const auto &[text, month] : {std::pair(u"5. červen 2026", 6),
                                       {u"5. června 2026", 6},
                                       {u"5. červenec 2026", 7},
                                       {u"5. července 2026", 7}})
-        QCOMPARE(WrittenTime::read(QString::fromUtf16(text))->date(DateOrder::DayFirst),
+        QCOMPARE(ParsedDateTime::parse(QString::fromUtf16(text))->date(DateOrder::DayFirst),
                  std::optional(QDate(2026, month, 5)));
 }
 
-void TestCsv::whatIsKnownIsNotGuessed()
+void TestCsv::keepsExplicitFormatSettings()
 {
-    CsvRules rules;
-    rules.dateOrder = DateOrder::MonthFirst;
-    rules.column(CsvPurpose::Value) = 1;
-    rules.column(CsvPurpose::Category) = noColumn;
-    rules.category = QStringLiteral("Weight");
-    QCOMPARE(readAll(QStringLiteral("7,1.5,03/04/2026,Lunch\n"), rules),
+    CsvFormat format;
+    format.dateOrder = DateOrder::MonthFirst;
+    format.column(ColumnRole::Value) = 1;
+    format.column(ColumnRole::Category) = noColumn;
+    format.category = QStringLiteral("Weight");
+    QCOMPARE(readAll(QStringLiteral("7,1.5,03/04/2026,Lunch\n"), format),
              QStringList(QStringLiteral("1.5|2026-03-04T00:00|Weight|Lunch")));
 }
 
-void TestCsv::theClocksArePutBackInALog()
+void TestCsv::resolvesAmbiguousDstTimeFromPreviousRow()
 {
-    const auto hours = [](const char *text) {
+    const auto utcOffsets = [](const char *text) {
         QStringList offsets;
-        std::optional<Instant> before;
+        std::optional<Instant> previous;
         for (const QString &time : QString::fromLatin1(text).split(QLatin1Char(' '))) {
-            const auto at = WrittenTime::read(QStringLiteral("2026-10-25 ") + time)
-                                ->recordedAt(DateOrder::DayFirst, before);
-            before = at->instant;
-            offsets += at->toRfc3339().right(5).left(2);
+            const auto dateTime = ParsedDateTime::parse(QStringLiteral("2026-10-25 ") + time)
+                                      ->toOffsetDateTime(DateOrder::DayFirst, previous);
+            previous = dateTime->instant;
+            offsets += dateTime->toRfc3339().right(5).left(2);
         }
         return offsets.join(QLatin1Char(' '));
     };
-    QCOMPARE(hours("01:00 02:00 02:00 03:00"), QStringLiteral("02 02 01 01"));
-    QCOMPARE(hours("02:15 02:45 02:15 02:45"), QStringLiteral("02 02 01 01"));
-    QCOMPARE(hours("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // the latest first: nothing tells
+    QCOMPARE(utcOffsets("01:00 02:00 02:00 03:00"), QStringLiteral("02 02 01 01"));
+    QCOMPARE(utcOffsets("02:15 02:45 02:15 02:45"), QStringLiteral("02 02 01 01"));
+    QCOMPARE(utcOffsets("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // the latest first: nothing tells
 }
 
-void TestCsv::formulasAreTextAndComeBack()
+void TestCsv::formulaEscapingRoundTrips()
 {
     for (const char *text : {"=1+1", "-5", "+x", "@x", "\tx", "'=1", "''-", "'a", "a=1", "", "'"}) {
-        const QString written = asPlainText(QString::fromLatin1(text));
-        QVERIFY2(!QByteArray("=+-@\t").contains(written.toLatin1().left(1)) || written.isEmpty(), text);
-        QCOMPARE(asWritten(written), QString::fromLatin1(text));
+        const QString escaped = escapeFormula(QString::fromLatin1(text));
+        QVERIFY2(!QByteArray("=+-@\t").contains(escaped.toLatin1().left(1)) || escaped.isEmpty(), text);
+        QCOMPARE(unescapeFormula(escaped), QString::fromLatin1(text));
     }
 }
 

@@ -17,24 +17,24 @@ const ClientEntryId otherEntry(QUuid(2, 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
 
 Attempt attempt(int number)
 {
-    Attempt made;
-    made.number = number;
-    made.startedAt = fromEpochMilliseconds(1000LL * number);
-    return made;
+    Attempt result;
+    result.number = number;
+    result.startedAt = fromEpochMilliseconds(1000LL * number);
+    return result;
 }
 
 OperationDetails operation(qint64 sequence, int attempts, const ClientEntryId &entry = someEntry)
 {
-    OperationDetails made;
-    made.operation.sequence = sequence;
-    made.operation.entryId = entry;
+    OperationDetails result;
+    result.operation.sequence = sequence;
+    result.operation.entryId = entry;
     for (int number = 1; number <= attempts; ++number)
-        made.attempts.append(attempt(number));
-    return made;
+        result.attempts.append(attempt(number));
+    return result;
 }
 
 /// The model with every signal it may send, under Qt's tester.
-struct Tree
+struct TreeFixture
 {
     QModelIndex operation(int row) const { return model.index(row, 0); }
     QModelIndex attempt(int row, int operationRow) const
@@ -62,7 +62,10 @@ struct Tree
         }
         return operations.join(QLatin1Char(' '));
     }
-    int changesOfRows() const { return static_cast<int>(inserted.size() + removed.size() + reset.size()); }
+    int structureChangeCount() const
+    {
+        return static_cast<int>(inserted.size() + removed.size() + reset.size());
+    }
 
     AttemptModel model;
     QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
@@ -79,47 +82,48 @@ class TestAttemptModel : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void theNewestIsOnTop()
+    void sortsNewestFirst()
     {
-        Tree tree;
+        TreeFixture tree;
         QCOMPARE(tree.shape(), QString());
         tree.model.setOperations({operation(1, 2), operation(5, 0), operation(7, 3)});
         QCOMPARE(tree.shape(), QStringLiteral("7:3,2,1 5: 1:2,1"));
-        QCOMPARE(Tree::sequence(tree.attempt(0, 2)), 1); // an attempt knows its operation
+        QCOMPARE(TreeFixture::sequence(tree.attempt(0, 2)), 1); // an attempt knows its operation
         QVERIFY(!tree.operation(0).data(AttemptModel::AttemptRole).isValid());
         QCOMPARE(tree.model.rowCount(tree.attempt(0, 0)), 0);
     }
 
-    void aSelectionSurvivesWhatComes()
+    void selectionSurvivesUpdate()
     {
-        Tree tree;
+        TreeFixture tree;
         tree.model.setOperations({operation(1, 2), operation(2, 2)});
         tree.reset.clear();
         QItemSelectionModel selection(&tree.model);
         selection.setCurrentIndex(tree.attempt(1, 1), QItemSelectionModel::ClearAndSelect);
         const QPersistentModelIndex sending = tree.attempt(0, 0);
 
-        QList<OperationDetails> more{operation(1, 4), operation(2, 2), operation(3, 1)};
-        more[1].attempts[1].result = AttemptResult::Confirmed;
-        more[1].operation.state = OperationState::Done;
-        tree.model.setOperations(more);
+        QList<OperationDetails> updated{operation(1, 4), operation(2, 2), operation(3, 1)};
+        updated[1].attempts[1].result = AttemptResult::Acknowledged;
+        updated[1].operation.state = OperationState::Done;
+        tree.model.setOperations(updated);
         QCOMPARE(tree.shape(), QStringLiteral("3:1 2:2,1 1:4,3,2,1"));
         QCOMPARE(tree.inserted.size(), 2); // the operation on top, and two attempts as one
         QCOMPARE(tree.removed.size() + tree.reset.size(), 0);
         QCOMPARE(selection.currentIndex(), tree.attempt(3, 2));
         QVERIFY(selection.isSelected(tree.attempt(3, 2)));
         QCOMPARE(QModelIndex(sending), tree.attempt(0, 1));
-        QVERIFY(sending.data(AttemptModel::AttemptRole).value<Attempt>().result == AttemptResult::Confirmed);
+        QVERIFY(sending.data(AttemptModel::AttemptRole).value<Attempt>().result ==
+                AttemptResult::Acknowledged);
         QVERIFY(sending.data(AttemptModel::OperationRole).value<Operation>().state == OperationState::Done);
         QCOMPARE(tree.updated.size(), 3); // the attempt, the operation, and what its attempts say of it
 
         tree.updated.clear();
         tree.inserted.clear();
-        tree.model.setOperations(more);
-        QCOMPARE(tree.changesOfRows() + tree.updated.size(), 0);
+        tree.model.setOperations(updated);
+        QCOMPARE(tree.structureChangeCount() + tree.updated.size(), 0);
     }
 
-    void rowsComeAndGoInPlace_data()
+    void insertsAndRemovesRowsWithoutReset_data()
     {
         QTest::addColumn<QList<int>>("before"); // operation 1, 2, ... with so many attempts; -1: not there
         QTest::addColumn<QList<int>>("after");
@@ -133,38 +137,38 @@ private Q_SLOTS:
         QTest::newRow("attempts come") << QList{0, 0} << QList{1, 2} << "2:2,1 1:1";
     }
 
-    void rowsComeAndGoInPlace()
+    void insertsAndRemovesRowsWithoutReset()
     {
         QFETCH(QList<int>, before);
         QFETCH(QList<int>, after);
         QFETCH(QString, shape);
         const auto operations = [](const QList<int> &attempts) {
-            QList<OperationDetails> made;
+            QList<OperationDetails> result;
             for (int i = 0; i < attempts.size(); ++i) {
                 if (attempts[i] >= 0)
-                    made.append(operation(i + 1, attempts[i]));
+                    result.append(operation(i + 1, attempts[i]));
             }
-            return made;
+            return result;
         };
-        Tree tree;
+        TreeFixture tree;
         tree.model.setOperations(operations(before));
-        QList<std::pair<QPersistentModelIndex, qint64>> kept;
+        QList<std::pair<QPersistentModelIndex, qint64>> persistent;
         for (int row = 0; row < tree.model.rowCount(); ++row)
-            kept.append({tree.operation(row), Tree::sequence(tree.operation(row))});
+            persistent.append({tree.operation(row), TreeFixture::sequence(tree.operation(row))});
         tree.reset.clear();
         tree.model.setOperations(operations(after));
         QCOMPARE(tree.shape(), shape);
         QCOMPARE(tree.reset.size(), 0);
-        for (const auto &[index, sequence] : kept) {
-            const bool stays = sequence <= after.size() && after[sequence - 1] >= 0;
-            QCOMPARE(index.isValid(), stays);
-            QVERIFY(!stays || Tree::sequence(index) == sequence);
+        for (const auto &[index, sequence] : persistent) {
+            const bool remains = sequence <= after.size() && after[sequence - 1] >= 0;
+            QCOMPARE(index.isValid(), remains);
+            QVERIFY(!remains || TreeFixture::sequence(index) == sequence);
         }
     }
 
-    void anotherEntryIsAReset()
+    void resetsForDifferentEntry()
     {
-        Tree tree;
+        TreeFixture tree;
         tree.model.setOperations({operation(1, 2)});
         tree.reset.clear();
         tree.model.setOperations({operation(1, 1, otherEntry)});
@@ -175,18 +179,18 @@ private Q_SLOTS:
         QCOMPARE(tree.shape(), QString());
     }
 
-    void tenThousandAttemptsAreNothing()
+    void updatesLargeAttemptListQuickly()
     {
-        constexpr int many = 10'000;
+        constexpr int attemptCount = 10'000;
         AttemptModel model;
-        model.setOperations({operation(1, many)});
+        model.setOperations({operation(1, attemptCount)});
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         const std::clock_t before = std::clock(); // of the processor
-        for (int more = 1; more <= 10; ++more)
-            model.setOperations({operation(1, many + more)});
+        for (int extra = 1; extra <= 10; ++extra)
+            model.setOperations({operation(1, attemptCount + extra)});
         QVERIFY(std::clock() - before < CLOCKS_PER_SEC);
         QCOMPARE(inserted.size(), 10);
-        QCOMPARE(Tree::number(model.index(0, 0, model.index(0, 0))), many + 10);
+        QCOMPARE(TreeFixture::number(model.index(0, 0, model.index(0, 0))), attemptCount + 10);
     }
 };
 

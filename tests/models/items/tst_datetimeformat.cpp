@@ -3,14 +3,14 @@
 
 namespace daybook::tst_datetimeformat {
 
-class TestRecordedText : public QObject
+class TestDateTimeFormat : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { qputenv("TZ", "UTC"); }
 
-    void saysTheDay_data()
+    void formatsDay_data()
     {
         QTest::addColumn<QString>("locale");
         QTest::addColumn<QDate>("day");
@@ -33,7 +33,7 @@ private Q_SLOTS:
             << "lv_LV" << sameYear << QString::fromUtf8("pirmd., 2026. gada 5. janv.");
     }
 
-    void saysTheDay()
+    void formatsDay()
     {
         QFETCH(QString, locale);
         QFETCH(QDate, day);
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(dayText(newYear.addDays(-1), newYear, locale), yesterday);
     }
 
-    void theDayIsThatOfItsOwnWallClock_data()
+    void dayUsesRecordedOffset_data()
     {
         QTest::addColumn<QString>("recordedAt");
         QTest::addColumn<QDate>("day");
@@ -63,38 +63,38 @@ private Q_SLOTS:
         QTest::newRow("west") << "2026-01-12T23:30:00-08:00" << QDate(2026, 1, 12);
     }
 
-    void theDayIsThatOfItsOwnWallClock()
+    void dayUsesRecordedOffset()
     {
         QFETCH(QString, recordedAt);
         QFETCH(QDate, day);
-        QCOMPARE(recordedDay(*RecordedAt::fromRfc3339(recordedAt.toStdString())), day);
+        QCOMPARE(recordedDay(*OffsetDateTime::fromRfc3339(recordedAt.toStdString())), day);
     }
 
-    void anOffsetIsShownOnlyWhereItIsNotThatOfHere()
+    void showsOffsetOnlyIfNotLocal()
     {
         const QLocale c = QLocale::c();
-        QCOMPARE(recordedTimeText(*RecordedAt::fromRfc3339("2026-01-13T08:05:09Z"), c),
+        QCOMPARE(timeOfDayText(*OffsetDateTime::fromRfc3339("2026-01-13T08:05:09Z"), c),
                  QStringLiteral("08:05"));
-        QCOMPARE(recordedTimeText(*RecordedAt::fromRfc3339("2026-01-13T08:05:09-03:30"), c),
+        QCOMPARE(timeOfDayText(*OffsetDateTime::fromRfc3339("2026-01-13T08:05:09-03:30"), c),
                  QStringLiteral("08:05 UTC-03:30"));
     }
 
     /// In the hour that comes again 02:30 alone does not tell which one it was.
-    void anOffsetIsShownWhereItTellsTwoMomentsApart()
+    void showsOffsetInAmbiguousDstHour()
     {
         qputenv("TZ", "Europe/Berlin");
-        const auto shown = [](const char *time) {
-            return recordedTimeText(*RecordedAt::fromRfc3339(time), QLocale::c());
+        const auto format = [](const char *time) {
+            return timeOfDayText(*OffsetDateTime::fromRfc3339(time), QLocale::c());
         };
-        const QStringList texts{shown("2026-10-25T02:30:00+02:00"), shown("2026-10-25T02:30:00+01:00"),
-                                shown("2026-10-25T03:30:00+01:00")};
+        const QStringList texts{format("2026-10-25T02:30:00+02:00"), format("2026-10-25T02:30:00+01:00"),
+                                format("2026-10-25T03:30:00+01:00")};
         qputenv("TZ", "UTC");
         QCOMPARE(texts, QStringList({QStringLiteral("02:30 UTC+02:00"), QStringLiteral("02:30 UTC+01:00"),
                                      QStringLiteral("03:30")}));
     }
 };
 
-DAYBOOK_TEST(TestRecordedText)
+DAYBOOK_TEST(TestDateTimeFormat)
 
 } // namespace daybook::tst_datetimeformat
 

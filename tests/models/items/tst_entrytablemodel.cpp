@@ -16,13 +16,13 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int million = 1'000'000;
-constexpr int patience = 60'000; // counting so many takes a while under a sanitizer
+constexpr int longTimeoutMs = 60'000; // counting so many takes a while under a sanitizer
 
 /// A model with its source and every signal it may send; short lists are under Qt's tester, which looks at
 /// every row on every signal.
-struct Table
+struct TableFixture
 {
-    explicit Table(int entries) : source(entries), model(source, clock)
+    explicit TableFixture(int entries) : source(entries), model(source, clock)
     {
         if (entries < million)
             tester.emplace(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
@@ -35,24 +35,24 @@ struct Table
         return model.index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>();
     }
     QString textAt(int row, int column) const { return model.index(row, column).data().toString(); }
-    void changed(const Entry &entry)
+    void putEntry(const Entry &entry)
     {
         source.put(entry);
         model.entriesChanged({entry.id});
     }
-    void gone(const ClientEntryId &id)
+    void removeEntry(const ClientEntryId &id)
     {
         source.remove(id);
         model.entriesChanged({id});
     }
     /// As far as the end of the \p pieces th piece, and not a turn of the event loop further.
-    void countPieces(int pieces) const
+    void waitForChunks(int chunks) const
     {
-        while (source.measures < pieces)
+        while (source.countCalls < chunks)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
     }
     /// What is shown equals what the source has, row by row.
-    bool agreesWithSource(int first, int count) const
+    bool matchesSource(int first, int count) const
     {
         const auto expected = source.entriesAfter({}, {}, count, first);
         for (int i = 0; i < count; ++i) {
@@ -63,7 +63,7 @@ struct Table
     }
 
     FakeClock clock;
-    SyntheticEntries source;
+    SyntheticEntrySource source;
     EntryTableModel model;
     std::optional<QAbstractItemModelTester> tester;
     QSignalSpy inserted{&model, &QAbstractItemModel::rowsInserted};
@@ -75,16 +75,16 @@ struct Table
 
 Entry newEntry(int minutesAfterNewest)
 {
-    Entry entry = SyntheticEntries::entry(0);
+    Entry entry = SyntheticEntrySource::entry(0);
     entry.id = ClientEntryId(QUuid::createUuid());
     entry.fields.recordedAt.instant += std::chrono::minutes(minutesAfterNewest);
     return entry;
 }
 
 /// Adds an entry, takes one away, or gives one another time or badge.
-ClientEntryId changeSomething(SyntheticEntries &source, int entries, QRandomGenerator &random)
+ClientEntryId applyRandomChange(SyntheticEntrySource &source, int entries, QRandomGenerator &random)
 {
-    Entry entry = SyntheticEntries::entry(random.bounded(entries));
+    Entry entry = SyntheticEntrySource::entry(random.bounded(entries));
     switch (random.bounded(4)) {
     case 0: source.remove(entry.id); return entry.id;
     case 1: entry.id = ClientEntryId(QUuid::createUuid()); break;
@@ -111,9 +111,9 @@ private Q_SLOTS:
         QLocale::setDefault(QLocale::c());
     }
 
-    void showsAShortListWhole()
+    void loadsShortListWithoutCounting()
     {
-        Table table(3);
+        TableFixture table(3);
         QCOMPARE(table.rows(), 3);
         QCOMPARE(table.textAt(1, EntryTableModel::Value), QStringLiteral("1"));
         QCOMPARE(table.textAt(1, EntryTableModel::Category), QStringLiteral("Weight (kg)"));
@@ -121,152 +121,152 @@ private Q_SLOTS:
         QCOMPARE(table.textAt(1, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(1, EntryTableModel::Time), QStringLiteral("07:59"));
         const auto status = table.model.index(1, 0).data(EntryTableModel::SyncStatusRole).value<SyncStatus>();
-        QCOMPARE(status.state, SyncState::Waiting);
+        QCOMPARE(status.state, SyncState::Pending);
         const auto key = table.model.index(1, 0).data(EntryTableModel::KeyRole).value<EntryKey>();
-        QVERIFY(key == keyOf(SyntheticEntries::entry(1)));
-        QCOMPARE(table.source.measures, 0);
+        QVERIFY(key == keyOf(SyntheticEntrySource::entry(1)));
+        QCOMPARE(table.source.countCalls, 0);
     }
 
     /// Two came in, one of them where nothing is in memory, and its page would be forgotten by now.
-    void keptEntryHasItsRowBeforeTheCount()
+    void pinnedEntryKeepsRowBeforeRecount()
     {
-        constexpr int all = 10'000;
-        Table table(all);
-        WAIT_COMPARE(table.rows(), all);
-        const ClientEntryId kept = table.idAt(5000);
-        table.model.keep(kept);
-        for (int row = 0; row < all; row += EntryWindow::pageSize)
+        constexpr int entryCount = 10'000;
+        TableFixture table(entryCount);
+        WAIT_COMPARE(table.rows(), entryCount);
+        const ClientEntryId pinned = table.idAt(5000);
+        table.model.pin(pinned);
+        for (int row = 0; row < entryCount; row += EntryPageCache::pageSize)
             table.idAt(row);
-        const Entry fresh = newEntry(1);
-        const Entry early = newEntry(-4000);
-        table.source.put(fresh);
-        table.source.put(early);
-        const int measures = table.source.measures;
-        table.model.entriesChanged({fresh.id, early.id});
-        QCOMPARE(table.source.measures, measures);
-        QCOMPARE(table.idAt(5001), kept);
-        table.model.settle();
-        QCOMPARE(table.idAt(5002), kept);
-        QCOMPARE(table.rows(), all + 2);
+        const Entry newest = newEntry(1);
+        const Entry older = newEntry(-4000);
+        table.source.put(newest);
+        table.source.put(older);
+        const int countCalls = table.source.countCalls;
+        table.model.entriesChanged({newest.id, older.id});
+        QCOMPARE(table.source.countCalls, countCalls);
+        QCOMPARE(table.idAt(5001), pinned);
+        table.model.finishCounting();
+        QCOMPARE(table.idAt(5002), pinned);
+        QCOMPARE(table.rows(), entryCount + 2);
     }
 
-    void showsTheFirstPageBeforeItCounts()
+    void showsFirstPageBeforeCounting()
     {
-        const SyntheticEntries source(million);
+        const SyntheticEntrySource source(million);
         const FakeClock clock;
         EntryTableModel model(source, clock);
-        QCOMPARE(model.rowCount(), EntryWindow::pageSize);
+        QCOMPARE(model.rowCount(), EntryPageCache::pageSize);
         QCoreApplication::processEvents();
-        QCOMPARE(source.measures, 0); // nobody has looked yet
+        QCOMPARE(source.countCalls, 0); // nobody has looked yet
         QVERIFY(model.index(0, 0).data(EntryTableModel::IdRole).isValid());
-        QCOMPARE(source.measures, 0);
-        WAIT_VERIFY(source.measures > 0);
+        QCOMPARE(source.countCalls, 0);
+        WAIT_VERIFY(source.countCalls > 0);
     }
 
-    void countsPieceByPiece()
+    void countsInChunks()
     {
-        Table table(million);
-        table.countPieces(3);
-        QCOMPARE(table.rows(), EntryWindow::pageSize + EntryCounter::pieceLength);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        TableFixture table(million);
+        table.waitForChunks(3);
+        QCOMPARE(table.rows(), EntryPageCache::pageSize + RowCounter::chunkSize);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
         // One above the first page, one for it, and those below, which come to the view as fewer and fewer.
-        QCOMPARE(table.source.measures, million / EntryCounter::pieceLength + 3);
+        QCOMPARE(table.source.countCalls, million / RowCounter::chunkSize + 3);
         QVERIFY(table.inserted.size() < 30);
-        int rows = EntryWindow::pageSize;
+        int rows = EntryPageCache::pageSize;
         for (const QList<QVariant> &insertion : table.inserted) { // only at the end, where nobody sees them
             QCOMPARE(insertion.at(1).toInt(), rows);
             rows = insertion.at(2).toInt() + 1;
         }
         QCOMPARE(table.removed.size() + table.moved.size() + table.reset.size() + table.updated.size(), 0);
         for (int row = million - 1; row > 0; row -= 77'777) // jumps
-            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
-        QVERIFY(table.source.longestWalk <= EntryCounter::pieceLength + EntryWindow::pageSize);
+            QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
+        QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize);
     }
 
-    void jumpsStayShortWhileEntriesComeAndGo()
+    void seeksStayBoundedDuringChanges()
     {
-        Table table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
-        const int measures = table.source.measures;
+        TableFixture table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
+        const int countCalls = table.source.countCalls;
         QRandomGenerator random(7);
         for (int i = 0; i < testSize(30, 120); ++i) {
             const int row = random.bounded(table.rows());
             const ClientEntryId id = table.idAt(row);
             if (i % 3 == 0) {
-                table.gone(id);
+                table.removeEntry(id);
             } else {
-                table.idAt(std::max(0, row - EntryWindow::pageSize)); // its neighbours are in memory
+                table.idAt(std::max(0, row - EntryPageCache::pageSize)); // its neighbours are in memory
                 Entry added = *table.model.entry(row);
                 added.id = ClientEntryId(QUuid::createUuid());
                 added.fields.recordedAt.instant += 30s;
-                table.changed(added);
+                table.putEntry(added);
                 QCOMPARE(table.idAt(row), added.id);
             }
         }
-        QCOMPARE(table.source.measures, measures); // nothing had to be counted
-        QVERIFY(table.source.longestWalk <= EntryCounter::pieceLength + EntryWindow::pageSize + 200);
+        QCOMPARE(table.source.countCalls, countCalls); // nothing had to be counted
+        QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize + 200);
         QCOMPARE(table.rows(), table.source.count());
         for (int row = 0; row < table.rows() - 100; row += testSize(500'000, 50'000))
-            QVERIFY(table.agreesWithSource(row, 100));
+            QVERIFY(table.matchesSource(row, 100));
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void holdsAWindowHoweverFarOneScrolls()
+    void cacheStaysBoundedWhileScrolling()
     {
-        Table table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
-        constexpr int window = EntryWindow::pageSize * EntryWindow::maximumPages;
-        const int scrolled = testSize(2 * window, 50'000);
+        TableFixture table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
+        constexpr int capacity = EntryPageCache::pageSize * EntryPageCache::maxPages;
+        const int scrolled = testSize(2 * capacity, 50'000);
         for (int row = 0; row < scrolled; ++row) {
-            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
-            QVERIFY(table.model.loadedRows() <= window);
+            QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
+            QVERIFY(table.model.loadedRows() <= capacity);
         }
-        QCOMPARE(table.source.jumps, 0); // page after page, each from the key above it
-        QVERIFY(table.source.fetched <= scrolled + 2 * EntryWindow::pageSize);
+        QCOMPARE(table.source.skipCount, 0); // page after page, each from the key above it
+        QVERIFY(table.source.fetchedCount <= scrolled + 2 * EntryPageCache::pageSize);
 
         for (const int row : {million - 1, million / 2, 0, million / 3})
-            QCOMPARE(table.idAt(row), SyntheticEntries::idOf(row));
-        QVERIFY(table.model.loadedRows() <= window);
-        QVERIFY(table.source.fetched <= scrolled + 6 * EntryWindow::pageSize);
+            QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
+        QVERIFY(table.model.loadedRows() <= capacity);
+        QVERIFY(table.source.fetchedCount <= scrolled + 6 * EntryPageCache::pageSize);
     }
 
-    void takesInANewEntryAtTheTop()
+    void insertsNewEntryAtTop()
     {
-        Table table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        TableFixture table(million);
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
         table.inserted.clear();
-        const QPersistentModelIndex kept = table.model.index(700'000, 0);
+        const QPersistentModelIndex persistent = table.model.index(700'000, 0);
         const Entry added = newEntry(5);
-        table.changed(added);
+        table.putEntry(added);
         QCOMPARE(table.rows(), million + 1);
         QCOMPARE(table.idAt(0), added.id);
-        QCOMPARE(kept.row(), 700'001);
+        QCOMPARE(persistent.row(), 700'001);
         QCOMPARE(table.inserted.size(), 1);
         QCOMPARE(table.reset.size(), 0);
-        QVERIFY(table.agreesWithSource(690'000, 300));
+        QVERIFY(table.matchesSource(690'000, 300));
     }
 
-    void syncOnlyChangesJustUpdateRows()
+    void syncStatusChangeOnlyUpdatesRows()
     {
-        Table table(1000);
+        TableFixture table(1000);
         WAIT_COMPARE(table.rows(), 1000);
         table.inserted.clear();
         QList<ClientEntryId> ids;
         for (const int number : {0, 5, 6, 900}) { // 900 is not in memory
-            Entry entry = SyntheticEntries::entry(number);
+            Entry entry = SyntheticEntrySource::entry(number);
             entry.sync.state = SyncState::Synced;
             table.source.put(entry);
             ids << entry.id;
         }
-        const int measures = table.source.measures;
+        const int countCalls = table.source.countCalls;
         table.model.entriesChanged(ids);
         QCOMPARE(table.updated.size(), 3);
-        WAIT_VERIFY(table.source.measures > measures);
+        WAIT_VERIFY(table.source.countCalls > countCalls);
         QCOMPARE(table.inserted.size() + table.removed.size() + table.moved.size() + table.reset.size(), 0);
-        QVERIFY(table.agreesWithSource(880, 60));
+        QVERIFY(table.matchesSource(880, 60));
     }
 
-    void anEditedTimeMovesTheRow_data()
+    void timeEditMovesRow_data()
     {
         QTest::addColumn<int>("number");
         QTest::addColumn<int>("minutesNewer");
@@ -279,88 +279,88 @@ private Q_SLOTS:
         QTest::newRow("down to the end") << 40 << -20'000 << 5999;
     }
 
-    void anEditedTimeMovesTheRow()
+    void timeEditMovesRow()
     {
         QFETCH(int, number);
         QFETCH(int, minutesNewer);
         QFETCH(int, expectedRow);
-        Table table(6000);
+        TableFixture table(6000);
         WAIT_COMPARE(table.rows(), 6000);
         const QPersistentModelIndex selected = table.model.index(number, 0);
-        Entry entry = SyntheticEntries::entry(number);
+        Entry entry = SyntheticEntrySource::entry(number);
         entry.fields.recordedAt.instant += std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s);
-        table.changed(entry);
+        table.putEntry(entry);
         QCOMPARE(selected.row(), expectedRow);
         QCOMPARE(table.idAt(expectedRow), entry.id);
         QCOMPARE(table.moved.size(), expectedRow == number ? 0 : 1);
         QCOMPARE(table.removed.size() + table.reset.size(), 0);
-        QVERIFY(table.agreesWithSource(0, 6000));
+        QVERIFY(table.matchesSource(0, 6000));
     }
 
-    void movesOfOneBatchSurviveAFullWindow()
+    void batchedMovesSurvivePageEviction()
     {
-        Table table(10'000);
+        TableFixture table(10'000);
         WAIT_COMPARE(table.rows(), 10'000);
-        for (int page = 0; page < EntryWindow::maximumPages; ++page)
-            table.idAt(page * EntryWindow::pageSize);
+        for (int page = 0; page < EntryPageCache::maxPages; ++page)
+            table.idAt(page * EntryPageCache::pageSize);
         QList<ClientEntryId> ids;
         for (const auto &[number, minutes] : {std::pair(2000, -4000), std::pair(200, -7000)}) {
-            Entry entry = SyntheticEntries::entry(number);
+            Entry entry = SyntheticEntrySource::entry(number);
             entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
             table.source.put(entry);
             ids << entry.id;
         }
         table.tester.reset(); // it reads rows, and so decides what is in memory
-        const int measures = table.source.measures;
+        const int countCalls = table.source.countCalls;
         table.model.entriesChanged(ids);
-        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
-        WAIT_VERIFY(table.source.measures > measures);
-        WAIT_VERIFY(table.agreesWithSource(0, 10'000));
+        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
+        WAIT_VERIFY(table.source.countCalls > countCalls);
+        WAIT_VERIFY(table.matchesSource(0, 10'000));
         QCOMPARE(table.rows(), 10'000);
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void aListenerMayReadWhileOthersChange()
+    void slotMayReadRowsDuringUpdate()
     {
-        Table table(10'000);
+        TableFixture table(10'000);
         WAIT_COMPARE(table.rows(), 10'000);
-        for (int page = 0; page < EntryWindow::maximumPages; ++page)
-            table.idAt(page * EntryWindow::pageSize);
+        for (int page = 0; page < EntryPageCache::maxPages; ++page)
+            table.idAt(page * EntryPageCache::pageSize);
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(9000); });
         QList<ClientEntryId> ids;
         for (const int number : {1, 130, 4000}) { // the page of 130 is forgotten for that of 9000
-            Entry entry = SyntheticEntries::entry(number);
+            Entry entry = SyntheticEntrySource::entry(number);
             entry.sync.state = SyncState::Synced;
             table.source.put(entry);
             ids << entry.id;
         }
         table.model.entriesChanged(ids);
-        QVERIFY(table.agreesWithSource(0, 5000));
+        QVERIFY(table.matchesSource(0, 5000));
     }
 
     /// The list is read between a change and the word of it.
-    void anEntryIsNeverShownTwice_data()
+    void neverShowsEntryTwice_data()
     {
         QTest::addColumn<int>("minutes");
         QTest::newRow("moved down") << -5000;
         QTest::newRow("moved up") << 5000;
     }
-    void anEntryIsNeverShownTwice()
+    void neverShowsEntryTwice()
     {
         QFETCH(int, minutes);
-        Table table(12'000);
+        TableFixture table(12'000);
         WAIT_COMPARE(table.rows(), 12'000);
         table.tester.reset(); // it reads rows, and so decides what is in memory
         const int from = 6000;
-        QCOMPARE(table.idAt(from), SyntheticEntries::idOf(from));
-        Entry entry = SyntheticEntries::entry(from);
+        QCOMPARE(table.idAt(from), SyntheticEntrySource::idAt(from));
+        Entry entry = SyntheticEntrySource::entry(from);
         entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
         table.source.put(entry);
         const int to = from - minutes;
         const auto timesShown = [&] {
             int times = 0;
-            for (const int place : {from, to}) {
-                for (int row = place - 2; row <= place + 2; ++row)
+            for (const int center : {from, to}) {
+                for (int row = center - 2; row <= center + 2; ++row)
                     times += table.idAt(row) == entry.id ? 1 : 0;
             }
             return times;
@@ -368,81 +368,81 @@ private Q_SLOTS:
         QCOMPARE(timesShown(), 1);
         table.model.entriesChanged({entry.id});
         QCOMPARE(timesShown(), 1);
-        WAIT_VERIFY(table.agreesWithSource(0, 12'000));
+        WAIT_VERIFY(table.matchesSource(0, 12'000));
     }
 
     /// As where an import and the queue tell of the same entries at the same moment.
-    void anEntryNamedTwiceArrivesOnce()
+    void ignoresDuplicateIds()
     {
-        Table table(100);
-        const Entry arrived = newEntry(5);
-        table.source.put(arrived);
-        table.model.entriesChanged({arrived.id, arrived.id});
+        TableFixture table(100);
+        const Entry added = newEntry(5);
+        table.source.put(added);
+        table.model.entriesChanged({added.id, added.id});
         QCOMPARE(table.rows(), 101);
-        QVERIFY(table.agreesWithSource(0, 101));
+        QVERIFY(table.matchesSource(0, 101));
     }
 
-    void aListenerMayReadWhatArrives()
+    void slotMayReadInsertedRow()
     {
-        Table table(2000);
+        TableFixture table(2000);
         WAIT_COMPARE(table.rows(), 2000);
         table.tester.reset();
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(129); });
-        Entry arrived = newEntry(-128);
-        arrived.fields.recordedAt.instant -= 30s; // at the top of a page that is not in memory
-        Entry edited = SyntheticEntries::entry(1);
+        Entry added = newEntry(-128);
+        added.fields.recordedAt.instant -= 30s; // at the top of a page that is not in memory
+        Entry edited = SyntheticEntrySource::entry(1);
         edited.sync.state = SyncState::Synced;
-        table.source.put(arrived);
+        table.source.put(added);
         table.source.put(edited);
-        table.model.entriesChanged({edited.id, arrived.id});
+        table.model.entriesChanged({edited.id, added.id});
         WAIT_COMPARE(table.rows(), 2001);
-        WAIT_VERIFY(table.agreesWithSource(0, 2001));
+        WAIT_VERIFY(table.matchesSource(0, 2001));
     }
 
-    void deletedRowsGoOneRunAtATime()
+    void removesContiguousRowsTogether()
     {
-        Table table(200);
+        TableFixture table(200);
         WAIT_COMPARE(table.rows(), 200);
-        QCOMPARE(table.idAt(128), SyntheticEntries::idOf(128)); // the second page is in memory as well
+        QCOMPARE(table.idAt(128), SyntheticEntrySource::idAt(128)); // the second page is in memory as well
         QList<ClientEntryId> ids;
         for (const int number : {10, 11, 12, 50, 127, 128}) {
-            table.source.remove(SyntheticEntries::idOf(number));
-            ids << SyntheticEntries::idOf(number);
+            table.source.remove(SyntheticEntrySource::idAt(number));
+            ids << SyntheticEntrySource::idAt(number);
         }
         table.model.entriesChanged(ids);
         QCOMPARE(table.rows(), 194);
         QCOMPARE(table.removed.size(), 3);
-        QVERIFY(table.agreesWithSource(0, 194));
+        QVERIFY(table.matchesSource(0, 194));
     }
 
-    void changesAmongRowsNotInMemoryAreCounted()
+    void recountsChangesInUncachedRows()
     {
-        constexpr int many = 200'000;
-        Table table(many);
+        constexpr int entryCount = 200'000;
+        TableFixture table(entryCount);
         table.tester.reset();
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), many, patience);
-        QCOMPARE(table.idAt(120'000), SyntheticEntries::idOf(120'000));
-        const QPersistentModelIndex seen = table.model.index(120'000, 0);
-        const QPersistentModelIndex unseen = table.model.index(60'000, 0);
-        table.gone(SyntheticEntries::idOf(60'010));
-        table.changed(newEntry(-180'000));
-        table.gone(SyntheticEntries::idOf(40'000));
-        table.gone(SyntheticEntries::idOf(199'999));
-        table.gone(SyntheticEntries::idOf(199'998));
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), many - 3, patience);
-        QCOMPARE(table.idAt(seen.row()), SyntheticEntries::idOf(120'000));
-        QVERIFY(!unseen.isValid() || table.idAt(unseen.row()) == SyntheticEntries::idOf(60'000));
-        QVERIFY(table.agreesWithSource(0, 100));
-        QVERIFY(table.agreesWithSource(59'900, 300));
-        QVERIFY(table.agreesWithSource(119'900, 300));
-        QVERIFY(table.agreesWithSource(many - 103, 100));
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), entryCount, longTimeoutMs);
+        QCOMPARE(table.idAt(120'000), SyntheticEntrySource::idAt(120'000));
+        const QPersistentModelIndex cached = table.model.index(120'000, 0);
+        const QPersistentModelIndex uncached = table.model.index(60'000, 0);
+        table.removeEntry(SyntheticEntrySource::idAt(60'010));
+        table.putEntry(newEntry(-180'000));
+        table.removeEntry(SyntheticEntrySource::idAt(40'000));
+        table.removeEntry(SyntheticEntrySource::idAt(199'999));
+        table.removeEntry(SyntheticEntrySource::idAt(199'998));
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), entryCount - 3, longTimeoutMs);
+        QCOMPARE(table.idAt(cached.row()), SyntheticEntrySource::idAt(120'000));
+        QVERIFY(!uncached.isValid() || table.idAt(uncached.row()) == SyntheticEntrySource::idAt(60'000));
+        QVERIFY(table.matchesSource(0, 100));
+        QVERIFY(table.matchesSource(59'900, 300));
+        QVERIFY(table.matchesSource(119'900, 300));
+        QVERIFY(table.matchesSource(entryCount - 103, 100));
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void thousandsOfNewEntriesComeInFewSteps()
+    void batchesLargeInsertions()
     {
         const int count = testSize(4300, 6000); // more than the window holds
-        Table table(0);
+        TableFixture table(0);
         QCOMPARE(table.rows(), 0);
         QList<ClientEntryId> ids;
         for (int i = 0; i < count; ++i) {
@@ -454,126 +454,126 @@ private Q_SLOTS:
         QVERIFY(table.rows() < 300); // no key waits until all have been read
         WAIT_COMPARE(table.rows(), count);
         QVERIFY(table.inserted.size() < 30);
-        QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
-        QVERIFY(table.agreesWithSource(0, count));
+        QVERIFY(table.model.loadedRows() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
+        QVERIFY(table.matchesSource(0, count));
     }
 
-    void equalTimesKeepTheirOrder()
+    void orderIsStableForEqualTimes()
     {
-        Table table(10);
+        TableFixture table(10);
         for (int i = 0; i < 20; ++i) {
             Entry entry = newEntry(0);
-            table.changed(entry);
+            table.putEntry(entry);
         }
-        QVERIFY(table.agreesWithSource(0, 30));
+        QVERIFY(table.matchesSource(0, 30));
     }
 
-    void refreshFindsWhatNobodyNamed()
+    void refreshFindsUnreportedChanges()
     {
-        Table table(500);
+        TableFixture table(500);
         WAIT_COMPARE(table.rows(), 500);
         const QPersistentModelIndex selected = table.model.index(20, 0);
         table.source.put(newEntry(3));
-        table.source.remove(SyntheticEntries::idOf(4));
+        table.source.remove(SyntheticEntrySource::idAt(4));
         table.source.put(newEntry(-400));
         table.updated.clear();
-        const qint64 fetched = table.source.fetched;
+        const qint64 fetched = table.source.fetchedCount;
         for (int i = 0; i < 5; ++i)
             table.model.refresh();
-        QCOMPARE(table.source.fetched, fetched); // all of them are one, a little later
-        QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
-        WAIT_VERIFY(table.rows() == 501 && table.agreesWithSource(0, 501));
+        QCOMPARE(table.source.fetchedCount, fetched); // all of them are one, a little later
+        QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
+        WAIT_VERIFY(table.rows() == 501 && table.matchesSource(0, 501));
         for (const QList<QVariant> &update : table.updated) // no row in memory has become another
             QCOMPARE(update.at(2).value<QList<int>>(), {EntryTableModel::DayStartRole});
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void anUnheardChangeIsNoticedWhileScrolling()
+    void detectsUnreportedChangeWhileScrolling()
     {
-        Table table(1000);
+        TableFixture table(1000);
         WAIT_COMPARE(table.rows(), 1000);
         for (int number = 990; number < 1000; ++number)
-            table.source.remove(SyntheticEntries::idOf(number));
+            table.source.remove(SyntheticEntrySource::idAt(number));
         const QPersistentModelIndex selected = table.model.index(20, 0);
         QVERIFY(!table.model.entry(999));
         WAIT_COMPARE(table.rows(), 990);
-        QCOMPARE(table.idAt(selected.row()), SyntheticEntries::idOf(20));
-        WAIT_VERIFY(table.agreesWithSource(0, 990)); // once it has counted to the end
+        QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
+        WAIT_VERIFY(table.matchesSource(0, 990)); // once it has counted to the end
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void aFilterDropsTheCountOfTheFormer()
+    void filterChangeCancelsCount()
     {
-        Table table(million);
-        table.countPieces(5);
+        TableFixture table(million);
+        table.waitForChunks(5);
         EntryFilter filter;
         for (const char *typed : {"n", "no", "not", "note"}) {
             filter.search = QString::fromLatin1(typed);
             table.model.setFilter(filter);
-            QCOMPARE(table.rows(), EntryWindow::pageSize);
-            QVERIFY(table.source.measuredFilter == EntryFilter());
+            QCOMPARE(table.rows(), EntryPageCache::pageSize);
+            QVERIFY(table.source.lastCountFilter == EntryFilter());
         }
         QCOMPARE(table.reset.size(), 4);
-        QCOMPARE(table.source.fetched, 5 * EntryWindow::pageSize); // a page each
-        const int measures = table.source.measures;
+        QCOMPARE(table.source.fetchedCount, 5 * EntryPageCache::pageSize); // a page each
+        const int countCalls = table.source.countCalls;
         QCoreApplication::processEvents();
-        QCOMPARE(table.source.measures, measures);
-        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
-        QVERIFY(table.source.measuredFilter == filter);
-        QCOMPARE(table.source.measures, measures + million / EntryCounter::pieceLength + 3);
+        QCOMPARE(table.source.countCalls, countCalls);
+        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
+        QVERIFY(table.source.lastCountFilter == filter);
+        QCOMPARE(table.source.countCalls, countCalls + million / RowCounter::chunkSize + 3);
         table.model.setFilter(filter);
         QCOMPARE(table.reset.size(), 4);
     }
 
-    void aFailingCountIsReportedAndGoesOn()
+    void reportsAndRetriesFailedCount()
     {
-        Table table(million);
+        TableFixture table(million);
         QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
-        table.countPieces(5);
-        table.source.failing = true;
+        table.waitForChunks(5);
+        table.source.shouldFail = true;
         WAIT_COMPARE(failed.size(), 1);
         const int rows = table.rows();
-        QCOMPARE(rows, EntryWindow::pageSize + 3 * EntryCounter::pieceLength);
-        QCOMPARE(table.idAt(0), SyntheticEntries::idOf(0));
-        table.source.failing = false;
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, patience);
+        QCOMPARE(rows, EntryPageCache::pageSize + 3 * RowCounter::chunkSize);
+        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
+        table.source.shouldFail = false;
+        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
         QCOMPARE(failed.size(), 1);
         QCOMPARE(table.removed.size() + table.reset.size(), 0);
-        WAIT_VERIFY(table.agreesWithSource(rows - 100, 200));
+        WAIT_VERIFY(table.matchesSource(rows - 100, 200));
     }
 
-    void aListThatCouldNotBeReadComesLater()
+    void retriesFailedInitialLoad()
     {
         const FakeClock clock;
-        SyntheticEntries source(1000);
-        source.failing = true;
+        SyntheticEntrySource source(1000);
+        source.shouldFail = true;
         EntryTableModel model(source, clock);
         QCOMPARE(model.rowCount(), 0);
-        source.failing = false;
+        source.shouldFail = false;
         WAIT_COMPARE(model.rowCount(), 1000);
         QVERIFY(model.entry(500));
     }
 
-    void aFailingSourceIsReportedAndSurvived()
+    void recoversFromReadError()
     {
-        Table table(1000);
+        TableFixture table(1000);
         WAIT_COMPARE(table.rows(), 1000);
         QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
-        table.source.failing = true;
+        table.source.shouldFail = true;
         QVERIFY(!table.model.entry(900));
         WAIT_VERIFY(!failed.isEmpty());
         QCOMPARE(failed.first().first().value<Error>().kind, ErrorKind::StoreUnavailable);
         QTest::qWait(0);
-        table.source.failing = false;
-        table.changed(newEntry(1));
+        table.source.shouldFail = false;
+        table.putEntry(newEntry(1));
         WAIT_VERIFY(table.model.entry(900));
         QCOMPARE(table.rows(), 1001);
     }
 
     /// Whatever happens in the source, told or untold, while somebody scrolls and the list is counted: in the
     /// end the model shows the list, and what was selected is still the same entry.
-    void agreesAfterRandomChanges_data()
+    void matchesSourceAfterRandomChanges_data()
     {
         QTest::addColumn<int>("entries");
         QTest::addColumn<uint>("seed");
@@ -583,11 +583,11 @@ private Q_SLOTS:
         }
     }
 
-    void agreesAfterRandomChanges()
+    void matchesSourceAfterRandomChanges()
     {
         QFETCH(int, entries);
         QFETCH(uint, seed);
-        Table table(entries);
+        TableFixture table(entries);
         if (entries > 1000)
             table.tester.reset(); // it reads every row again and again
         QRandomGenerator random(seed);
@@ -595,7 +595,7 @@ private Q_SLOTS:
         for (int step = 0; step < testSize(100, 300); ++step) {
             QList<ClientEntryId> changed;
             for (int i = 0; i <= random.bounded(4); ++i)
-                changed << changeSomething(table.source, entries, random);
+                changed << applyRandomChange(table.source, entries, random);
             if (step % 10 == 0) {
                 table.model.refresh();
             } else {
@@ -606,21 +606,21 @@ private Q_SLOTS:
                 selected.insert(entry->id, table.model.index(row, 0));
             if (step % 7 == 0)
                 QCoreApplication::processEvents();
-            QVERIFY(table.model.loadedRows() <= 2 * EntryWindow::pageSize * EntryWindow::maximumPages);
+            QVERIFY(table.model.loadedRows() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
         }
         table.model.refresh();
         const int rows = static_cast<int>(table.source.count());
-        WAIT_VERIFY(table.rows() == rows && table.agreesWithSource(0, rows));
-        for (auto kept = selected.cbegin(); kept != selected.cend(); ++kept) {
-            if (entries <= 1500 && kept->isValid()) // all rows are in memory
-                QCOMPARE(table.idAt(kept->row()), kept.key());
+        WAIT_VERIFY(table.rows() == rows && table.matchesSource(0, rows));
+        for (auto it = selected.cbegin(); it != selected.cend(); ++it) {
+            if (entries <= 1500 && it->isValid()) // all rows are in memory
+                QCOMPARE(table.idAt(it->row()), it.key());
         }
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void rowsKnowWhereADayStarts()
+    void marksFirstRowOfEachDay()
     {
-        Table table(24 * 60); // 8:00 today back to 8:01 yesterday
+        TableFixture table(24 * 60); // 8:00 today back to 8:01 yesterday
         const auto starts = [&table] {
             QList<int> rows;
             for (int row = 0; row < table.rows(); ++row) {
@@ -634,43 +634,43 @@ private Q_SLOTS:
         QCOMPARE(table.textAt(480, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(481, EntryTableModel::Day), yesterdayText());
 
-        const auto heard = [&table](int row) {
-            const auto is = [row](const QList<QVariant> &update) {
+        const auto isDayStartUpdated = [&table](int row) {
+            const auto matches = [row](const QList<QVariant> &update) {
                 return update.at(0).toModelIndex().row() == row &&
                        update.at(2).value<QList<int>>().contains(EntryTableModel::DayStartRole);
             };
-            return std::any_of(table.updated.begin(), table.updated.end(), is);
+            return std::any_of(table.updated.begin(), table.updated.end(), matches);
         };
-        table.gone(SyntheticEntries::idOf(481));
-        QVERIFY(heard(481));
+        table.removeEntry(SyntheticEntrySource::idAt(481));
+        QVERIFY(isDayStartUpdated(481));
         QCOMPARE(starts(), (QList{0, 481}));
-        Entry away = SyntheticEntries::entry(100); // the place stays, the date there is another
-        away.fields.recordedAt.utcOffset = 20h;
+        Entry abroad = SyntheticEntrySource::entry(100); // the place stays, the date there is another
+        abroad.fields.recordedAt.utcOffset = 20h;
         table.updated.clear();
-        table.changed(away);
-        QVERIFY(heard(101));
+        table.putEntry(abroad);
+        QVERIFY(isDayStartUpdated(101));
         QCOMPARE(starts(), (QList{0, 100, 101, 481}));
         table.updated.clear();
-        table.gone(away.id);
-        QVERIFY(heard(100));
+        table.removeEntry(abroad.id);
+        QVERIFY(isDayStartUpdated(100));
         table.updated.clear();
-        Entry moved = SyntheticEntries::entry(0);
+        Entry moved = SyntheticEntrySource::entry(0);
         moved.fields.recordedAt.instant -= 600min + 30s;
-        table.changed(moved);
-        QVERIFY(heard(0));
-        QVERIFY(heard(table.moved.last().at(4).toInt()));
+        table.putEntry(moved);
+        QVERIFY(isDayStartUpdated(0));
+        QVERIFY(isDayStartUpdated(table.moved.last().at(4).toInt()));
         QCOMPARE(starts(), (QList{0, 479}));
         table.updated.clear();
-        table.changed(newEntry(5));
-        QVERIFY(heard(1));
+        table.putEntry(newEntry(5));
+        QVERIFY(isDayStartUpdated(1));
         QCOMPARE(starts(), (QList{0, 480}));
     }
 
-    void atMidnightTodayBecomesYesterday()
+    void updatesDayLabelsAtMidnight()
     {
         FakeClock clock;
-        clock.setNow(SyntheticEntries::newest() + 16h - 20ms);
-        SyntheticEntries source(3);
+        clock.setNow(SyntheticEntrySource::newest() + 16h - 20ms);
+        SyntheticEntrySource source(3);
         EntryTableModel model(source, clock);
         QSignalSpy updated(&model, &QAbstractItemModel::dataChanged);
         QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), todayText());
@@ -681,34 +681,34 @@ private Q_SLOTS:
         QCOMPARE(model.index(2, EntryTableModel::Day).data().toString(), yesterdayText());
     }
 
-    void whatACellLeavesOutIsInItsTip()
+    void toolTipHasFullText()
     {
-        Table table(0);
+        TableFixture table(0);
         Entry entry = newEntry(0);
         entry.fields.note = QStringLiteral("one\ntwo");
-        table.changed(entry);
-        const auto said = [&table](int column, int role) {
+        table.putEntry(entry);
+        const auto cellText = [&table](int column, int role) {
             return table.model.index(0, column).data(role).toString();
         };
         for (const int role : {Qt::ToolTipRole, Qt::AccessibleTextRole}) {
-            QCOMPARE(said(EntryTableModel::Day, role), QStringLiteral("Tuesday, 13 January 2026"));
-            QVERIFY(said(EntryTableModel::Time, role).endsWith(QStringLiteral("2026 08:00")));
-            QCOMPARE(said(EntryTableModel::Note, role), entry.fields.note);
-            QCOMPARE(said(EntryTableModel::Category, role), entry.fields.category);
+            QCOMPARE(cellText(EntryTableModel::Day, role), QStringLiteral("Tuesday, 13 January 2026"));
+            QVERIFY(cellText(EntryTableModel::Time, role).endsWith(QStringLiteral("2026 08:00")));
+            QCOMPARE(cellText(EntryTableModel::Note, role), entry.fields.note);
+            QCOMPARE(cellText(EntryTableModel::Category, role), entry.fields.category);
         }
-        QCOMPARE(said(EntryTableModel::Note, Qt::DisplayRole), QStringLiteral("one ↵ two"));
+        QCOMPARE(cellText(EntryTableModel::Note, Qt::DisplayRole), QStringLiteral("one ↵ two"));
     }
 
-    void theOffsetIsShownOnlyWhereItDiffersFromHere()
+    void showsOffsetOnlyIfNotLocal()
     {
-        Table table(0);
+        TableFixture table(0);
         Entry entry = newEntry(0);
         entry.fields.recordedAt.utcOffset = 9h;
-        table.changed(entry);
+        table.putEntry(entry);
         QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("17:00")));
         QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC+09:00")));
         entry.fields.recordedAt.utcOffset = 0h;
-        table.changed(entry);
+        table.putEntry(entry);
         QVERIFY(!table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC")));
     }
 };

@@ -10,56 +10,56 @@
 
 namespace daybook::tst_entryquery {
 
-class TestEntryList : public QObject
+class TestEntryQuery : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<StoreWorld>();
-        m_list = std::make_unique<EntryList>(*m_world->connection, m_world->account.id);
+        m_fixture = std::make_unique<StoreFixture>();
+        m_query = std::make_unique<EntryQuery>(*m_fixture->connection, m_fixture->account.id);
     }
 
-    void pagesAreTheWholeList_data();
-    void pagesAreTheWholeList();
-    void filters_data();
-    void filters();
-    void search_data();
-    void search();
-    void findsWhateverBeginsAlike();
-    void longSearchesAreCut();
-    void searchFollowsWhatIsShown();
-    void searchAmongMany();
+    void pagesCoverAllEntries_data();
+    void pagesCoverAllEntries();
+    void filtersEntries_data();
+    void filtersEntries();
+    void matchesSearchText_data();
+    void matchesSearchText();
+    void matchesPrefixesOfAnyLength();
+    void truncatesLongSearch();
+    void searchIndexFollowsLocalState();
+    void combinesSearchWithLargeSyncFilter();
     void readsById();
     void listsUsedCategories();
-    void findsTheLatestOfVeryManyCategories();
-    void theCategoryRecordedLastComesFirst();
-    void readsATrend_data();
-    void readsATrend();
-    void entriesAreLookedUpByTheirIds();
-    void pagesComeFromAnIndex_data();
-    void pagesComeFromAnIndex();
+    void listsRecentOfManyCategories();
+    void listsLastUsedCategoryFirst();
+    void readsTrend_data();
+    void readsTrend();
+    void idLookupUsesIndex();
+    void pagingUsesIndex_data();
+    void pagingUsesIndex();
 
 private:
     ClientEntryId add(qint64 value, const char *category, const char *note, int minutes)
     {
-        return must(m_world->store->addEntry(fieldsWith(
+        return unwrap(m_fixture->store->addEntry(fieldsWith(
             value, QString::fromUtf8(note), QString::fromUtf8(category), std::chrono::minutes(minutes))));
     }
     QList<qint64> values(const QList<Entry> &entries) const
     {
-        QList<qint64> found;
+        QList<qint64> result;
         for (const Entry &entry : entries)
-            found.append(entry.fields.value.thousandths() / 1000);
-        return found;
+            result.append(entry.fields.value.thousandths() / 1000);
+        return result;
     }
 
-    std::unique_ptr<StoreWorld> m_world;
-    std::unique_ptr<EntryList> m_list;
+    std::unique_ptr<StoreFixture> m_fixture;
+    std::unique_ptr<EntryQuery> m_query;
 };
 
-void TestEntryList::pagesAreTheWholeList_data()
+void TestEntryQuery::pagesCoverAllEntries_data()
 {
     QTest::addColumn<int>("differentTimes");
     QTest::addColumn<int>("pageSize");
@@ -69,40 +69,40 @@ void TestEntryList::pagesAreTheWholeList_data()
     QTest::newRow("one by one") << 5 << 1;
     QTest::newRow("one page") << 5 << 23;
 }
-void TestEntryList::pagesAreTheWholeList()
+void TestEntryQuery::pagesCoverAllEntries()
 {
     QFETCH(int, differentTimes);
     QFETCH(int, pageSize);
     constexpr int entries = 23;
     for (int i = 0; i < entries; ++i)
         add(i, "", "", i % differentTimes);
-    const QList<Entry> whole = must(m_list->entriesAfter({}, {}, 100));
-    QCOMPARE(whole.size(), entries);
-    QVERIFY(std::is_sorted(whole.begin(), whole.end(), [](const Entry &a, const Entry &b) {
+    const QList<Entry> allEntries = unwrap(m_query->entriesAfter({}, {}, 100));
+    QCOMPARE(allEntries.size(), entries);
+    QVERIFY(std::is_sorted(allEntries.begin(), allEntries.end(), [](const Entry &a, const Entry &b) {
         return a.fields.recordedAt.instant > b.fields.recordedAt.instant;
     }));
 
     QList<Entry> paged;
     std::optional<EntryKey> after;
     for (;;) {
-        const QList<Entry> page = must(m_list->entriesAfter({}, after, pageSize));
+        const QList<Entry> page = unwrap(m_query->entriesAfter({}, after, pageSize));
         if (page.isEmpty())
             break;
         if (after) {
-            const EntryStretch above{paged.size(), after};
-            QCOMPARE(must(m_list->measure({}, {}, paged.size())), above);
-            QCOMPARE(must(m_list->measure({}, {}, entries, after)), above);
+            const EntryRange above{paged.size(), after};
+            QCOMPARE(unwrap(m_query->countRange({}, {}, paged.size())), above);
+            QCOMPARE(unwrap(m_query->countRange({}, {}, entries, after)), above);
         }
-        QCOMPARE(must(m_list->entriesAfter({}, {}, pageSize, paged.size())), page);
+        QCOMPARE(unwrap(m_query->entriesAfter({}, {}, pageSize, paged.size())), page);
         paged += page;
         after = keyOf(page.last());
     }
-    QCOMPARE(paged, whole);
-    QCOMPARE(must(m_list->measure({}, {}, 100)).count, entries);
-    QCOMPARE(must(m_list->measure({}, after, 100)), EntryStretch());
+    QCOMPARE(paged, allEntries);
+    QCOMPARE(unwrap(m_query->countRange({}, {}, 100)).count, entries);
+    QCOMPARE(unwrap(m_query->countRange({}, after, 100)), EntryRange());
 }
 
-void TestEntryList::filters_data()
+void TestEntryQuery::filtersEntries_data()
 {
     using Sync = EntryFilter::Sync;
     QTest::addColumn<EntryFilter>("filter");
@@ -138,54 +138,55 @@ void TestEntryList::filters_data()
     row("only signs", text("%&* \\"), {5, 3, 2, 1});
     row("nothing", text("absent"), {});
 }
-void TestEntryList::filters()
+void TestEntryQuery::filtersEntries()
 {
     QFETCH(EntryFilter, filter);
     QFETCH(QList<qint64>, expected);
-    StoreWorld &w = *m_world;
-    const auto refusal = [](const char *code) {
-        return attemptEnd(AttemptResult::Refused, QLatin1String(code));
+    StoreFixture &fixture = *m_fixture;
+    const auto rejection = [](const char *code) {
+        return attemptOutcome(AttemptResult::Rejected, QLatin1String(code));
     };
     // 1 synced, 2 in conflict, 3 refused, 4 its deletion refused, 5 waiting
     const auto addSynced = [&](qint64 value, const char *category, const char *note, int minutes) {
         const ClientEntryId id = add(value, category, note, minutes);
-        w.confirm(w.lease(), serverHas(1, must(w.store->entry(id)).fields));
+        fixture.acknowledge(fixture.lease(), makeServerState(1, unwrap(fixture.store->entry(id)).fields));
         return id;
     };
     addSynced(1, "Weight", "after a run", 1);
-    const ClientEntryId contested = addSynced(9, "Glucose", "an 🍎", 2);
-    EntryFields mine = must(w.store->entry(contested)).fields;
-    const EntryFields theirs = fieldsWith(8, mine.note, mine.category, std::chrono::minutes(2));
-    mine.value = fieldsWith(2).value;
-    must(w.edit(contested, mine));
-    must(w.journal->recordConflict(w.lease(), attemptEnd(AttemptResult::Conflict), serverHas(2, theirs)));
+    const ClientEntryId conflicting = addSynced(9, "Glucose", "an 🍎", 2);
+    EntryFields local = unwrap(fixture.store->entry(conflicting)).fields;
+    const EntryFields remote = fieldsWith(8, local.note, local.category, std::chrono::minutes(2));
+    local.value = fieldsWith(2).value;
+    unwrap(fixture.edit(conflicting, local));
+    unwrap(fixture.syncStore->recordConflict(fixture.lease(), attemptOutcome(AttemptResult::Conflict),
+                                             makeServerState(2, remote)));
     add(3, "Weight", "", 3);
-    must(w.journal->recordRefused(w.lease(), refusal("VALIDATION_FAILED")));
+    unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("VALIDATION_FAILED")));
     const ClientEntryId deleted = addSynced(4, "Weight", "", 4);
-    must(w.store->deleteEntries({deleted}));
-    must(w.journal->recordRefused(w.lease(), refusal("FORBIDDEN")));
+    unwrap(fixture.store->deleteEntries({deleted}));
+    unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("FORBIDDEN")));
     add(5, "", "100% a_b c\\d", 5);
 
-    QCOMPARE(values(must(m_list->entriesAfter(filter, {}, 100))), expected);
-    QCOMPARE(values(must(m_list->entriesAfter(filter, EntryKey{std::numeric_limits<qint64>::max()}, 100))),
+    QCOMPARE(values(unwrap(m_query->entriesAfter(filter, {}, 100))), expected);
+    QCOMPARE(values(unwrap(m_query->entriesAfter(filter, EntryKey{std::numeric_limits<qint64>::max()}, 100))),
              expected);
-    QCOMPARE(must(m_list->measure(filter, {}, 100)).count, expected.size());
+    QCOMPARE(unwrap(m_query->countRange(filter, {}, 100)).count, expected.size());
     QList<ClientEntryId> all;
     for (const EntryFilter::Sync sync : {EntryFilter::Sync::All, EntryFilter::Sync::NeedsAttention})
-        for (const Entry &entry : must(m_list->entriesAfter({sync, {}, {}}, {}, 100)))
+        for (const Entry &entry : unwrap(m_query->entriesAfter({sync, {}, {}}, {}, 100)))
             if (!all.contains(entry.id))
                 all.append(entry.id);
-    QList<qint64> shown = values(must(m_list->entriesById(filter, all)));
-    std::sort(shown.begin(), shown.end(), std::greater<>());
-    QCOMPARE(shown, expected);
+    QList<qint64> actual = values(unwrap(m_query->entriesById(filter, all)));
+    std::sort(actual.begin(), actual.end(), std::greater<>());
+    QCOMPARE(actual, expected);
 
-    QCOMPARE(must(m_list->counts()), (EntryCounts{4, 2, 1}));
-    const QList<AttentionCause> causes = {{QStringLiteral("FORBIDDEN"), 1},
-                                          {QStringLiteral("VALIDATION_FAILED"), 1}};
-    QCOMPARE(must(m_list->attentionCauses()), causes);
+    QCOMPARE(unwrap(m_query->counts()), (EntryCounts{4, 2, 1}));
+    const QList<FailureGroup> causes = {{QStringLiteral("FORBIDDEN"), 1},
+                                        {QStringLiteral("VALIDATION_FAILED"), 1}};
+    QCOMPARE(unwrap(m_query->attentionCauses()), causes);
 }
 
-void TestEntryList::search_data()
+void TestEntryQuery::matchesSearchText_data()
 {
     QTest::addColumn<QString>("note");
     QTest::addColumn<QString>("search");
@@ -236,169 +237,170 @@ void TestEntryList::search_data()
     row("pasted", "\ufeffpasted", true);
     row("\u20ba20", "\u20ba20", true);
 }
-void TestEntryList::search()
+void TestEntryQuery::matchesSearchText()
 {
     QFETCH(QString, note);
     QFETCH(QString, search);
     QFETCH(bool, found);
     EntryFields fields = fieldsWith(1);
     fields.note = note;
-    must(m_world->store->addEntry(fields));
+    unwrap(m_fixture->store->addEntry(fields));
     fields.note.clear();
     fields.category = note;
-    must(m_world->store->addEntry(fields));
+    unwrap(m_fixture->store->addEntry(fields));
     EntryFilter filter;
     filter.search = search;
-    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), found ? 2 : 0);
+    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), found ? 2 : 0);
     filter.category = note;
-    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), found ? 1 : 0);
+    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), found ? 1 : 0);
 }
 
 /// However many words of the index begin alike, and however long the beginning is.
-void TestEntryList::findsWhateverBeginsAlike()
+void TestEntryQuery::matchesPrefixesOfAnyLength()
 {
     for (const int half : {0, 1}) {
         QString words;
         for (int i = 0; i < 125; ++i)
             words += QStringLiteral("abcdefgh%1 ").arg(125 * half + i);
-        must(m_world->store->addEntry(fieldsWith(1 + half, words)));
+        unwrap(m_fixture->store->addEntry(fieldsWith(1 + half, words)));
     }
     add(3, "", "abcdefgh7 a", 3);
     add(4, "", "\u00e1\U0001f34ecdefgh", 4);
-    const auto found = [this](const char *search) {
+    const auto matches = [this](const char *search) {
         QList<qint64> values = this->values(
-            must(m_list->entriesAfter({EntryFilter::Sync::All, QString::fromUtf8(search), {}}, {}, 9)));
+            unwrap(m_query->entriesAfter({EntryFilter::Sync::All, QString::fromUtf8(search), {}}, {}, 9)));
         std::sort(values.begin(), values.end());
         return values;
     };
-    const QList<qint64> allAlike{1, 2, 3};
-    QCOMPARE(found("a"), (QList<qint64>{1, 2, 3, 4}));
-    for (const char *beginning : {"ab", "abc", "ABCD", "abcde", "abcdef", "abcdefg", "abcdefgh"})
-        QCOMPARE(found(beginning), allAlike);
-    QCOMPARE(found("abcdefgh20"), (QList<qint64>{1, 2}));
-    QCOMPARE(found("abcdefgh7 abc"), (QList<qint64>{1, 3}));
-    QCOMPARE(found("abcdefgh250"), QList<qint64>());
-    for (const char *beginning : {"a\U0001f34e", "A\U0001f34ec", "a\U0001f34ecdef"})
-        QCOMPARE(found(beginning), QList<qint64>{4});
+    const QList<qint64> allMatches{1, 2, 3};
+    QCOMPARE(matches("a"), (QList<qint64>{1, 2, 3, 4}));
+    for (const char *prefix : {"ab", "abc", "ABCD", "abcde", "abcdef", "abcdefg", "abcdefgh"})
+        QCOMPARE(matches(prefix), allMatches);
+    QCOMPARE(matches("abcdefgh20"), (QList<qint64>{1, 2}));
+    QCOMPARE(matches("abcdefgh7 abc"), (QList<qint64>{1, 3}));
+    QCOMPARE(matches("abcdefgh250"), QList<qint64>());
+    for (const char *prefix : {"a\U0001f34e", "A\U0001f34ec", "a\U0001f34ecdef"})
+        QCOMPARE(matches(prefix), QList<qint64>{4});
 }
 
-void TestEntryList::longSearchesAreCut()
+void TestEntryQuery::truncatesLongSearch()
 {
     QString words;
     for (int i = 0; i < 100; ++i)
         words += QStringLiteral("w%1 ").arg(i);
-    must(m_world->store->addEntry(fieldsWith(1, words)));
+    unwrap(m_fixture->store->addEntry(fieldsWith(1, words)));
     EntryFilter filter;
     filter.search = words;
-    QCOMPARE(must(m_list->entriesAfter(filter, {}, 10)).size(), 1);
+    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), 1);
 }
 
-void TestEntryList::searchFollowsWhatIsShown()
+void TestEntryQuery::searchIndexFollowsLocalState()
 {
-    const auto found = [this](const char *search) {
-        return must(m_list->measure({EntryFilter::Sync::All, QLatin1String(search), {}}, {}, 10)).count;
+    const auto matchCount = [this](const char *search) {
+        return unwrap(m_query->countRange({EntryFilter::Sync::All, QLatin1String(search), {}}, {}, 10)).count;
     };
     const ClientEntryId id = add(1, "Weight", "before", 1);
-    QCOMPARE(found("before"), 1);
-    must(m_world->edit(id, fieldsWith(1, QStringLiteral("after"), QStringLiteral("Weight"))));
-    QCOMPARE(found("before"), 0);
-    QCOMPARE(found("after weight"), 1);
-    must(m_world->store->deleteEntries({id}));
-    QCOMPARE(found("after"), 0);
-    const Account other = m_world->signIn(QStringLiteral("a-2"));
-    const auto theirs = must(AccountStore::open(m_world->path, other.id, m_world->clock, m_world->random));
-    must(theirs->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
-    QCOMPARE(found("theirs"), 0);
-    QVERIFY(must(audit(*m_world->connection)).clean());
+    QCOMPARE(matchCount("before"), 1);
+    unwrap(m_fixture->edit(id, fieldsWith(1, QStringLiteral("after"), QStringLiteral("Weight"))));
+    QCOMPARE(matchCount("before"), 0);
+    QCOMPARE(matchCount("after weight"), 1);
+    unwrap(m_fixture->store->deleteEntries({id}));
+    QCOMPARE(matchCount("after"), 0);
+    const Account other = m_fixture->signIn(QStringLiteral("a-2"));
+    const auto otherStore =
+        unwrap(EntryStore::open(m_fixture->path, other.id, m_fixture->clock, m_fixture->random));
+    unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
+    QCOMPARE(matchCount("theirs"), 0);
+    QVERIFY(unwrap(checkIntegrity(*m_fixture->connection)).isClean());
 }
 
 /// However many entries wait, a search among them gives the same as one through all of them.
-void TestEntryList::searchAmongMany()
+void TestEntryQuery::combinesSearchWithLargeSyncFilter()
 {
     constexpr int entries = 264;
     for (int i = 0; i < entries; ++i)
         add(i, i % 2 == 0 ? "even" : "odd", i % 3 == 0 ? "third" : "", i);
     const EntryFilter waiting{EntryFilter::Sync::NotSynced, QStringLiteral("thi"), QStringLiteral("even")};
-    const EntryStretch found = must(m_list->measure(waiting, {}, entries));
-    QCOMPARE(found.count, entries / 6);
-    const QList<Entry> page = must(m_list->entriesAfter(waiting, {}, entries));
+    const EntryRange range = unwrap(m_query->countRange(waiting, {}, entries));
+    QCOMPARE(range.count, entries / 6);
+    const QList<Entry> page = unwrap(m_query->entriesAfter(waiting, {}, entries));
     QCOMPARE(page.size(), entries / 6);
-    QCOMPARE(found.last, keyOf(page.last()));
-    QCOMPARE(must(m_list->entriesAfter(waiting, keyOf(page[9]), 5)), page.mid(10, 5));
-    QCOMPARE(must(m_list->entriesAfter(waiting, keyOf(page[9]), 5, 7)), page.mid(17, 5));
-    QCOMPARE(must(m_list->measure(waiting, keyOf(page[9]), entries, keyOf(page[19]))),
-             (EntryStretch{10, keyOf(page[19])}));
+    QCOMPARE(range.last, keyOf(page.last()));
+    QCOMPARE(unwrap(m_query->entriesAfter(waiting, keyOf(page[9]), 5)), page.mid(10, 5));
+    QCOMPARE(unwrap(m_query->entriesAfter(waiting, keyOf(page[9]), 5, 7)), page.mid(17, 5));
+    QCOMPARE(unwrap(m_query->countRange(waiting, keyOf(page[9]), entries, keyOf(page[19]))),
+             (EntryRange{10, keyOf(page[19])}));
     for (int i = 0; i < 40; ++i)
-        m_world->confirm(m_world->lease(), serverHas(1, fieldsWith(i)));
-    QCOMPARE(must(m_list->counts()).notSynced, entries - 40);
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fieldsWith(i)));
+    QCOMPARE(unwrap(m_query->counts()).notSynced, entries - 40);
     EntryFilter all = waiting;
     all.sync = EntryFilter::Sync::All;
-    QList<Entry> expected = must(m_list->entriesAfter(all, {}, entries));
+    QList<Entry> expected = unwrap(m_query->entriesAfter(all, {}, entries));
     expected.removeIf([](const Entry &entry) { return entry.sync.state == SyncState::Synced; });
     QVERIFY(!expected.isEmpty());
-    QCOMPARE(must(m_list->entriesAfter(waiting, {}, entries)), expected);
+    QCOMPARE(unwrap(m_query->entriesAfter(waiting, {}, entries)), expected);
 }
 
-void TestEntryList::readsById()
+void TestEntryQuery::readsById()
 {
     const QList<ClientEntryId> ids = {add(1, "Weight", "", 1), add(2, "Glucose", "", 2),
                                       add(3, "Weight", "", 3)};
-    must(m_world->store->deleteEntries({ids[2]}));
+    unwrap(m_fixture->store->deleteEntries({ids[2]}));
     EntryFilter weight;
     weight.category = QStringLiteral("Weight");
-    QCOMPARE(values(must(m_list->entriesById(weight, ids))), QList<qint64>{1});
-    QCOMPARE(must(m_list->entriesById({}, ids)).size(), 2);
-    QVERIFY(must(m_list->entriesById({}, {})).isEmpty());
+    QCOMPARE(values(unwrap(m_query->entriesById(weight, ids))), QList<qint64>{1});
+    QCOMPARE(unwrap(m_query->entriesById({}, ids)).size(), 2);
+    QVERIFY(unwrap(m_query->entriesById({}, {})).isEmpty());
 }
 
-void TestEntryList::listsUsedCategories()
+void TestEntryQuery::listsUsedCategories()
 {
     const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(6)).recordedAt.instant;
-    QVERIFY(must(m_list->categories(10, now)).isEmpty());
+    QVERIFY(unwrap(m_query->categories(10, now)).isEmpty());
     add(1, "Weight", "", 1);
     add(2, "Glucose", "", 2);
     add(3, "Weight", "", 3);
     add(4, "", "", 4);
     add(5, "Meter", "", 0);
-    must(m_world->store->deleteEntries({add(6, "Gone", "", 6)}));
+    unwrap(m_fixture->store->deleteEntries({add(6, "Gone", "", 6)}));
     add(7, "Planned", "", 7);
     add(8, "Glucose", "", 8);
     const QStringList used{QStringLiteral("Weight"), QStringLiteral("Glucose"), QStringLiteral("Meter"),
                            QStringLiteral("Planned")};
-    QCOMPARE(must(m_list->categories(10, now)), used);
-    QCOMPARE(must(m_list->categories(1, now)), used.first(1));
+    QCOMPARE(unwrap(m_query->categories(10, now)), used);
+    QCOMPARE(unwrap(m_query->categories(1, now)), used.first(1));
 }
 
 /// Somebody has imported a table of payments, each with its payee.
-void TestEntryList::findsTheLatestOfVeryManyCategories()
+void TestEntryQuery::listsRecentOfManyCategories()
 {
-    const AccountId account = m_world->account.id;
+    const AccountId account = m_fixture->account.id;
     const auto writer =
-        must(ImportWriter::open(m_world->path, account, false, m_world->clock, m_world->random));
+        unwrap(ImportWriter::open(m_fixture->path, account, false, m_fixture->clock, m_fixture->random));
     QList<ImportedEntry> payments;
     for (int i = 0; i < 3000; ++i)
         payments.append({fieldsWith(i, {}, QStringLiteral("Payee %1").arg(i), std::chrono::minutes(i))});
-    must(writer->add(payments));
+    unwrap(writer->add(payments));
     add(1, "Weight", "", 3001);
     add(2, "Zinc", "", 3002);
     const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(3003)).recordedAt.instant;
-    const QStringList offered = must(m_list->categories(200, now));
-    QCOMPARE(offered.size(), 200);
-    QCOMPARE(offered.first(3),
+    const QStringList categories = unwrap(m_query->categories(200, now));
+    QCOMPARE(categories.size(), 200);
+    QCOMPARE(categories.first(3),
              (QStringList{QStringLiteral("Zinc"), QStringLiteral("Weight"), QStringLiteral("Payee 2999")}));
 }
 
-void TestEntryList::theCategoryRecordedLastComesFirst()
+void TestEntryQuery::listsLastUsedCategoryFirst()
 {
-    const auto first = [this] { return must(m_world->store->categories(10)).value(0); };
+    const auto first = [this] { return unwrap(m_fixture->store->categories(10)).value(0); };
     add(1, "Weight", "", -1);
     add(2, "Glucose", "", -2); // after the fact
     QCOMPARE(first(), QStringLiteral("Glucose"));
-    must(m_world->store->undo());
+    unwrap(m_fixture->store->undo());
     QCOMPARE(first(), QStringLiteral("Weight"));
 }
 
-void TestEntryList::readsATrend_data()
+void TestEntryQuery::readsTrend_data()
 {
     QTest::addColumn<QString>("category");
     QTest::addColumn<int>("fromMinute"); // -1: from the first
@@ -412,7 +414,7 @@ void TestEntryList::readsATrend_data()
     QTest::newRow("without category") << QString() << -1 << -1 << QList<qint64>{7};
     QTest::newRow("none") << QStringLiteral("Meter") << -1 << -1 << QList<qint64>();
 }
-void TestEntryList::readsATrend()
+void TestEntryQuery::readsTrend()
 {
     QFETCH(QString, category);
     QFETCH(int, fromMinute);
@@ -423,30 +425,30 @@ void TestEntryList::readsATrend()
     const ClientEntryId middle = add(1, "Weight", "", 2);
     add(2, "Glucose", "", 2);
     add(7, "", "", 3);
-    must(m_world->store->deleteEntries({add(9, "Weight", "", 4)}));
+    unwrap(m_fixture->store->deleteEntries({add(9, "Weight", "", 4)}));
     const Instant start = fieldsWith(0).recordedAt.instant;
     TrendRange range{category};
     if (fromMinute >= 0)
         range.from = start + std::chrono::minutes(fromMinute);
     if (untilMinute >= 0)
         range.until = start + std::chrono::minutes(untilMinute);
-    const QStringList before = m_world->connection->statements();
+    const QStringList before = m_fixture->connection->preparedStatements();
 
     const Trend trend =
-        must(readTrend(*m_world->connection, m_world->account.id, range, [] { return true; }));
+        unwrap(readTrend(*m_fixture->connection, m_fixture->account.id, range, [] { return true; }));
     QList<qint64> values;
     for (const TrendPoint &point : trend.points) {
         values.append(point.value.thousandths() / 1000);
         if (values.last() == 1)
-            QCOMPARE(point.key, keyOf(must(m_world->store->entry(middle))));
+            QCOMPARE(point.key, keyOf(unwrap(m_fixture->store->entry(middle))));
         QCOMPARE(point.recordedAt.utcOffset, std::chrono::hours(9));
     }
     QCOMPARE(values, expected);
     QCOMPARE(trend.count, expected.size());
-    for (const QString &sql : m_world->connection->statements()) {
+    for (const QString &sql : m_fixture->connection->preparedStatements()) {
         if (before.contains(sql))
             continue;
-        const QStringList plan = queryPlan(*m_world->connection, sql);
+        const QStringList plan = queryPlan(*m_fixture->connection, sql);
         QCOMPARE(plan.size(), 1);
         QVERIFY2(plan.first().contains(QLatin1String(
                      "entries_by_category (account_id=? AND category=? AND rowid>? AND rowid<?)")),
@@ -455,31 +457,31 @@ void TestEntryList::readsATrend()
 }
 
 /// Whatever the filter: the window reads them again with each change.
-void TestEntryList::entriesAreLookedUpByTheirIds()
+void TestEntryQuery::idLookupUsesIndex()
 {
-    const QList<ClientEntryId> ids(50, ClientEntryId::random(m_world->random));
-    const auto connection = must(Connection::open(m_world->path));
-    const EntryList list(*connection, m_world->account.id);
-    const QStringList before = connection->statements();
+    const QList<ClientEntryId> ids(50, ClientEntryId::random(m_fixture->random));
+    const auto connection = unwrap(Connection::open(m_fixture->path));
+    const EntryQuery query(*connection, m_fixture->account.id);
+    const QStringList before = connection->preparedStatements();
     using Sync = EntryFilter::Sync;
     for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
         for (const QString &text : {QString(), QStringLiteral("x")})
             for (const auto &category : {std::optional<QString>(), std::optional(QStringLiteral("Weight"))})
-                must(list.entriesById({sync, text, category}, ids));
-    must(list.entriesById({Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, ids));
-    int looks = 0;
-    for (const QString &sql : connection->statements()) {
+                unwrap(query.entriesById({sync, text, category}, ids));
+    unwrap(query.entriesById({Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, ids));
+    int lookups = 0;
+    for (const QString &sql : connection->preparedStatements()) {
         if (before.contains(sql) || !sql.contains(QLatin1String("local_id IN")))
             continue;
-        ++looks;
+        ++lookups;
         const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
         QVERIFY2(plan.contains(QLatin1String("entries_by_id (account_id=? AND local_id=?)")),
                  qPrintable(plan));
     }
-    QCOMPARE(looks, 17);
+    QCOMPARE(lookups, 17);
 }
 
-void TestEntryList::pagesComeFromAnIndex_data()
+void TestEntryQuery::pagingUsesIndex_data()
 {
     using Sync = EntryFilter::Sync;
     QTest::addColumn<EntryFilter>("filter");
@@ -498,23 +500,23 @@ void TestEntryList::pagesComeFromAnIndex_data()
     QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention, {}, {}} << "entries_needing_attention";
     QTest::newRow("conflicts") << EntryFilter{Sync::Conflicts, {}, {}} << "entries_in_conflict";
 }
-void TestEntryList::pagesComeFromAnIndex()
+void TestEntryQuery::pagingUsesIndex()
 {
     QFETCH(EntryFilter, filter);
     QFETCH(QString, index);
-    const auto connection = must(Connection::open(m_world->path));
-    const EntryList list(*connection, m_world->account.id);
-    const QStringList before = connection->statements();
-    must(list.entriesAfter(filter, EntryKey{toEpochMilliseconds(m_world->clock.now()) * 32768}, 50));
-    must(list.entriesAfter(filter, {}, 50));
-    must(list.measure(filter, {}, 50));
-    for (const QString &sql : connection->statements()) {
+    const auto connection = unwrap(Connection::open(m_fixture->path));
+    const EntryQuery query(*connection, m_fixture->account.id);
+    const QStringList before = connection->preparedStatements();
+    unwrap(query.entriesAfter(filter, EntryKey{toEpochMilliseconds(m_fixture->clock.now()) * 32768}, 50));
+    unwrap(query.entriesAfter(filter, {}, 50));
+    unwrap(query.countRange(filter, {}, 50));
+    for (const QString &sql : connection->preparedStatements()) {
         if (before.contains(sql) || sql.contains(QLatin1String("temp."))) // dividing a search into words
             continue;
         const QStringList plan = queryPlan(*connection, sql);
         // Two walks of at most a page each are sorted to be put together; no walk sorts what it walks over.
-        const bool inTwoWalks = sql.contains(QLatin1String("UNION ALL"));
-        QCOMPARE(plan.filter(QStringLiteral("TEMP B-TREE")).size(), inTwoWalks ? 2 : 0);
+        const bool hasTwoScans = sql.contains(QLatin1String("UNION ALL"));
+        QCOMPARE(plan.filter(QStringLiteral("TEMP B-TREE")).size(), hasTwoScans ? 2 : 0);
         const QStringList reads = plan.filter(QLatin1String(" entries "));
         QVERIFY(!reads.isEmpty());
         for (const QString &step : reads)
@@ -523,7 +525,7 @@ void TestEntryList::pagesComeFromAnIndex()
     }
 }
 
-DAYBOOK_TEST(TestEntryList)
+DAYBOOK_TEST(TestEntryQuery)
 
 } // namespace daybook::tst_entryquery
 

@@ -12,40 +12,40 @@ class TestImportIdentity : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
     void restoresLocallyDeletedEntry_data()
     {
-        addStepColumns();
-        row("delete", "C:superseded C:pending", "100 waiting");
-        row("lease ok delete", "C:done D:superseded", "100 synced");
-        row("lease ok delete lease", "C:done D:sending U:pending", "100 sending");
-        row("lease ok delete lease ok", "C:done D:done U:pending", "100 waiting");
-        row("lease ok delete lease conflict", "C:done D:conflict", "deleted conflict");
+        addScenarioColumns();
+        addScenarioRow("delete", "C:superseded C:pending", "100 waiting");
+        addScenarioRow("lease ok delete", "C:done D:superseded", "100 synced");
+        addScenarioRow("lease ok delete lease", "C:done D:sending U:pending", "100 sending");
+        addScenarioRow("lease ok delete lease ok", "C:done D:done U:pending", "100 waiting");
+        addScenarioRow("lease ok delete lease conflict", "C:done D:conflict", "deleted conflict");
     }
     void restoresLocallyDeletedEntry()
     {
         QFETCH(QString, steps);
-        const ClientEntryId id = w().add(100);
-        play(w(), id, steps);
-        must(writer(w().account)->add({{fieldsWith(100), id}}));
-        QTEST(w().operations(id), "operations");
-        QTEST(shown(w(), id), "shown");
-        QVERIFY(must(w().store->entriesAfter({}, {}, 10)).size() <= 1);
+        const ClientEntryId id = fixture().add(100);
+        play(fixture(), id, steps);
+        unwrap(writer(fixture().account)->add({{fieldsWith(100), id}}));
+        QTEST(fixture().operations(id), "operations");
+        QTEST(describeEntry(fixture(), id), "shown");
+        QVERIFY(unwrap(fixture().store->entriesAfter({}, {}, 10)).size() <= 1);
     }
 
     void changeOfImportedEntryReachesServer_data()
     {
-        addStepColumns();
-        row("delete lease ok", "C:done D:pending", "deleted waiting");
-        row("delete undo", "C:pending D:superseded", "100 waiting");
-        row("edit edit", "C:pending U:superseded U:pending", "102 waiting");
-        row("delete lease conflict", "C:conflict D:pending", "deleted conflict");
-        row("delete lease conflict mine lease ok", "C:superseded D:superseded D:done", "gone");
-        row("delete lease vanished", "C:superseded D:superseded", "gone");
-        row("lease refuse delete", "C:superseded D:pending", "deleted waiting");
-        row("lease refuse edit delete", "C:superseded C:pending D:pending", "deleted waiting");
+        addScenarioColumns();
+        addScenarioRow("delete lease ok", "C:done D:pending", "deleted waiting");
+        addScenarioRow("delete undo", "C:pending D:superseded", "100 waiting");
+        addScenarioRow("edit edit", "C:pending U:superseded U:pending", "102 waiting");
+        addScenarioRow("delete lease conflict", "C:conflict D:pending", "deleted conflict");
+        addScenarioRow("delete lease conflict mine lease ok", "C:superseded D:superseded D:done", "gone");
+        addScenarioRow("delete lease vanished", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease refuse delete", "C:superseded D:pending", "deleted waiting");
+        addScenarioRow("lease refuse edit delete", "C:superseded C:pending D:pending", "deleted waiting");
     }
     void changeOfImportedEntryReachesServer()
     {
@@ -53,13 +53,13 @@ private Q_SLOTS:
         const ClientEntryId id = importEntry();
         // Checked early because the lease step aborts the test program if the queue is empty.
         if (steps.startsWith("delete"_L1)) {
-            play(w(), id, u"delete"_s);
-            QCOMPARE(w().operations(id), u"C:pending D:pending"_s);
+            play(fixture(), id, u"delete"_s);
+            QCOMPARE(fixture().operations(id), u"C:pending D:pending"_s);
             steps = steps.section(u' ', 1);
         }
-        play(w(), id, steps);
-        QTEST(w().operations(id), "operations");
-        QTEST(shown(w(), id), "shown");
+        play(fixture(), id, steps);
+        QTEST(fixture().operations(id), "operations");
+        QTEST(describeEntry(fixture(), id), "shown");
     }
 
     void discardDeletesOnlyEntryCreatedByImport_data()
@@ -73,58 +73,62 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         const ClientEntryId id = importEntry();
-        play(w(), id, u"lease no-answer discard"_s);
-        AttemptEnd end = attemptEnd(AttemptResult::Confirmed);
+        play(fixture(), id, u"lease no-answer discard"_s);
+        AttemptOutcome end = attemptOutcome(AttemptResult::Acknowledged);
         end.httpStatus = 200;
         end.receiptStatus = status;
-        must(w().journal->recordConfirmed({{w().lease(), end, serverHas(1, fieldsWith(100))}}));
-        QTEST(shown(w(), id), "shown");
+        unwrap(fixture().syncStore->recordAcknowledged(
+            {{fixture().lease(), end, makeServerState(1, fieldsWith(100))}}));
+        QTEST(describeEntry(fixture(), id), "shown");
     }
 
     void keepsIdsOfEntriesWithEqualContent()
     {
-        const ClientEntryId present = w().synced(1);
-        const auto missing = ClientEntryId::random(w().random);
+        const ClientEntryId present = fixture().addSynced(1);
+        const auto missing = ClientEntryId::random(fixture().random);
         const QList<ImportedEntry> file = {
             {fieldsWith(1), missing}, {fieldsWith(1), present}, {fieldsWith(1), present}};
-        QCOMPARE(must(writer(w().account)->count(file)), 1);
-        QCOMPARE(must(writer(w().account)->add(file)), 1);
-        QCOMPARE(shown(w(), missing), u"1 waiting"_s);
+        QCOMPARE(unwrap(writer(fixture().account)->count(file)), 1);
+        QCOMPARE(unwrap(writer(fixture().account)->add(file)), 1);
+        QCOMPARE(describeEntry(fixture(), missing), u"1 waiting"_s);
     }
 
     void copyInAnotherAccountIsIndependent()
     {
-        const ClientEntryId id = w().synced(1);
-        const Account other = w().signIn(u"a-2"_s);
-        must(writer(other)->add({{fieldsWith(1), id}}));
-        const auto store = must(AccountStore::open(w().path, other.id, w().clock, w().random));
-        QVERIFY(store->deleteEntries({id}).ok());
-        QCOMPARE(shown(w(), id), u"1 synced"_s);
+        const ClientEntryId id = fixture().addSynced(1);
+        const Account other = fixture().signIn(u"a-2"_s);
+        unwrap(writer(other)->add({{fieldsWith(1), id}}));
+        const auto store =
+            unwrap(EntryStore::open(fixture().path, other.id, fixture().clock, fixture().random));
+        QVERIFY(store->deleteEntries({id}).has_value());
+        QCOMPARE(describeEntry(fixture(), id), u"1 synced"_s);
     }
 
     void undoExcludesEntriesThatServerMayHave()
     {
-        const auto importer = writer(w().account);
-        QCOMPARE(must(importer->add({{fieldsWith(1), ClientEntryId::random(w().random)}, {fieldsWith(2)}})),
+        const auto importer = writer(fixture().account);
+        QCOMPARE(unwrap(importer->add(
+                     {{fieldsWith(1), ClientEntryId::random(fixture().random)}, {fieldsWith(2)}})),
                  2);
-        QCOMPARE(importer->made().size(), 1);
-        QVERIFY(importer->made().first().after == fieldsWith(2));
+        QCOMPARE(importer->undoableChanges().size(), 1);
+        QVERIFY(importer->undoableChanges().first().after == fieldsWith(2));
     }
 
 private:
     ClientEntryId importEntry()
     {
-        const auto id = ClientEntryId::random(w().random);
-        must(writer(w().account)->add({{fieldsWith(100), id}}));
+        const auto id = ClientEntryId::random(fixture().random);
+        unwrap(writer(fixture().account)->add({{fieldsWith(100), id}}));
         return id;
     }
     std::unique_ptr<ImportWriter> writer(const Account &account)
     {
-        return must(ImportWriter::open(w().path, account.id, true, w().clock, w().random));
+        return unwrap(
+            ImportWriter::open(fixture().path, account.id, true, fixture().clock, fixture().random));
     }
-    StoreWorld &w() { return *m_world; }
+    StoreFixture &fixture() { return *m_fixture; }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
 DAYBOOK_TEST(TestImportIdentity)

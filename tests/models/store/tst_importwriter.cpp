@@ -11,29 +11,28 @@ class TestImportWriter : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void eachGetsItsOperation()
+    void queuesCreateForEachEntry()
     {
-        QCOMPARE(must(writer()->add({{fieldsWith(1, QStringLiteral("early bird"))}, {fieldsWith(2)}})), 2);
-        const QList<Entry> entries = must(m_world->store->entriesAfter({}, {}, 10));
+        QCOMPARE(unwrap(writer()->add({{fieldsWith(1, QStringLiteral("early bird"))}, {fieldsWith(2)}})), 2);
+        const QList<Entry> entries = unwrap(m_fixture->store->entriesAfter({}, {}, 10));
         QCOMPARE(entries.size(), 2);
         QCOMPARE(entries.last().fields, fieldsWith(1, QStringLiteral("early bird")));
         for (const Entry &entry : entries)
-            QCOMPARE(m_world->operations(entry.id), QStringLiteral("C:pending"));
+            QCOMPARE(m_fixture->operations(entry.id), QStringLiteral("C:pending"));
         for (const Entry &entry : entries)
-            play(*m_world, entry.id, QStringLiteral("lease ok"));
+            play(*m_fixture, entry.id, QStringLiteral("lease ok"));
     }
 
-    void theSameAgainAddsNothing_data()
+    void skipsDuplicates_data()
     {
-        QTest::addColumn<QList<int>>("here");
+        QTest::addColumn<QList<int>>("existing");
         QTest::addColumn<QList<int>>("file");
         QTest::addColumn<int>("added");
-        const auto row = [](const char *label, const QList<int> &here, const QList<int> &file, int added) {
-            QTest::newRow(label) << here << file << added;
-        };
+        const auto row = [](const char *label, const QList<int> &existing, const QList<int> &file,
+                            int added) { QTest::newRow(label) << existing << file << added; };
         row("new ones", {}, {1, 2, 3}, 3);
         row("all here", {1, 2, 3}, {1, 2, 3}, 0);
         row("some here, as after a break", {1, 2}, {1, 2, 3}, 1);
@@ -44,154 +43,154 @@ private Q_SLOTS:
         row("three equal ones, two here", {1, 1}, {1, 1, 1}, 1);
     }
 
-    void theSameAgainAddsNothing()
+    void skipsDuplicates()
     {
-        QFETCH(QList<int>, here);
+        QFETCH(QList<int>, existing);
         QFETCH(QList<int>, file);
-        for (const int value : here)
-            m_world->add(value);
+        for (const int value : existing)
+            m_fixture->add(value);
         QList<ImportedEntry> entries;
         for (const int value : file)
             entries.append({fieldsWith(value)});
-        const auto added = [&entries](ImportWriter &by, auto how) {
-            qint64 all = 0;
+        const auto added = [&entries](ImportWriter &importer, auto method) {
+            qint64 total = 0;
             for (const ImportedEntry &entry : entries) // in whatever pieces they come
-                all += must((by.*how)({entry}));
-            return static_cast<int>(all);
+                total += unwrap((importer.*method)({entry}));
+            return static_cast<int>(total);
         };
         QTEST(added(*writer(), &ImportWriter::count), "added");
-        QCOMPARE(shownCount(), here.size());
+        QCOMPARE(visibleCount(), existing.size());
         QTEST(added(*writer(), &ImportWriter::add), "added");
         QCOMPARE(added(*writer(), &ImportWriter::add), 0);
         QCOMPARE(added(*writer(false), &ImportWriter::add), file.size());
     }
 
-    void anIdentityOfThisAccountIsRecognised()
+    void recognizesExistingIds()
     {
-        const ClientEntryId deleted = m_world->synced(2);
-        must(m_world->store->deleteEntries({deleted}));
-        const ClientEntryId edited = m_world->add(1);
-        must(m_world->edit(edited, fieldsWith(5)));
-        const ClientEntryId elsewhere = ClientEntryId::random(m_world->random);
+        const ClientEntryId deleted = m_fixture->addSynced(2);
+        unwrap(m_fixture->store->deleteEntries({deleted}));
+        const ClientEntryId edited = m_fixture->add(1);
+        unwrap(m_fixture->edit(edited, fieldsWith(5)));
+        const ClientEntryId foreign = ClientEntryId::random(m_fixture->random);
         const QList<ImportedEntry> file = {
-            {fieldsWith(1), edited}, {fieldsWith(2), deleted}, {fieldsWith(3), elsewhere}};
-        QCOMPARE(must(writer()->add(file)), 2);
-        QCOMPARE(must(writer()->add(file)), 0);
-        QCOMPARE(shown(*m_world, edited), QStringLiteral("5 waiting"));
-        QCOMPARE(shown(*m_world, elsewhere), QStringLiteral("3 waiting"));
+            {fieldsWith(1), edited}, {fieldsWith(2), deleted}, {fieldsWith(3), foreign}};
+        QCOMPARE(unwrap(writer()->add(file)), 2);
+        QCOMPARE(unwrap(writer()->add(file)), 0);
+        QCOMPARE(describeEntry(*m_fixture, edited), QStringLiteral("5 waiting"));
+        QCOMPARE(describeEntry(*m_fixture, foreign), QStringLiteral("3 waiting"));
     }
 
     /// Made again where the entry stands as it did then; what others made of it since is not written over.
-    void anExportedChangeIsMadeAgain()
+    void reappliesExportedEdit()
     {
-        const ClientEntryId same = m_world->synced(1);
-        const ClientEntryId changed = m_world->synced(2);
-        must(m_world->edit(changed, fieldsWith(5)));
-        m_world->confirm(m_world->lease(), serverHas(2, fieldsWith(5)));
+        const ClientEntryId same = m_fixture->addSynced(1);
+        const ClientEntryId changed = m_fixture->addSynced(2);
+        unwrap(m_fixture->edit(changed, fieldsWith(5)));
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(5)));
         const QList<ImportedEntry> file = {{fieldsWith(7), same, 1}, {fieldsWith(8), changed, 1}};
-        const auto looking = writer();
-        QCOMPARE(must(looking->count(file)), 2);
-        QCOMPARE(looking->changed(), 1);
-        const auto importing = writer();
-        QCOMPARE(must(importing->add(file)), 2);
-        QCOMPARE(importing->changed(), 1);
-        QCOMPARE(importing->made().size(), 2);
-        QCOMPARE(shown(*m_world, same), QStringLiteral("7 waiting"));
-        QCOMPARE(shown(*m_world, changed), QStringLiteral("5 synced"));
-        QCOMPARE(shownCount(), 3);
-        QCOMPARE(must(writer()->add(file)), 0);
+        const auto preview = writer();
+        QCOMPARE(unwrap(preview->count(file)), 2);
+        QCOMPARE(preview->editCount(), 1);
+        const auto importer = writer();
+        QCOMPARE(unwrap(importer->add(file)), 2);
+        QCOMPARE(importer->editCount(), 1);
+        QCOMPARE(importer->undoableChanges().size(), 2);
+        QCOMPARE(describeEntry(*m_fixture, same), QStringLiteral("7 waiting"));
+        QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("5 synced"));
+        QCOMPARE(visibleCount(), 3);
+        QCOMPARE(unwrap(writer()->add(file)), 0);
     }
 
-    void anEqualOneBehindAChangeIsAnotherEntry()
+    void addsEqualRowAfterExportedEdit()
     {
-        const ClientEntryId changed = m_world->synced(1);
+        const ClientEntryId changed = m_fixture->addSynced(1);
         const QList<ImportedEntry> file = {{fieldsWith(7), changed, 1}, {fieldsWith(7)}};
-        QCOMPARE(must(writer()->count(file)), 2);
-        QCOMPARE(must(writer()->add(file)), 2);
-        QCOMPARE(shownCount(), 2);
-        QCOMPARE(must(writer()->add(file)), 0);
+        QCOMPARE(unwrap(writer()->count(file)), 2);
+        QCOMPARE(unwrap(writer()->add(file)), 2);
+        QCOMPARE(visibleCount(), 2);
+        QCOMPARE(unwrap(writer()->add(file)), 0);
     }
 
     /// The server had done it before anybody knew, and it was taken back.
-    void aChangeThatWasGivenUpIsNotKnown()
+    void discardedChangeIsNotDuplicate()
     {
-        const ClientEntryId id = m_world->synced(1);
-        must(m_world->edit(id, fieldsWith(7)));
-        const auto noReply = attemptEnd(AttemptResult::Unknown, clientcode::noReply);
-        must(m_world->journal->recordRetry(m_world->lease(), noReply, std::chrono::seconds(10)));
-        const auto handover =
-            must(Handover::open(m_world->path, m_world->account.id, m_world->clock, m_world->random));
-        must(handover->discard(must(handover->unsynced())));
-        m_world->confirm(m_world->lease(), serverHas(2, fieldsWith(7)));
-        m_world->confirm(m_world->lease(), serverHas(3, fieldsWith(1)));
+        const ClientEntryId id = m_fixture->addSynced(1);
+        unwrap(m_fixture->edit(id, fieldsWith(7)));
+        const auto noReply = attemptOutcome(AttemptResult::Unknown, clientcode::noReply);
+        unwrap(m_fixture->syncStore->recordRetry(m_fixture->lease(), noReply, std::chrono::seconds(10)));
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->account.id,
+                                                           m_fixture->clock, m_fixture->random));
+        unwrap(transfer->discard(unwrap(transfer->unsyncedEntries())));
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(7)));
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(3, fieldsWith(1)));
         const QList<ImportedEntry> file = {{fieldsWith(7), id, 1}};
-        QCOMPARE(must(writer()->add(file)), 1);
-        QCOMPARE(must(writer()->add(file)), 0);
+        QCOMPARE(unwrap(writer()->add(file)), 1);
+        QCOMPARE(unwrap(writer()->add(file)), 0);
     }
 
-    void whatWasEditedSinceIsKnown()
+    void editedEntryIsStillDuplicate()
     {
         const QList<ImportedEntry> file = {{fieldsWith(1)}, {fieldsWith(1)}, {fieldsWith(2)}};
-        QCOMPARE(must(writer()->add(file)), 3);
-        for (const Entry &entry : must(m_world->store->entriesAfter({}, {}, 10)))
+        QCOMPARE(unwrap(writer()->add(file)), 3);
+        for (const Entry &entry : unwrap(m_fixture->store->entriesAfter({}, {}, 10)))
             for (const char *note : {"once", "and again"})
-                must(m_world->edit(entry.id, fieldsWith(entry.fields.value == fieldsWith(1).value ? 1 : 2,
-                                                        QString::fromLatin1(note))));
-        QCOMPARE(must(writer()->add(file)), 0);
-        QCOMPARE(must(writer()->add({{fieldsWith(1)}, {fieldsWith(1)}, {fieldsWith(1)}})), 1);
+                unwrap(m_fixture->edit(entry.id, fieldsWith(entry.fields.value == fieldsWith(1).value ? 1 : 2,
+                                                            QString::fromLatin1(note))));
+        QCOMPARE(unwrap(writer()->add(file)), 0);
+        QCOMPARE(unwrap(writer()->add({{fieldsWith(1)}, {fieldsWith(1)}, {fieldsWith(1)}})), 1);
     }
 
-    void oneOfTwoEqualOnesComesBack()
+    void restoresDeletedOfTwoEqualEntries()
     {
         for (const bool isFirst : {true, false}) {
-            const ClientEntryId kept = m_world->add(1);
-            const ClientEntryId deleted = m_world->add(1);
-            must(m_world->store->deleteEntries({deleted}));
+            const ClientEntryId kept = m_fixture->add(1);
+            const ClientEntryId deleted = m_fixture->add(1);
+            unwrap(m_fixture->store->deleteEntries({deleted}));
             const QList<ImportedEntry> file = {{fieldsWith(1), isFirst ? deleted : kept},
                                                {fieldsWith(1), isFirst ? kept : deleted}};
-            QCOMPARE(must(writer()->add(file)), 1);
-            QCOMPARE(must(writer()->add(file)), 0);
-            for (const Entry &entry : must(m_world->store->entriesAfter({}, {}, 10)))
-                must(m_world->store->deleteEntries({entry.id}));
+            QCOMPARE(unwrap(writer()->add(file)), 1);
+            QCOMPARE(unwrap(writer()->add(file)), 0);
+            for (const Entry &entry : unwrap(m_fixture->store->entriesAfter({}, {}, 10)))
+                unwrap(m_fixture->store->deleteEntries({entry.id}));
         }
     }
 
-    void anothersEntriesAreNotMeant()
+    void ignoresEntriesOfOtherAccounts()
     {
-        m_world->add(1);
-        const Account other = m_world->signIn(QStringLiteral("a-2"));
-        const auto others =
-            must(ImportWriter::open(m_world->path, other.id, true, m_world->clock, m_world->random));
-        QCOMPARE(must(others->add({{fieldsWith(1)}})), 1);
+        m_fixture->add(1);
+        const Account other = m_fixture->signIn(QStringLiteral("a-2"));
+        const auto otherWriter =
+            unwrap(ImportWriter::open(m_fixture->path, other.id, true, m_fixture->clock, m_fixture->random));
+        QCOMPARE(unwrap(otherWriter->add({{fieldsWith(1)}})), 1);
     }
 
-    void thousandsOfOneMillisecond()
+    void findsDuplicatesInOverflowedMillisecond()
     {
         constexpr qint64 count = 40'000; // more than have a place in it
-        must(execute(
-            *m_world->connection,
+        unwrap(execute(
+            *m_fixture->connection,
             QStringLiteral("WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number "
                            "WHERE n < @count - 1) INSERT INTO entries (position, recorded_at, account_id, "
                            "local_id, value, recorded_offset, category, note, deleted, sync_state, "
                            "sync_error) SELECT @at * 32768 + n, @at, @account, randomblob(16), "
                            "(n + 1) * 1000, 0, '', '', 0, 7, '' FROM number"),
             count, fieldsWith(1).recordedAt.instant, localOnly()));
-        const auto local =
-            must(ImportWriter::open(m_world->path, localOnly(), true, m_world->clock, m_world->random));
-        QCOMPARE(must(local->count({{fieldsWith(1)}, {fieldsWith(count)}, {fieldsWith(count + 1)}})), 1);
-        must(execute(*m_world->connection, QStringLiteral("DELETE FROM entries")));
+        const auto local = unwrap(
+            ImportWriter::open(m_fixture->path, localOnly(), true, m_fixture->clock, m_fixture->random));
+        QCOMPARE(unwrap(local->count({{fieldsWith(1)}, {fieldsWith(count)}, {fieldsWith(count + 1)}})), 1);
+        unwrap(execute(*m_fixture->connection, QStringLiteral("DELETE FROM entries")));
     }
 
 private:
-    std::unique_ptr<ImportWriter> writer(bool skipsKnown = true) const
+    std::unique_ptr<ImportWriter> writer(bool skipDuplicates = true) const
     {
-        return must(ImportWriter::open(m_world->path, m_world->account.id, skipsKnown, m_world->clock,
-                                       m_world->random));
+        return unwrap(ImportWriter::open(m_fixture->path, m_fixture->account.id, skipDuplicates,
+                                         m_fixture->clock, m_fixture->random));
     }
-    qsizetype shownCount() const { return must(m_world->store->entriesAfter({}, {}, 100)).size(); }
-    AccountId localOnly() const { return must(AccountRepository(*m_world->connection).localOnly()).id; }
+    qsizetype visibleCount() const { return unwrap(m_fixture->store->entriesAfter({}, {}, 100)).size(); }
+    AccountId localOnly() const { return unwrap(AccountRepository(*m_fixture->connection).localOnly()).id; }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
 DAYBOOK_TEST(TestImportWriter)

@@ -9,137 +9,138 @@ namespace daybook::tst_idlepurge {
 using namespace std::chrono_literals;
 
 /// When the worker lets the store forget. What is forgotten is in tst_retention.
-class tst_IdlePurge : public QObject
+class TestIdlePurge : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<SyncWorld>();
-        m_connection = Connection::open(m_world->path()).value();
+        m_fixture = std::make_unique<SyncFixture>();
+        m_connection = Connection::open(m_fixture->path()).value();
     }
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
         m_connection.reset();
-        m_world.reset();
+        m_fixture.reset();
     }
 
-    void nothingToForgetCostsNoWakeUp()
+    void startsNoTimerIfNothingToPurge()
     {
-        m_world->start();
-        m_world->run(24h);
+        m_fixture->start();
+        m_fixture->runFor(24h);
         sendEntries(3);
-        m_world->run(24h);
-        QCOMPARE(m_world->wakeup->fired(), 0);
-        QCOMPARE(operations(), 3);
+        m_fixture->runFor(24h);
+        QCOMPARE(m_fixture->timer->timeoutCount(), 0);
+        QCOMPARE(operationCount(), 3);
     }
 
-    void forgetsInShortStepsAndRests()
+    void purgesInSmallBatches()
     {
-        grow(200);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        QVERIFY(operations() >= 150); // one step
-        QVERIFY(*m_world->wakeup->pending() > 0ms);
-        m_world->run(1s);
-        QCOMPARE(operations(), 1); // the latest confirmation
-        QVERIFY(m_world->wakeup->fired() <= 10);
-        QVERIFY(!m_world->wakeup->pending());
+        createExpiredOperations(200);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        QVERIFY(operationCount() >= 150); // one step
+        QVERIFY(*m_fixture->timer->remainingTime() > 0ms);
+        m_fixture->runFor(1s);
+        QCOMPARE(operationCount(), 1); // the latest confirmation
+        QVERIFY(m_fixture->timer->timeoutCount() <= 10);
+        QVERIFY(!m_fixture->timer->remainingTime());
     }
 
-    void restsAnHour()
+    void purgesAtMostOncePerHour()
     {
-        grow(10);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        m_world->run(1s);
+        createExpiredOperations(10);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        m_fixture->runFor(1s);
         sendEntries(10);
-        m_world->clock.setNow(m_world->clock.now() + operationsKeptFor); // old all at once
-        m_world->run(59min);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        QCOMPARE(operations(), 11);
-        m_world->run(1min);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        m_world->run(1s);
-        QCOMPARE(operations(), 1);
+        m_fixture->clock.setNow(m_fixture->clock.now() + operationRetention); // old all at once
+        m_fixture->runFor(59min);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        QCOMPARE(operationCount(), 11);
+        m_fixture->runFor(1min);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        m_fixture->runFor(1s);
+        QCOMPARE(operationCount(), 1);
     }
 
-    void waitsWhileSomethingIsSent()
+    void doesNotPurgeWhileSending()
     {
-        grow(10);
-        m_world->add(1);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        QCOMPARE(m_world->transport->openCount(), size_t(1));
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        QCOMPARE(operations(), 11);
-        m_world->run(1s);
-        QCOMPARE(m_world->server.executedCount(), 11);
-        QCOMPARE(operations(), 1);
+        createExpiredOperations(10);
+        m_fixture->addEntries(1);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        QCOMPARE(operationCount(), 11);
+        m_fixture->runFor(1s);
+        QCOMPARE(m_fixture->server.executedCount(), 11);
+        QCOMPARE(operationCount(), 1);
     }
 
-    void newWorkGoesFirst()
+    void newOperationInterruptsPurge()
     {
-        grow(200);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        const qint64 left = operations();
-        QVERIFY(left > 1);
-        m_world->add(1);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        QCOMPARE(m_world->transport->openCount(), size_t(1));
-        QCOMPARE(operations(), left + 1);
-        m_world->run(1s);
-        QCOMPARE(m_world->server.executedCount(), 201);
-        QCOMPARE(operations(), 1);
+        createExpiredOperations(200);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        const qint64 remaining = operationCount();
+        QVERIFY(remaining > 1);
+        m_fixture->addEntries(1);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
+        QCOMPARE(operationCount(), remaining + 1);
+        m_fixture->runFor(1s);
+        QCOMPARE(m_fixture->server.executedCount(), 201);
+        QCOMPARE(operationCount(), 1);
     }
 
-    void aFailureIsTriedAgainAnHourLater()
+    void retriesFailedPurgeAfterOneHour()
     {
-        grow(10);
-        run("CREATE TRIGGER keep BEFORE DELETE ON offline_operations BEGIN SELECT raise(ABORT, 'kept'); END");
+        createExpiredOperations(10);
+        executeSql(
+            "CREATE TRIGGER keep BEFORE DELETE ON offline_operations BEGIN SELECT raise(ABORT, 'kept'); END");
         QTest::failOnWarning(QRegularExpression(QStringLiteral(".")));
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("^nothing forgotten: .*kept")));
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        QVERIFY(!m_world->wakeup->pending());
-        m_world->worker->wake(AttemptTrigger::Nudge); // a second warning would fail
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        QVERIFY(!m_fixture->timer->remainingTime());
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange); // a second warning would fail
         sendEntries(1);
-        run("DROP TRIGGER keep");
-        m_world->run(1h);
-        QCOMPARE(operations(), 11);
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        m_world->run(1s);
-        QCOMPARE(operations(), 1);
+        executeSql("DROP TRIGGER keep");
+        m_fixture->runFor(1h);
+        QCOMPARE(operationCount(), 11);
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        m_fixture->runFor(1s);
+        QCOMPARE(operationCount(), 1);
     }
 
 private:
-    void run(const char *sql) { QVERIFY(execute(*m_connection, QLatin1String(sql))); }
-    qint64 operations() const
+    void executeSql(const char *sql) { QVERIFY(execute(*m_connection, QLatin1String(sql))); }
+    qint64 operationCount() const
     {
-        const QString count = QStringLiteral("SELECT count(*) FROM offline_operations");
-        return selectFirst(*m_connection, count, readNumber).value().value();
+        const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations");
+        return selectFirst(*m_connection, sql, readNumber).value().value();
     }
 
     void sendEntries(int count)
     {
-        m_world->add(count);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->serve();
+        m_fixture->addEntries(count);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->serve();
     }
 
     /// A worker at rest, and operations that are over for a week.
-    void grow(int count)
+    void createExpiredOperations(int count)
     {
-        m_world->start();
+        m_fixture->start();
         sendEntries(count);
-        QCOMPARE(operations(), count);
-        m_world->clock.advance(operationsKeptFor);
+        QCOMPARE(operationCount(), count);
+        m_fixture->clock.advance(operationRetention);
     }
 
-    std::unique_ptr<SyncWorld> m_world;
+    std::unique_ptr<SyncFixture> m_fixture;
     std::unique_ptr<Connection> m_connection;
 };
 
-DAYBOOK_TEST(tst_IdlePurge)
+DAYBOOK_TEST(TestIdlePurge)
 
 } // namespace daybook::tst_idlepurge
 

@@ -12,10 +12,10 @@ class TestLeaseOwner : public QObject
 private Q_SLOTS:
     void ownerIsDeadOnlyAfterReleasingItsLock()
     {
-        const SyncWorld world;
-        auto owner = std::make_unique<LeaseOwner>(world.path());
+        const SyncFixture fixture;
+        auto owner = std::make_unique<LeaseOwner>(fixture.path());
         const QString name = owner->name();
-        const LeaseOwner observer(world.path());
+        const LeaseOwner observer(fixture.path());
         QVERIFY(!observer.isDead(name));
         owner.reset();
         QVERIFY(observer.isDead(name));
@@ -24,9 +24,9 @@ private Q_SLOTS:
 
     void ownerWithoutLockIsNeverDead()
     {
-        const SyncWorld world;
-        const QString name = LeaseOwner(world.path() + QLatin1String(".missing")).name();
-        QVERIFY(!LeaseOwner(world.path()).isDead(name));
+        const SyncFixture fixture;
+        const QString name = LeaseOwner(fixture.path() + QLatin1String(".missing")).name();
+        QVERIFY(!LeaseOwner(fixture.path()).isDead(name));
     }
 };
 

@@ -6,332 +6,339 @@
 namespace daybook::tst_puller {
 
 using namespace std::chrono_literals;
-using End = TransportReply::End;
-using Reach = SyncFacts::Connection;
+using Completion = TransportReply::Completion;
+using ConnectionState = ServiceStatus::Connection;
 
 /// How the worker keeps up with what others write, whatever becomes of its questions.
-class TestPull : public QObject
+class TestPuller : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<SyncWorld>();
+        m_fixture = std::make_unique<SyncFixture>();
         m_changes.clear();
         m_epoch = QStringLiteral("one");
-        read = [this](const TransportRequest &request) { return page(request); };
-        w().answerChanges = [this](const TransportRequest &request) { return read(request); };
+        m_respond = [this](const TransportRequest &request) { return changePage(request); };
+        fixture().changesHandler = [this](const TransportRequest &request) { return m_respond(request); };
     }
 
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
-        m_world.reset();
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
+        m_fixture.reset();
     }
 
-    void readsPageByPageAndThenWaits()
+    void readsAllPagesThenLongPolls()
     {
-        write(5);
-        w().start();
-        QSignalSpy changed(w().worker.get(), &SyncWorker::entriesChanged);
-        w().serve();
-        QCOMPARE(shown(), 5);
+        addRemoteEntries(5);
+        fixture().start();
+        QSignalSpy changed(fixture().worker.get(), &SyncWorker::entriesChanged);
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 5);
         QCOMPARE(changed.count(), 3);
-        QCOMPARE(w().facts.connection, Reach::Online);
-        QCOMPARE(w().facts.received, 0);
-        QVERIFY(!w().facts.busy);
-        WAIT_COMPARE(w().idleCount, 1);
-        QVERIFY(SyncWorld::isHeld(w().pullTransport->last()));
-        QVERIFY(w().pullTransport->last().deadline > exchangeDeadline + 20s);
+        QCOMPARE(fixture().status.connection, ConnectionState::Online);
+        QCOMPARE(fixture().status.receivedCount, 0);
+        QVERIFY(!fixture().status.isBusy);
+        WAIT_COMPARE(fixture().idleCount, 1);
+        QVERIFY(SyncFixture::isLongPoll(fixture().pullTransport->lastRequest()));
+        QVERIFY(fixture().pullTransport->lastRequest().timeout > requestTimeout + 20s);
 
-        write(1);
-        w().pullTransport->answerLast(page(w().pullTransport->last()));
-        QCOMPARE(shown(), 6);
-        QVERIFY(SyncWorld::isHeld(w().pullTransport->last()));
+        addRemoteEntries(1);
+        fixture().pullTransport->respondToLast(changePage(fixture().pullTransport->lastRequest()));
+        QCOMPARE(localEntryCount(), 6);
+        QVERIFY(SyncFixture::isLongPoll(fixture().pullTransport->lastRequest()));
     }
 
     /// Another program took the page first, or an answer said meanwhile that an entry is gone.
-    void anOutdatedPageIsNotAskedForAgainAtOnce()
+    void delaysRefetchOfStalePage()
     {
-        write(1);
-        int asked = 0;
-        read = [&](const TransportRequest &request) {
-            if (++asked <= 2) {
-                const auto other = SyncJournal::open(w().path(), w().store->account().id,
-                                                     QStringLiteral("other"), w().clock, m_world->random)
-                                       .value();
-                if (!other->takeChanges(other->pullPlace().value(), {}, QStringLiteral("one.0"), false))
+        addRemoteEntries(1);
+        int requestCount = 0;
+        m_respond = [&](const TransportRequest &request) {
+            if (++requestCount <= 2) {
+                const auto other =
+                    SyncStore::open(fixture().path(), fixture().store->account().id, QStringLiteral("other"),
+                                    fixture().clock, m_fixture->random)
+                        .value();
+                if (!other->applyChanges(other->pullCheckpoint().value(), {}, QStringLiteral("one.0"), false))
                     qFatal("the place cannot be moved");
             }
-            return page(request);
+            return changePage(request);
         };
-        w().start();
-        w().serve();
-        QCOMPARE(asked, 1);
-        w().run(1min);
-        QCOMPARE(shown(), 1);
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(requestCount, 1);
+        fixture().runFor(1min);
+        QCOMPARE(localEntryCount(), 1);
     }
 
     /// Where nobody watches, as on the command line.
-    void looksAgainEveryFewMinutes()
+    void pollsEveryFiveMinutesWithoutLongPoll()
     {
-        w().hold = 0s;
-        w().start();
-        w().serve();
-        const size_t before = w().pullTransport->count();
-        write(1);
-        w().run(4min);
-        QCOMPARE(w().pullTransport->count(), before);
-        w().run(2min);
-        QCOMPARE(w().pullTransport->count(), before + 1);
-        QCOMPARE(shown(), 1);
+        fixture().longPollTimeout = 0s;
+        fixture().start();
+        fixture().serve();
+        const size_t before = fixture().pullTransport->requestCount();
+        addRemoteEntries(1);
+        fixture().runFor(4min);
+        QCOMPARE(fixture().pullTransport->requestCount(), before);
+        fixture().runFor(2min);
+        QCOMPARE(fixture().pullTransport->requestCount(), before + 1);
+        QCOMPARE(localEntryCount(), 1);
     }
 
-    void theQueueGoesFirst()
+    void pushesBeforePulling()
     {
-        w().add(3);
-        w().start();
-        QCOMPARE(w().transport->openCount(), size_t(1));
-        QCOMPARE(w().pullTransport->count(), size_t(0));
-        w().serve();
-        QCOMPARE(w().summary().unfinished(), 0);
-        QVERIFY(w().pullTransport->count() > 0);
+        fixture().addEntries(3);
+        fixture().start();
+        QCOMPARE(fixture().transport->inFlightCount(), size_t(1));
+        QCOMPARE(fixture().pullTransport->requestCount(), size_t(0));
+        fixture().serve();
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QVERIFY(fixture().pullTransport->requestCount() > 0);
     }
 
-    void whatGoesWrongIsAskedAgain_data()
+    void retriesFailedPull_data()
     {
         QTest::addColumn<TransportReply>("reply");
-        QTest::addColumn<Reach>("reach");
-        QTest::newRow("no connection") << replyEnding(End::NotConnected) << Reach::NotReachable;
-        QTest::newRow("no reply") << replyEnding(End::NoReply) << Reach::NotResponding;
-        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << Reach::NotResponding;
-        QTest::newRow("cut page") << ownReply(200, R"({"changes":[{"clientEntryId":)")
-                                  << Reach::NotResponding;
+        QTest::addColumn<ConnectionState>("reach");
+        QTest::newRow("no connection")
+            << failedReply(Completion::NotConnected) << ConnectionState::NotReachable;
+        QTest::newRow("no reply") << failedReply(Completion::NoReply) << ConnectionState::NotResponding;
+        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
+        QTest::newRow("cut page") << serverReply(200, R"({"changes":[{"clientEntryId":)")
+                                  << ConnectionState::NotResponding;
         QTest::newRow("leads nowhere")
-            << ownReply(200, R"({"changes":[],"nextCursor":"a","hasMore":true})") << Reach::NotResponding;
-        QTest::newRow("its fault") << problemReply(500, "INTERNAL_ERROR") << Reach::Online;
+            << serverReply(200, R"({"changes":[],"nextCursor":"a","hasMore":true})")
+            << ConnectionState::NotResponding;
+        QTest::newRow("its fault") << problemReply(500, "INTERNAL_ERROR") << ConnectionState::Online;
         QTest::newRow("overloaded") << problemReply(503, "STORAGE_UNAVAILABLE", {{"Retry-After", "20"}})
-                                    << Reach::Online;
+                                    << ConnectionState::Online;
     }
 
-    void whatGoesWrongIsAskedAgain()
+    void retriesFailedPull()
     {
         QFETCH(const TransportReply, reply);
-        write(5);
-        int asked = 0;
-        read = [&](const TransportRequest &request) { return ++asked == 2 ? reply : page(request); };
-        w().start();
-        w().serve();
-        QTEST(w().facts.connection, "reach");
-        QCOMPARE(asked, 2); // not at once
-        QCOMPARE(shown(), 2);
-        w().run(1min);
-        QCOMPARE(shown(), 5);
-        QCOMPARE(w().facts.lastErrorCode, QString());
+        addRemoteEntries(5);
+        int requestCount = 0;
+        m_respond = [&](const TransportRequest &request) {
+            return ++requestCount == 2 ? reply : changePage(request);
+        };
+        fixture().start();
+        fixture().serve();
+        QTEST(fixture().status.connection, "reach");
+        QCOMPARE(requestCount, 2); // not at once
+        QCOMPARE(localEntryCount(), 2);
+        fixture().runFor(1min);
+        QCOMPARE(localEntryCount(), 5);
+        QCOMPARE(fixture().status.lastErrorCode, QString());
     }
 
     /// 429 to one is 429 to all: new work waits as well.
-    void beingToldToWaitIsForAll()
+    void throttledPullAlsoPausesPush()
     {
-        read = [](const TransportRequest &) {
+        m_respond = [](const TransportRequest &) {
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "30"}});
         };
-        w().start();
-        w().serve();
-        w().add(1);
-        w().worker->wake(AttemptTrigger::NewOperation);
-        read = [this](const TransportRequest &request) { return page(request); };
-        w().run(29s);
-        QCOMPARE(w().transport->count(), size_t(0));
-        w().run(10s);
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().start();
+        fixture().serve();
+        fixture().addEntries(1);
+        fixture().worker->wake(AttemptTrigger::NewOperation);
+        m_respond = [this](const TransportRequest &request) { return changePage(request); };
+        fixture().runFor(29s);
+        QCOMPARE(fixture().transport->requestCount(), size_t(0));
+        fixture().runFor(10s);
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    void aSessionThatEndsInTheMiddleIsRefreshedOnce()
+    void refreshesTokenOnceDuringPull()
     {
-        write(5);
-        int asked = 0;
-        read = [&](const TransportRequest &request) {
-            if (++asked == 2)
-                w().server.accessToken = QStringLiteral("another");
-            return page(request);
+        addRemoteEntries(5);
+        int requestCount = 0;
+        m_respond = [&](const TransportRequest &request) {
+            if (++requestCount == 2)
+                fixture().server.accessToken = QStringLiteral("another");
+            return changePage(request);
         };
-        w().start();
-        w().serve();
-        QCOMPARE(shown(), 5);
-        QCOMPARE(w().server.refreshCount(), 1);
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 5);
+        QCOMPARE(fixture().server.refreshCount(), 1);
     }
 
     /// Whoever cuts quiet connections says nothing about the server.
-    void aHeldAnswerThatNeverComesIsNoTrouble()
+    void droppedLongPollIsNotOutage()
     {
-        w().start();
-        w().serve();
-        write(1);
-        w().pullTransport->answerLast(replyEnding(End::NoReply));
-        QCOMPARE(w().facts.connection, Reach::Online);
-        w().serve();
-        QCOMPARE(shown(), 1);
+        fixture().start();
+        fixture().serve();
+        addRemoteEntries(1);
+        fixture().pullTransport->respondToLast(failedReply(Completion::NoReply));
+        QCOMPARE(fixture().status.connection, ConnectionState::Online);
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 1);
     }
 
     /// Something on the way ends what the server holds back, while all else gets through.
-    void whoCutsHeldAnswersAtOnceIsNoBusyLoop_data()
+    void droppedLongPollsDoNotBusyLoop_data()
     {
-        QTest::addColumn<TransportReply>("cut");
-        QTest::newRow("cut") << replyEnding(End::NoReply);
+        QTest::addColumn<TransportReply>("failure");
+        QTest::newRow("cut") << failedReply(Completion::NoReply);
         QTest::newRow("a gateway's 502") << foreignReply(502, "<html>");
         QTest::newRow("a gateway's 503") << foreignReply(503, "<html>");
         QTest::newRow("a gateway's 504") << foreignReply(504, "<html>");
     }
 
-    void whoCutsHeldAnswersAtOnceIsNoBusyLoop()
+    void droppedLongPollsDoNotBusyLoop()
     {
-        QFETCH(const TransportReply, cut);
-        w().start();
-        w().serve();
-        for (int cuts = 1; cuts <= 4; ++cuts) {
-            const size_t asked = w().pullTransport->count();
-            write(1);
-            QVERIFY(SyncWorld::isHeld(w().pullTransport->last()));
-            w().pullTransport->answerLast(cut);
-            w().serve();
-            QCOMPARE(shown(), cuts);
-            QCOMPARE(w().facts.connection, Reach::Online);
-            w().run(29s);
-            QCOMPARE(w().pullTransport->count(), asked + 1);
-            w().run(1s);
-            QCOMPARE(w().pullTransport->count(), asked + 2);
+        QFETCH(const TransportReply, failure);
+        fixture().start();
+        fixture().serve();
+        for (int dropCount = 1; dropCount <= 4; ++dropCount) {
+            const size_t requestCount = fixture().pullTransport->requestCount();
+            addRemoteEntries(1);
+            QVERIFY(SyncFixture::isLongPoll(fixture().pullTransport->lastRequest()));
+            fixture().pullTransport->respondToLast(failure);
+            fixture().serve();
+            QCOMPARE(localEntryCount(), dropCount);
+            QCOMPARE(fixture().status.connection, ConnectionState::Online);
+            fixture().runFor(29s);
+            QCOMPARE(fixture().pullTransport->requestCount(), requestCount + 1);
+            fixture().runFor(1s);
+            QCOMPARE(fixture().pullTransport->requestCount(), requestCount + 2);
         }
     }
 
-    void aHeldAnswerThatSaysWaitIsForAll_data()
+    void throttledLongPollAlsoPausesPush_data()
     {
         QTest::addColumn<TransportReply>("reply");
         QTest::newRow("the server's") << problemReply(503, "STORAGE_UNAVAILABLE");
         QTest::newRow("a gateway's") << foreignReply(503, "<html>", {{"Retry-After", "20"}});
     }
 
-    void aHeldAnswerThatSaysWaitIsForAll()
+    void throttledLongPollAlsoPausesPush()
     {
         QFETCH(const TransportReply, reply);
-        w().start();
-        w().serve();
-        const size_t asked = w().pullTransport->count();
-        w().pullTransport->answerLast(reply);
-        w().add(1);
-        w().worker->wake(AttemptTrigger::NewOperation);
-        w().serve();
-        QCOMPARE(w().pullTransport->count(), asked);
-        QCOMPARE(w().transport->count(), size_t(0));
-        w().run(1min);
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().start();
+        fixture().serve();
+        const size_t requestCount = fixture().pullTransport->requestCount();
+        fixture().pullTransport->respondToLast(reply);
+        fixture().addEntries(1);
+        fixture().worker->wake(AttemptTrigger::NewOperation);
+        fixture().serve();
+        QCOMPARE(fixture().pullTransport->requestCount(), requestCount);
+        QCOMPARE(fixture().transport->requestCount(), size_t(0));
+        fixture().runFor(1min);
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
     /// As from a server that is about to end.
-    void anEmptyAnswerThatComesEarlyIsNoBusyLoop()
+    void earlyEmptyResponseDoesNotBusyLoop()
     {
-        w().start();
-        w().serve();
-        const size_t asked = w().pullTransport->count();
-        w().pullTransport->answerLast(page(w().pullTransport->last()));
-        w().run(20s);
-        QCOMPARE(w().pullTransport->count(), asked);
-        w().run(15s);
-        QCOMPARE(w().pullTransport->count(), asked + 1);
+        fixture().start();
+        fixture().serve();
+        const size_t requestCount = fixture().pullTransport->requestCount();
+        fixture().pullTransport->respondToLast(changePage(fixture().pullTransport->lastRequest()));
+        fixture().runFor(20s);
+        QCOMPARE(fixture().pullTransport->requestCount(), requestCount);
+        fixture().runFor(15s);
+        QCOMPARE(fixture().pullTransport->requestCount(), requestCount + 1);
     }
 
-    void aStoppedProgramGoesOnWhereItWas()
+    void resumesFromCursorAfterRestart()
     {
-        write(5);
-        w().start();
-        w().pullTransport->answerLast(page(w().pullTransport->last()));
-        QCOMPARE(shown(), 2);
-        w().worker->stop();
-        QCOMPARE(w().pullTransport->openCount(), size_t(0));
-        w().start();
-        w().serve();
-        QCOMPARE(shown(), 5);
-        QCOMPARE(w().pullTransport->request(0).url.query().contains(QLatin1String("one.2")), true);
+        addRemoteEntries(5);
+        fixture().start();
+        fixture().pullTransport->respondToLast(changePage(fixture().pullTransport->lastRequest()));
+        QCOMPARE(localEntryCount(), 2);
+        fixture().worker->stop();
+        QCOMPARE(fixture().pullTransport->inFlightCount(), size_t(0));
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 5);
+        QCOMPARE(fixture().pullTransport->request(0).url.query().contains(QLatin1String("one.2")), true);
     }
 
-    void aRestoredServerIsReadAnew()
+    void resyncsAfterServerRestore()
     {
-        write(3);
-        w().start();
-        w().serve();
+        addRemoteEntries(3);
+        fixture().start();
+        fixture().serve();
         m_epoch = QStringLiteral("two");
-        w().worker->syncNow();
-        w().serve();
-        QCOMPARE(shown(), 3);
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().worker->syncNow();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 3);
+        QCOMPARE(fixture().summary().unfinished(), 0);
         m_changes.removeLast();
         m_epoch = QStringLiteral("three");
-        w().worker->syncNow();
-        w().serve();
-        QCOMPARE(shown(), 3);
-        QCOMPARE(w().summary().permanentFailed, 1);
+        fixture().worker->syncNow();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 3);
+        QCOMPARE(fixture().summary().permanentFailed, 1);
     }
 
     /// It refuses what starts from a version that it does not have. That is not to come over and over, and
     /// its changes are asked for at once.
-    void anEditMeetsARestoredServer()
+    void editSucceedsAfterServerRestore()
     {
-        write(1);
+        addRemoteEntries(1);
         EntryResource &entry = m_changes[0].entry;
         entry.version = 5;
-        w().start();
-        w().serve();
-        w().pullTransport->answerLast(page(w().pullTransport->last())); // early and empty: it is about to end
-        QCOMPARE(w().pullTransport->openCount(), size_t(0));
+        fixture().start();
+        fixture().serve();
+        fixture().pullTransport->respondToLast(
+            changePage(fixture().pullTransport->lastRequest())); // early and empty: it is about to end
+        QCOMPARE(fixture().pullTransport->inFlightCount(), size_t(0));
         m_epoch = QStringLiteral("two");
         entry.version = 3;
-        int refusals = 0;
-        w().answerEntries = [&](const TransportRequest &request) {
-            if (headerOf(request, "If-Match") == "\"3\"") {
+        int rejectionCount = 0;
+        fixture().entryHandler = [&](const TransportRequest &request) {
+            if (headerValue(request, "If-Match") == "\"3\"") {
                 entry.fields = std::get<EntryRequest>(decodeUpdateEntry(request.body)).fields;
                 ++entry.version;
-                return ownReply(200, encodeEntry(entry),
-                                {{"ETag", "\"4\""}, {header::idempotentReplayed, "false"}});
+                return serverReply(200, encodeEntry(entry),
+                                   {{"ETag", "\"4\""}, {header::idempotentReplayed, "false"}});
             }
             Problem problem{ProblemCode::VersionConflict};
             problem.current =
                 CurrentEntry{entry.entryId, entry.clientEntryId, entry.version, false, entry.fields};
-            return ++refusals < 100 ? ownReply(412, encodeProblem(problem)) : replyEnding(End::NotConnected);
+            return ++rejectionCount < 100 ? serverReply(412, encodeProblem(problem))
+                                          : failedReply(Completion::NotConnected);
         };
-        const Entry shown = w().store->entry(entry.clientEntryId).value();
-        EntryFields corrected = shown.fields;
+        const Entry localEntry = fixture().store->entry(entry.clientEntryId).value();
+        EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(w().store->editEntry({shown.id, shown.fields, 5, corrected}));
-        w().worker->wake(AttemptTrigger::NewOperation);
-        w().serve();
-        QCOMPARE(refusals, 1);
+        QVERIFY(fixture().store->editEntry({localEntry.id, localEntry.fields, 5, corrected}));
+        fixture().worker->wake(AttemptTrigger::NewOperation);
+        fixture().serve();
+        QCOMPARE(rejectionCount, 1);
         QCOMPARE(entry.fields.note, QStringLiteral("corrected"));
-        QCOMPARE(w().badge(shown.id), SyncState::Synced);
-        QCOMPARE(w().pullTransport->openCount(), size_t(1));
+        QCOMPARE(fixture().syncState(localEntry.id), SyncState::Synced);
+        QCOMPARE(fixture().pullTransport->inFlightCount(), size_t(1));
     }
 
 private:
-    SyncWorld &w() { return *m_world; }
+    SyncFixture &fixture() { return *m_fixture; }
 
     /// Another device adds entries.
-    void write(int count)
+    void addRemoteEntries(int count)
     {
         for (; count > 0; --count) {
             EntryResource entry;
             entry.entryId = QStringLiteral("there");
-            entry.clientEntryId = ClientEntryId::random(w().random);
+            entry.clientEntryId = ClientEntryId::random(fixture().random);
             entry.version = 1;
-            entry.fields.recordedAt.instant = w().clock.now();
+            entry.fields.recordedAt.instant = fixture().clock.now();
             m_changes.append({entry, false});
         }
     }
 
     /// Two changes a page.
-    TransportReply page(const TransportRequest &request) const
+    TransportReply changePage(const TransportRequest &request) const
     {
-        if (headerOf(request, "Authorization") != "Bearer " + w().server.accessToken.toLatin1())
+        if (headerValue(request, "Authorization") != "Bearer " + fixture().server.accessToken.toLatin1())
             return problemReply(401, "TOKEN_EXPIRED");
         const QStringList cursor =
             QUrlQuery(request.url).queryItemValue(QStringLiteral("cursor")).split(QLatin1Char('.'));
@@ -339,22 +346,22 @@ private:
             return problemReply(410, "CURSOR_EXPIRED");
         const qsizetype from = cursor.size() == 2 ? cursor[1].toInt() : 0;
         const QList<RemoteChange> changes = m_changes.mid(from, 2);
-        return ownReply(200,
-                        encodeChangePage({{changes.begin(), changes.end()},
-                                          QStringLiteral("%1.%2").arg(m_epoch).arg(from + changes.size()),
-                                          from + changes.size() < m_changes.size()}));
+        return serverReply(200,
+                           encodeChangePage({{changes.begin(), changes.end()},
+                                             QStringLiteral("%1.%2").arg(m_epoch).arg(from + changes.size()),
+                                             from + changes.size() < m_changes.size()}));
     }
 
-    qsizetype shown() const { return m_world->store->entriesAfter({}, {}, 100).value().size(); }
-    const SyncWorld &w() const { return *m_world; }
+    qsizetype localEntryCount() const { return m_fixture->store->entriesAfter({}, {}, 100).value().size(); }
+    const SyncFixture &fixture() const { return *m_fixture; }
 
-    std::unique_ptr<SyncWorld> m_world;
-    SyncWorld::Reply read;
+    std::unique_ptr<SyncFixture> m_fixture;
+    SyncFixture::RequestHandler m_respond;
     QList<RemoteChange> m_changes;
     QString m_epoch; ///< of the server's database
 };
 
-DAYBOOK_TEST(TestPull)
+DAYBOOK_TEST(TestPuller)
 
 } // namespace daybook::tst_puller
 

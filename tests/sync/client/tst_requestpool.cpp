@@ -6,90 +6,90 @@
 
 namespace daybook::tst_requestpool {
 
-class tst_Dispatcher : public QObject
+class TestRequestPool : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachEndIsToldOnceWithItsLaneFree()
+    void freesSlotBeforeCallingHandler()
     {
         FakeTransport network;
-        Dispatcher lanes(network);
-        QList<int> ends;
+        RequestPool pool(network);
+        QList<int> completions;
         for (int i = 0; i < 3; ++i)
-            lanes.send({newId()}, {},
-                       [&, i](const TransportReply &) { ends.append(10 * i + lanes.freeLanes(6)); });
-        QCOMPARE(lanes.freeLanes(6), 3);
-        QCOMPARE(lanes.freeLanes(1), 0);
-        network.answer(1, {});
-        network.answer(0, {});
-        QCOMPARE(ends, QList({14, 5}));
-        QVERIFY(!lanes.isEmpty());
-        network.answer(2, {});
-        QVERIFY(lanes.isEmpty());
+            pool.send({newId()}, {},
+                      [&, i](const TransportReply &) { completions.append(10 * i + pool.freeSlots(6)); });
+        QCOMPARE(pool.freeSlots(6), 3);
+        QCOMPARE(pool.freeSlots(1), 0);
+        network.respond(1, {});
+        network.respond(0, {});
+        QCOMPARE(completions, QList({14, 5}));
+        QVERIFY(!pool.isEmpty());
+        network.respond(2, {});
+        QVERIFY(pool.isEmpty());
     }
 
-    void aHandlerMayUseTheLaneAgain()
+    void handlerCanSendAgain()
     {
         FakeTransport network;
-        Dispatcher lanes(network);
+        RequestPool pool(network);
         const OperationId id = newId();
-        int ends = 0;
-        lanes.send({id}, {}, [&](const TransportReply &) {
-            ++ends;
-            lanes.send({id}, {}, [&](const TransportReply &) { ++ends; });
+        int completionCount = 0;
+        pool.send({id}, {}, [&](const TransportReply &) {
+            ++completionCount;
+            pool.send({id}, {}, [&](const TransportReply &) { ++completionCount; });
         });
-        network.answer(0, {});
-        QCOMPARE(network.openCount(), size_t(1));
-        network.answer(1, {});
-        QCOMPARE(ends, 2);
-        QVERIFY(lanes.isEmpty());
+        network.respond(0, {});
+        QCOMPARE(network.inFlightCount(), size_t(1));
+        network.respond(1, {});
+        QCOMPARE(completionCount, 2);
+        QVERIFY(pool.isEmpty());
     }
 
     /// also after a sleep in which its lease ran out, an operation is under way once at most.
-    void theSameOperationAgainEndsItsEarlierExchange()
+    void resendingOperationAbortsEarlierRequest()
     {
         FakeTransport network;
-        Dispatcher lanes(network);
+        RequestPool pool(network);
         const OperationId id = newId();
         bool first = false;
         bool second = false;
-        lanes.send({id}, {}, [&](const TransportReply &) { first = true; });
-        lanes.send({id}, {}, [&](const TransportReply &) { second = true; });
-        QVERIFY(!network.isOpen(0));
-        QCOMPARE(lanes.freeLanes(6), 5);
-        network.answer(1, {});
+        pool.send({id}, {}, [&](const TransportReply &) { first = true; });
+        pool.send({id}, {}, [&](const TransportReply &) { second = true; });
+        QVERIFY(!network.isInFlight(0));
+        QCOMPARE(pool.freeSlots(6), 5);
+        network.respond(1, {});
         QVERIFY(second);
         QVERIFY(!first);
     }
 
-    void anotherBatchWithOneOfItsOperationsEndsABatch()
+    void overlappingBatchAbortsEarlierBatch()
     {
         FakeTransport network;
-        Dispatcher lanes(network);
-        const OperationId both = newId();
-        lanes.send({newId(), both}, {}, [](const TransportReply &) {});
-        lanes.send({newId()}, {}, [](const TransportReply &) {});
-        lanes.send({both, newId()}, {}, [](const TransportReply &) {});
-        QVERIFY(!network.isOpen(0));
-        QVERIFY(network.isOpen(1) && network.isOpen(2));
-        QCOMPARE(lanes.freeLanes(6), 4);
+        RequestPool pool(network);
+        const OperationId shared = newId();
+        pool.send({newId(), shared}, {}, [](const TransportReply &) {});
+        pool.send({newId()}, {}, [](const TransportReply &) {});
+        pool.send({shared, newId()}, {}, [](const TransportReply &) {});
+        QVERIFY(!network.isInFlight(0));
+        QVERIFY(network.isInFlight(1) && network.isInFlight(2));
+        QCOMPARE(pool.freeSlots(6), 4);
     }
 
-    void abortingTellsNobody()
+    void abortDoesNotCallHandlers()
     {
         FakeTransport network;
-        bool told = false;
+        bool isHandlerCalled = false;
         {
-            Dispatcher lanes(network);
-            lanes.send({newId()}, {}, [&](const TransportReply &) { told = true; });
-            lanes.abortAll();
-            QVERIFY(lanes.isEmpty());
-            QCOMPARE(network.openCount(), size_t(0));
-            lanes.send({newId()}, {}, [&](const TransportReply &) { told = true; });
+            RequestPool pool(network);
+            pool.send({newId()}, {}, [&](const TransportReply &) { isHandlerCalled = true; });
+            pool.abortAll();
+            QVERIFY(pool.isEmpty());
+            QCOMPARE(network.inFlightCount(), size_t(0));
+            pool.send({newId()}, {}, [&](const TransportReply &) { isHandlerCalled = true; });
         }
-        QCOMPARE(network.openCount(), size_t(0));
-        QVERIFY(!told);
+        QCOMPARE(network.inFlightCount(), size_t(0));
+        QVERIFY(!isHandlerCalled);
     }
 
 private:
@@ -98,7 +98,7 @@ private:
     SeededRandom m_random{1};
 };
 
-DAYBOOK_TEST(tst_Dispatcher)
+DAYBOOK_TEST(TestRequestPool)
 
 } // namespace daybook::tst_requestpool
 

@@ -13,96 +13,102 @@ class TestSyncBatches : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<SyncWorld>();
-        m_sizes.clear();
-        alone = [this](const TransportRequest &request) { return w().server.entries(request); };
-        whole = [this](const TransportRequest &batch) { return batchReply(batch, alone); };
-        w().answerEntries = [this](const TransportRequest &request) {
-            m_sizes.append(isBatch(request) ? requestsIn(request).size() : 1);
-            return isBatch(request) ? whole(request) : alone(request);
+        m_fixture = std::make_unique<SyncFixture>();
+        m_requestSizes.clear();
+        m_respondToOperation = [this](const TransportRequest &request) {
+            return fixture().server.handleCreate(request);
+        };
+        m_respondToBatch = [this](const TransportRequest &batch) {
+            return batchReply(batch, m_respondToOperation);
+        };
+        fixture().entryHandler = [this](const TransportRequest &request) {
+            m_requestSizes.append(isBatch(request) ? unpackBatch(request).size() : 1);
+            return isBatch(request) ? m_respondToBatch(request) : m_respondToOperation(request);
         };
     }
 
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
-        m_world.reset();
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
+        m_fixture.reset();
     }
 
-    void manyGoTogetherOnceTheServerAnswers()
+    void batchesAfterFirstResponse()
     {
-        w().add(201);
+        fixture().addEntries(201);
         start();
-        w().serve();
-        QCOMPARE(m_sizes, (QList<qsizetype>{1, 50, 50, 50, 50}));
-        QCOMPARE(w().server.executedCount(), 201);
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().serve();
+        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 50, 50, 50, 50}));
+        QCOMPARE(fixture().server.executedCount(), 201);
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    void fewGoSideBySide()
+    void sendsFewOperationsIndividually()
     {
-        w().add(7);
+        fixture().addEntries(7);
         start();
-        w().serve();
-        QCOMPARE(m_sizes, QList<qsizetype>(7, 1));
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().serve();
+        QCOMPARE(m_requestSizes, QList<qsizetype>(7, 1));
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    void eachIsJudgedAlone()
+    void classifiesEachOperationSeparately()
     {
-        const QList<ClientEntryId> ids = w().add(21);
-        const auto refused = [&](const TransportRequest &request) {
+        const QList<ClientEntryId> ids = fixture().addEntries(21);
+        const auto isRejected = [&](const TransportRequest &request) {
             return request.body.contains(ids[7].toString().toLatin1());
         };
-        const auto unanswered = [&](const TransportRequest &request) {
+        const auto losesResult = [&](const TransportRequest &request) {
             return request.body.contains(ids[9].toString().toLatin1());
         };
-        alone = [&](const TransportRequest &request) {
-            if (refused(request))
+        m_respondToOperation = [&](const TransportRequest &request) {
+            if (isRejected(request))
                 return problemReply(422, "VALIDATION_FAILED");
-            const TransportReply reply = w().server.entries(request);
-            return unanswered(request) ? TransportReply() : reply;
+            const TransportReply reply = fixture().server.handleCreate(request);
+            return losesResult(request) ? TransportReply() : reply;
         };
         start();
-        w().serve();
-        QCOMPARE(w().badge(ids[7]), SyncState::NeedsAttention);
-        QCOMPARE(w().badge(ids[9]), SyncState::AwaitingReply);
-        QCOMPARE(w().summary().unfinished(), 2);
-        alone = [this](const TransportRequest &request) { return w().server.entries(request); };
-        w().run(std::chrono::minutes(1));
-        QCOMPARE(w().badge(ids[9]), SyncState::Synced);
-        QVERIFY(w().attempts(ids[9]).last().replayed);
-        QCOMPARE(w().server.executedCount(), 20);
+        fixture().serve();
+        QCOMPARE(fixture().syncState(ids[7]), SyncState::NeedsAttention);
+        QCOMPARE(fixture().syncState(ids[9]), SyncState::AwaitingReply);
+        QCOMPARE(fixture().summary().unfinished(), 2);
+        m_respondToOperation = [this](const TransportRequest &request) {
+            return fixture().server.handleCreate(request);
+        };
+        fixture().runFor(std::chrono::minutes(1));
+        QCOMPARE(fixture().syncState(ids[9]), SyncState::Synced);
+        QVERIFY(fixture().attempts(ids[9]).last().replayed);
+        QCOMPARE(fixture().server.executedCount(), 20);
     }
 
-    void aLostReplyIsReplayed()
+    void replaysBatchAfterLostResponse()
     {
-        w().add(60);
+        fixture().addEntries(60);
         QHash<QByteArray, QByteArray> bodies;
-        whole = [&](const TransportRequest &batch) {
-            for (const TransportRequest &request : requestsIn(batch))
-                bodies.insert(headerOf(request, header::idempotencyKey), request.body);
-            batchReply(batch, alone); // the server acts
+        m_respondToBatch = [&](const TransportRequest &batch) {
+            for (const TransportRequest &request : unpackBatch(batch))
+                bodies.insert(headerValue(request, header::idempotencyKey), request.body);
+            batchReply(batch, m_respondToOperation); // the server acts
             return TransportReply();
         };
         start();
-        w().serve();
+        fixture().serve();
         QCOMPARE(bodies.size(), 59);
-        QCOMPARE(w().server.executedCount(), 60);
-        QCOMPARE(w().summary().unfinished(), 59);
-        whole = [&](const TransportRequest &batch) {
-            for (const TransportRequest &request : requestsIn(batch))
-                if (bodies.value(headerOf(request, header::idempotencyKey)) != request.body)
+        QCOMPARE(fixture().server.executedCount(), 60);
+        QCOMPARE(fixture().summary().unfinished(), 59);
+        m_respondToBatch = [&](const TransportRequest &batch) {
+            for (const TransportRequest &request : unpackBatch(batch))
+                if (bodies.value(headerValue(request, header::idempotencyKey)) != request.body)
                     qFatal("a repeat is another request");
-            return batchReply(batch, alone);
+            return batchReply(batch, m_respondToOperation);
         };
-        w().run(std::chrono::minutes(10));
-        QCOMPARE(w().summary().unfinished(), 0);
-        QCOMPARE(w().server.executedCount(), 60);
+        fixture().runFor(std::chrono::minutes(10));
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QCOMPARE(fixture().server.executedCount(), 60);
     }
 
-    void aRefusedBatchJudgesNobody_data()
+    void splitsRejectedBatch_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("code");
@@ -112,163 +118,169 @@ private Q_SLOTS:
     }
 
     /// It is halved, down to single requests; only these tell which operation is refused.
-    void aRefusedBatchJudgesNobody()
+    void splitsRejectedBatch()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, code);
-        const QList<ClientEntryId> ids = w().add(61);
-        const auto isWrong = [&](const TransportRequest &request) {
+        const QList<ClientEntryId> ids = fixture().addEntries(61);
+        const auto containsInvalidEntry = [&](const TransportRequest &request) {
             return request.body.contains(ids[30].toString().toLatin1());
         };
-        const auto refusal = [&] { return problemReply(status, code.constData()); };
-        whole = [&](const TransportRequest &batch) {
-            return isWrong(batch) || status == 404 ? refusal() : batchReply(batch, alone);
+        const auto rejection = [&] { return problemReply(status, code.constData()); };
+        m_respondToBatch = [&](const TransportRequest &batch) {
+            return containsInvalidEntry(batch) || status == 404 ? rejection()
+                                                                : batchReply(batch, m_respondToOperation);
         };
-        alone = [&](const TransportRequest &request) {
-            return isWrong(request) ? refusal() : w().server.entries(request);
+        m_respondToOperation = [&](const TransportRequest &request) {
+            return containsInvalidEntry(request) ? rejection() : fixture().server.handleCreate(request);
         };
         start();
-        w().serve();
-        QCOMPARE(w().badge(ids[30]), SyncState::NeedsAttention);
-        QCOMPARE(w().summary().unfinished(), 1);
-        QCOMPARE(w().server.executedCount(), 60);
-        QCOMPARE(m_sizes.mid(0, 3), (QList<qsizetype>{1, 50, 10}));
+        fixture().serve();
+        QCOMPARE(fixture().syncState(ids[30]), SyncState::NeedsAttention);
+        QCOMPARE(fixture().summary().unfinished(), 1);
+        QCOMPARE(fixture().server.executedCount(), 60);
+        QCOMPARE(m_requestSizes.mid(0, 3), (QList<qsizetype>{1, 50, 10}));
     }
 
-    void anExpiredSessionChargesNobody()
+    void expiredTokenDoesNotCountTowardBackoff()
     {
-        const QList<ClientEntryId> ids = w().add(30);
+        const QList<ClientEntryId> ids = fixture().addEntries(30);
         int batches = 0;
-        whole = [&](const TransportRequest &batch) {
+        m_respondToBatch = [&](const TransportRequest &batch) {
             if (++batches == 1)
-                w().server.accessToken = QStringLiteral("another");
-            return headerOf(batch, "Authorization") == "Bearer " + w().server.accessToken.toLatin1()
-                       ? batchReply(batch, alone)
+                fixture().server.accessToken = QStringLiteral("another");
+            return headerValue(batch, "Authorization") == "Bearer " + fixture().server.accessToken.toLatin1()
+                       ? batchReply(batch, m_respondToOperation)
                        : problemReply(401, "TOKEN_EXPIRED");
         };
         start();
-        w().serve();
-        QCOMPARE(w().summary().unfinished(), 0);
-        QCOMPARE(w().server.refreshCount(), 1);
-        QVERIFY(!w().attempts(ids.last()).first().charged);
+        fixture().serve();
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QCOMPARE(fixture().server.refreshCount(), 1);
+        QVERIFY(!fixture().attempts(ids.last()).first().countsTowardBackoff);
     }
 
-    void aBlockedAccountWaitsAsAWhole()
+    void throttledBatchPausesAccount()
     {
-        w().add(30);
-        whole = [](const TransportRequest &) {
+        fixture().addEntries(30);
+        m_respondToBatch = [](const TransportRequest &) {
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "20"}});
         };
         start();
-        w().run(std::chrono::seconds(19));
-        QCOMPARE(m_sizes, (QList<qsizetype>{1, 29}));
-        whole = [this](const TransportRequest &batch) { return batchReply(batch, alone); };
-        w().run(std::chrono::seconds(10));
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().runFor(std::chrono::seconds(19));
+        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 29}));
+        m_respondToBatch = [this](const TransportRequest &batch) {
+            return batchReply(batch, m_respondToOperation);
+        };
+        fixture().runFor(std::chrono::seconds(10));
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
     /// A large one would take longer than the server waits for a request.
-    void aSlowLineGetsSmallerBatches()
+    void shrinksBatchesAfterTimeout()
     {
-        w().add(111);
-        int refused = 0;
-        whole = [this, &refused](const TransportRequest &batch) {
-            refused += requestsIn(batch).size() > 20 ? 1 : 0;
-            return requestsIn(batch).size() > 20 ? problemReply(408, "REQUEST_TIMEOUT")
-                                                 : batchReply(batch, alone);
+        fixture().addEntries(111);
+        int timeoutCount = 0;
+        m_respondToBatch = [this, &timeoutCount](const TransportRequest &batch) {
+            timeoutCount += unpackBatch(batch).size() > 20 ? 1 : 0;
+            return unpackBatch(batch).size() > 20 ? problemReply(408, "REQUEST_TIMEOUT")
+                                                  : batchReply(batch, m_respondToOperation);
         };
         start();
-        w().run(std::chrono::minutes(5));
-        QCOMPARE(w().summary().unfinished(), 0);
-        QVERIFY2(refused < 10, qPrintable(QString::number(refused))); // and not before each single one
+        fixture().runFor(std::chrono::minutes(5));
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QVERIFY2(timeoutCount < 10,
+                 qPrintable(QString::number(timeoutCount))); // and not before each single one
     }
 
-    void whatIsGivenUpIsAskedForAlone()
+    void cancelsOperationsIndividually()
     {
-        const QList<ClientEntryId> ids = w().add(30);
-        whole = [](const TransportRequest &) { return TransportReply(); };
+        const QList<ClientEntryId> ids = fixture().addEntries(30);
+        m_respondToBatch = [](const TransportRequest &) { return TransportReply(); };
         start();
-        w().serve();
+        fixture().serve();
         for (const ClientEntryId &id : ids.mid(1, 10))
-            QVERIFY(w().store->discardChange(id).ok());
+            QVERIFY(fixture().store->discardChange(id).has_value());
         int receipts = 0;
-        alone = [&](const TransportRequest &request) {
+        m_respondToOperation = [&](const TransportRequest &request) {
             if (request.url.path() != QLatin1StringView(path::receipts))
-                return w().server.entries(request);
+                return fixture().server.handleCreate(request);
             ++receipts;
             return problemReply(404, "OPERATION_UNKNOWN");
         };
-        whole = [&](const TransportRequest &batch) { return batchReply(batch, alone); };
-        w().run(std::chrono::minutes(10));
+        m_respondToBatch = [&](const TransportRequest &batch) {
+            return batchReply(batch, m_respondToOperation);
+        };
+        fixture().runFor(std::chrono::minutes(10));
         QCOMPARE(receipts, 10);
-        QCOMPARE(w().summary().unfinished(), 0);
-        QCOMPARE(w().server.executedCount(), 20);
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QCOMPARE(fixture().server.executedCount(), 20);
     }
 
-    void theLargestEntriesFit()
+    void largestEntriesFitInBatch()
     {
         EntryFields largest;
-        largest.value = DecimalValue::fromThousandths(-999'999'999'999'999).value();
-        largest.recordedAt.instant = w().clock.now();
+        largest.value = Decimal::fromThousandths(-999'999'999'999'999).value();
+        largest.recordedAt.instant = fixture().clock.now();
         largest.category = QString(64, QChar(1));
         largest.note = QString(2000, QChar(1));
         for (int i = 0; i < 60; ++i)
-            QVERIFY(w().store->addEntry(largest).ok());
-        whole = [this](const TransportRequest &batch) {
-            const TransportReply reply = batchReply(batch, alone);
+            QVERIFY(fixture().store->addEntry(largest).has_value());
+        m_respondToBatch = [this](const TransportRequest &batch) {
+            const TransportReply reply = batchReply(batch, m_respondToOperation);
             if (batch.body.size() > maximumBatchBytes || reply.body.size() > maximumBatchBytes)
                 qFatal("%lld and %lld bytes", batch.body.size(), reply.body.size());
             return reply;
         };
         start();
-        w().serve();
-        QVERIFY(m_sizes.contains(50));
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().serve();
+        QVERIFY(m_requestSizes.contains(50));
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
     /// A fault is to hit the one operation that it names.
-    void aBrokenNetworkGetsOneAtATime()
+    void faultInjectionDisablesBatches()
     {
-        auto real = std::make_unique<FakeTransport>();
-        real->batches = true;
-        FaultyTransport network(std::move(real), {Fault{Fault::Kind::LoseReply}}, w().clock,
-                                [](const FaultHit &, const QList<Fault> &) {});
-        QVERIFY(!network.takesBatches());
+        auto transport = std::make_unique<FakeTransport>();
+        transport->isBatchingEnabled = true;
+        FaultInjectingTransport network(std::move(transport), {Fault{Fault::Kind::LoseReply}},
+                                        fixture().clock, [](const FaultHit &, const QList<Fault> &) {});
+        QVERIFY(!network.supportsBatches());
         network.setFaults({});
-        QVERIFY(network.takesBatches());
+        QVERIFY(network.supportsBatches());
     }
 
-    void itGetsOneAtATimeWhileAQueueFlowsToo()
+    void stopsBatchingWhileQueueDrains()
     {
-        w().add(311);
+        fixture().addEntries(311);
         start();
-        whole = [this](const TransportRequest &batch) {
-            w().transport->batches = false;
-            return batchReply(batch, alone);
+        m_respondToBatch = [this](const TransportRequest &batch) {
+            fixture().transport->isBatchingEnabled = false;
+            return batchReply(batch, m_respondToOperation);
         };
-        w().serve();
-        const QList<qsizetype> sixLanes(6, 50); // were under way
-        QCOMPARE(m_sizes, QList<qsizetype>{1} + sixLanes + QList<qsizetype>(10, 1));
-        QCOMPARE(w().summary().unfinished(), 0);
+        fixture().serve();
+        const QList<qsizetype> inFlightBatches(6, 50); // were under way
+        QCOMPARE(m_requestSizes, QList<qsizetype>{1} + inFlightBatches + QList<qsizetype>(10, 1));
+        QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
 private:
-    SyncWorld &w() { return *m_world; }
+    SyncFixture &fixture() { return *m_fixture; }
 
     void start()
     {
         auto network = std::make_unique<FakeTransport>();
         auto sessionNetwork = std::make_unique<FakeTransport>();
-        network->batches = true;
-        w().transport = network.get();
-        w().sessionTransport = sessionNetwork.get();
-        w().start(std::move(network), std::move(sessionNetwork));
+        network->isBatchingEnabled = true;
+        fixture().transport = network.get();
+        fixture().sessionTransport = sessionNetwork.get();
+        fixture().start(std::move(network), std::move(sessionNetwork));
     }
 
-    SyncWorld::Reply alone;   ///< what answers a single operation
-    SyncWorld::Reply whole;   ///< what answers a batch
-    QList<qsizetype> m_sizes; ///< of the requests: how many operations each had
-    std::unique_ptr<SyncWorld> m_world;
+    SyncFixture::RequestHandler m_respondToOperation; ///< what answers a single operation
+    SyncFixture::RequestHandler m_respondToBatch;     ///< what answers a batch
+    QList<qsizetype> m_requestSizes;                  ///< of the requests: how many operations each had
+    std::unique_ptr<SyncFixture> m_fixture;
 };
 
 DAYBOOK_TEST(TestSyncBatches)

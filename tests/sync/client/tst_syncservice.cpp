@@ -16,18 +16,18 @@
 
 namespace daybook::tst_syncservice {
 
-using Reach = SyncFacts::Connection;
+using ConnectionState = ServiceStatus::Connection;
 
 namespace {
 
-const ScriptedServer::Step silence;
-const ScriptedServer::Step page{
+const ScriptedServer::Step noResponse;
+const ScriptedServer::Step captivePortal{
     ScriptedServer::reply(200, "<html>Sign in</html>", "Content-Type: text/html\r\n")};
 
 } // namespace
 
 /// The service with its thread, real timers and real sockets.
-class tst_SyncService : public QObject
+class TestSyncService : public QObject
 {
     Q_OBJECT
 
@@ -39,9 +39,9 @@ private Q_SLOTS:
         m_folder.reset();
     }
 
-    void signalsComeInTheOwnersThread()
+    void emitsSignalsInOwnerThread()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         const ClientEntryId id = addEntry(server);
         SyncService service(configuration());
         QSignalSpy idle(&service, &SyncService::idle);
@@ -50,20 +50,20 @@ private Q_SLOTS:
             QCOMPARE(QThread::currentThread(), thread());
             changed += ids;
         });
-        connect(&service, &SyncService::factsChanged, this, [&](const SyncFacts &facts) {
+        connect(&service, &SyncService::statusChanged, this, [&](const ServiceStatus &status) {
             QCOMPARE(QThread::currentThread(), thread());
-            QCOMPARE(facts, service.facts());
+            QCOMPARE(status, service.status());
         });
         service.start();
         WAIT_COMPARE(idle.count(), 1);
         QCOMPARE(changed, QList({id, id})); // sending, then waiting for confirmation
-        QCOMPARE(service.facts().connection, Reach::NotResponding);
+        QCOMPARE(service.status().connection, ConnectionState::NotResponding);
         QCOMPARE(m_store->entry(id).value().sync.state, SyncState::AwaitingReply);
     }
 
-    void aClosedPortIsNotReachable()
+    void closedPortIsNotReachable()
     {
-        ScriptedServer server({silence});
+        ScriptedServer server({noResponse});
         const ClientEntryId id = addEntry(server);
         server.stopListening();
         SyncService service(configuration());
@@ -71,14 +71,14 @@ private Q_SLOTS:
         service.start();
         service.syncNow();
         WAIT_VERIFY(!idle.isEmpty());
-        QCOMPARE(service.facts().connection, Reach::NotReachable);
-        QVERIFY(service.facts().nextAttemptAt.has_value());
-        QCOMPARE(m_store->entry(id).value().sync.state, SyncState::Waiting);
+        QCOMPARE(service.status().connection, ConnectionState::NotReachable);
+        QVERIFY(service.status().nextAttemptAt.has_value());
+        QCOMPARE(m_store->entry(id).value().sync.state, SyncState::Pending);
     }
 
-    void stoppingDoesNotWaitForTheNetwork()
+    void stopDoesNotWaitForNetwork()
     {
-        ScriptedServer server({silence});
+        ScriptedServer server({noResponse});
         const ClientEntryId id = addEntry(server);
         SyncService service(configuration());
         QSignalSpy stopped(&service, &SyncService::stopped);
@@ -89,12 +89,12 @@ private Q_SLOTS:
         WAIT_COMPARE(stopped.count(), 1);
         QCOMPARE(m_store->operations(id).value().last().lastErrorCode, clientcode::aborted);
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
-        WAIT_COMPARE(server.openConnections(), 0);
+        WAIT_COMPARE(server.connectionCount(), 0);
     }
 
-    void destroyingItStopsIt()
+    void destructorStopsService()
     {
-        ScriptedServer server({silence});
+        ScriptedServer server({noResponse});
         const ClientEntryId id = addEntry(server);
         {
             SyncService service(configuration());
@@ -104,28 +104,28 @@ private Q_SLOTS:
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
     }
 
-    void itMayEndBeforeItBegan()
+    void canStopBeforeStart()
     {
-        ScriptedServer server({silence});
+        ScriptedServer server({noResponse});
         addEntry(server);
         SyncService neverStarted(configuration());
         QSignalSpy stopped(&neverStarted, &SyncService::stopped);
         neverStarted.stop();
         WAIT_COMPARE(stopped.count(), 1);
         for (int i = 0; i < 20; ++i) {
-            SyncService startedAndGone(configuration());
-            startedAndGone.start();
+            SyncService shortLived(configuration());
+            shortLived.start();
         }
-        QCOMPARE(m_store->queueSummary().value().waiting(), 1);
+        QCOMPARE(m_store->queueSummary().value().queued(), 1);
     }
 
     /// However fast its thread is: whoever waits for it would else say everything twice.
-    void itEndsOnce()
+    void emitsStoppedOnce()
     {
-        SyncService::Configuration nothingToClose = configuration();
-        nothingToClose.databasePath = m_folder->filePath(QStringLiteral("none"));
+        SyncService::Configuration withoutDatabase = configuration();
+        withoutDatabase.databasePath = m_folder->filePath(QStringLiteral("none"));
         for (int i = 0; i < 200; ++i) {
-            SyncService service(nothingToClose);
+            SyncService service(withoutDatabase);
             QSignalSpy idle(&service, &SyncService::idle);
             QSignalSpy stopped(&service, &SyncService::stopped);
             service.start();
@@ -137,24 +137,24 @@ private Q_SLOTS:
         }
     }
 
-    void offlineFromTheFirstMomentOn()
+    void canStartOffline()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
         SyncService service(configuration());
         QSignalSpy idle(&service, &SyncService::idle);
         service.setWorkingOffline(true);
         service.start();
         WAIT_VERIFY(idle.count() > 0);
-        QCOMPARE(service.facts().connection, Reach::WorkingOffline);
+        QCOMPARE(service.status().connection, ConnectionState::WorkingOffline);
         QVERIFY(server.requests().isEmpty());
         service.setWorkingOffline(false);
         WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 
-    void faultsComeAndGoWhileItRuns()
+    void replacesFaultsWhileRunning()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
         SyncService::Configuration faulty = configuration();
         faulty.faults = {Fault::fromText(QStringLiteral("status=422")).value()};
@@ -175,34 +175,35 @@ private Q_SLOTS:
         WAIT_VERIFY(isSent());
     }
 
-    void hitsAreToldInTheOwnersThread()
+    void emitsFaultHitInOwnerThread()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
         SyncService::Configuration faulty = configuration();
         const Fault fault = Fault::fromText(QStringLiteral("status=422,times=2")).value();
         faulty.faults = {fault};
         SyncService service(faulty);
         QList<FaultHit> hits;
-        QList<Fault> stillOn;
-        connect(&service, &SyncService::faultHit, this, [&](const FaultHit &hit, const QList<Fault> &left) {
-            QCOMPARE(QThread::currentThread(), thread());
-            hits.append(hit);
-            stillOn = left;
-        });
+        QList<Fault> remainingFaults;
+        connect(&service, &SyncService::faultHit, this,
+                [&](const FaultHit &hit, const QList<Fault> &remaining) {
+                    QCOMPARE(QThread::currentThread(), thread());
+                    hits.append(hit);
+                    remainingFaults = remaining;
+                });
         service.start();
         WAIT_COMPARE(hits.size(), 1);
         QCOMPARE(hits[0].fault, QStringLiteral("status=422"));
         QCOMPARE(hits[0].request, QStringLiteral("POST /v1/entries"));
         QCOMPARE(hits[0].operationId, onlyOperation().id.toString());
         QVERIFY(qAbs((m_clock.now() - hits[0].at).count()) < 60'000);
-        QCOMPARE(stillOn, QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
+        QCOMPARE(remainingFaults, QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
     }
 
     /// Whoever ends all faults must not be told afterwards, by one that was on its way, that they are on.
-    void aHitOnItsWayBringsNoFaultBack()
+    void queuedHitDoesNotRestoreClearedFaults()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
         SyncService::Configuration faulty = configuration();
         faulty.faults = {Fault::fromText(QStringLiteral("status=422")).value()};
@@ -219,31 +220,31 @@ private Q_SLOTS:
         QVERIFY(hits[0][1].value<QList<Fault>>().isEmpty());
     }
 
-    void aStoreThatCannotBeOpenedIsTold()
+    void reportsDatabaseOpenFailure()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
-        SyncService::Configuration elsewhere = configuration();
-        elsewhere.databasePath = m_folder->filePath(QStringLiteral("daybook.sqlite/impossible.sqlite"));
-        SyncService service(elsewhere);
+        SyncService::Configuration invalidPath = configuration();
+        invalidPath.databasePath = m_folder->filePath(QStringLiteral("daybook.sqlite/impossible.sqlite"));
+        SyncService service(invalidPath);
         QSignalSpy failed(&service, &SyncService::storeFailed);
         QSignalSpy idle(&service, &SyncService::idle);
         service.start();
         WAIT_COMPARE(idle.count(), 1);
         QCOMPARE(failed.count(), 1);
-        QCOMPARE(service.facts().connection, Reach::Paused);
+        QCOMPARE(service.status().connection, ConnectionState::Paused);
         service.syncNow();
         WAIT_COMPARE(failed.count(), 2);
     }
 
-    void aStoreThatCannotBeOpenedIsTriedAgain()
+    void retriesOpeningDatabase()
     {
-        ScriptedServer server({page});
+        ScriptedServer server({captivePortal});
         addEntry(server);
         m_store.reset();
         SyncService::Configuration broken = configuration();
         broken.databasePath = m_folder->filePath(QStringLiteral("broken.sqlite"));
-        broken.reopenAfter = Milliseconds(20);
+        broken.reopenDelay = Milliseconds(20);
         QFile file(broken.databasePath);
         QVERIFY(file.open(QIODevice::WriteOnly));
         QVERIFY(file.write(QByteArray(8192, 'x')) > 0);
@@ -271,7 +272,7 @@ private:
         m_account = AccountRepository(*connection).signIn(transaction, ann).value().id;
         if (!transaction.commit())
             qFatal("the account cannot be made");
-        m_store = AccountStore::open(path(), m_account, m_clock, m_random).value();
+        m_store = EntryStore::open(path(), m_account, m_clock, m_random).value();
         EntryFields fields;
         fields.recordedAt.instant = m_clock.now();
         return m_store->addEntry(fields).value();
@@ -279,9 +280,9 @@ private:
 
     SyncService::Configuration configuration() const
     {
-        const auto place = std::make_shared<MemoryTokenStore::Place>();
-        place->tokens = {QStringLiteral("access"), QStringLiteral("refresh")};
-        return {path(), m_account, [place] { return std::make_unique<MemoryTokenStore>(place); }, {}};
+        const auto storage = std::make_shared<MemoryTokenStore::Storage>();
+        storage->tokens = {QStringLiteral("access"), QStringLiteral("refresh")};
+        return {path(), m_account, [storage] { return std::make_unique<MemoryTokenStore>(storage); }, {}};
     }
 
     Operation onlyOperation() const
@@ -293,10 +294,10 @@ private:
     SystemRandom m_random;
     std::unique_ptr<QTemporaryDir> m_folder;
     AccountId m_account;
-    std::unique_ptr<AccountStore> m_store;
+    std::unique_ptr<EntryStore> m_store;
 };
 
-DAYBOOK_TEST(tst_SyncService)
+DAYBOOK_TEST(TestSyncService)
 
 } // namespace daybook::tst_syncservice
 

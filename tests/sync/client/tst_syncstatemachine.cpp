@@ -5,148 +5,149 @@ namespace daybook::tst_syncstatemachine {
 
 using namespace std::chrono_literals;
 
-class tst_SyncPass : public QObject
+class TestSyncStateMachine : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void waitsForAProbeGrowToFiveMinutes()
+    void probeBackoffGrowsToFiveMinutes()
     {
-        SyncPass pass(m_random);
+        SyncStateMachine machine(m_random);
         Milliseconds last{};
         for (int probe = 1; probe <= 20; ++probe) {
-            pass.unanswered(m_now);
-            QCOMPARE(pass.phase(), SyncPhase::Unreachable);
-            QCOMPARE(pass.waits().probeStep, probe);
-            last = pass.waitEndsAt() - m_now;
+            machine.handleUnreachable(m_now);
+            QCOMPARE(machine.phase(), SyncPhase::Unreachable);
+            QCOMPARE(machine.backoffState().probeStep, probe);
+            last = machine.backoffEndsAt() - m_now;
             QVERIFY(last > 0ms && last <= 5min);
-            pass.timeCame(pass.waitEndsAt() - 1ms);
-            QCOMPARE(pass.phase(), SyncPhase::Unreachable);
-            m_now = pass.waitEndsAt();
-            pass.timeCame(m_now);
-            QCOMPARE(pass.phase(), SyncPhase::Probing);
+            machine.handleTimeout(machine.backoffEndsAt() - 1ms);
+            QCOMPARE(machine.phase(), SyncPhase::Unreachable);
+            m_now = machine.backoffEndsAt();
+            machine.handleTimeout(m_now);
+            QCOMPARE(machine.phase(), SyncPhase::Probing);
         }
         QVERIFY(last >= 150s);
-        pass.answered();
-        QCOMPARE(pass.phase(), SyncPhase::Sending);
-        QCOMPARE(pass.waits(), AccountWaits());
+        machine.handleSuccess();
+        QCOMPARE(machine.phase(), SyncPhase::Sending);
+        QCOMPARE(machine.backoffState(), BackoffState());
     }
 
-    void thoseThatFailTogetherCountOnce()
+    void concurrentFailuresCountOnce()
     {
-        SyncPass pass(m_random);
+        SyncStateMachine machine(m_random);
         for (int i = 0; i < 6; ++i)
-            pass.unanswered(m_now);
-        QCOMPARE(pass.waits().probeStep, 1);
-        const Instant end = pass.waitEndsAt();
-        pass.unanswered(m_now + 1s);
-        QCOMPARE(pass.waitEndsAt(), end);
+            machine.handleUnreachable(m_now);
+        QCOMPARE(machine.backoffState().probeStep, 1);
+        const Instant end = machine.backoffEndsAt();
+        machine.handleUnreachable(m_now + 1s);
+        QCOMPARE(machine.backoffEndsAt(), end);
     }
 
-    void fiveDifferentEntriesInARowEndThePass()
+    void fiveFailingEntriesStartBackoff()
     {
-        SyncPass pass(m_random);
-        pass.enter(SyncEvent::Leased);
+        SyncStateMachine machine(m_random);
+        machine.handleEvent(SyncEvent::Leased);
         const ClientEntryId same = newId();
         for (int i = 0; i < 20; ++i)
-            pass.failed(same, m_now);
+            machine.handleEntryFailure(same, m_now);
         for (int i = 0; i < 3; ++i)
-            pass.failed(newId(), m_now);
-        QCOMPARE(pass.phase(), SyncPhase::Sending);
-        pass.answered();
+            machine.handleEntryFailure(newId(), m_now);
+        QCOMPARE(machine.phase(), SyncPhase::Sending);
+        machine.handleSuccess();
         for (int i = 0; i < 4; ++i)
-            pass.failed(newId(), m_now);
-        QCOMPARE(pass.phase(), SyncPhase::Sending);
-        pass.failed(newId(), m_now);
-        QCOMPARE(pass.phase(), SyncPhase::Unreachable);
+            machine.handleEntryFailure(newId(), m_now);
+        QCOMPARE(machine.phase(), SyncPhase::Sending);
+        machine.handleEntryFailure(newId(), m_now);
+        QCOMPARE(machine.phase(), SyncPhase::Unreachable);
     }
 
-    void aProbeThatFailsEndsThePassAtOnce()
+    void failedProbeResumesBackoff()
     {
-        SyncPass pass(m_random);
-        pass.unanswered(m_now);
-        pass.enter(SyncEvent::WaitOver);
-        pass.failed(newId(), m_now);
-        QCOMPARE(pass.phase(), SyncPhase::Unreachable);
-        QCOMPARE(pass.waits().probeStep, 2);
+        SyncStateMachine machine(m_random);
+        machine.handleUnreachable(m_now);
+        machine.handleEvent(SyncEvent::BackoffElapsed);
+        machine.handleEntryFailure(newId(), m_now);
+        QCOMPARE(machine.phase(), SyncPhase::Unreachable);
+        QCOMPARE(machine.backoffState().probeStep, 2);
     }
 
-    void theLongestBlockCounts()
+    void longestThrottleWins()
     {
-        SyncPass pass(m_random);
-        pass.throttled(60s, QStringLiteral("RATE_LIMITED"), m_now);
-        pass.throttled(10s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
-        QCOMPARE(pass.waits().block, std::optional(Wait{m_now, 60s}));
-        QCOMPARE(pass.waits().blockedReason, QStringLiteral("RATE_LIMITED"));
-        QCOMPARE(pass.waits().probeStep, 1);
-        pass.throttled(90s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
-        QCOMPARE(pass.waits().block, std::optional(Wait{m_now, 90s}));
-        pass.answered(); // one that was under way; the block stands
-        QCOMPARE(pass.phase(), SyncPhase::Blocked);
-        QVERIFY(pass.waits().block.has_value());
-        pass.timeCame(m_now + 90s);
-        QCOMPARE(pass.phase(), SyncPhase::Probing);
-        QVERIFY(!pass.waits().block);
+        SyncStateMachine machine(m_random);
+        machine.handleThrottled(60s, QStringLiteral("RATE_LIMITED"), m_now);
+        machine.handleThrottled(10s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
+        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 60s}));
+        QCOMPARE(machine.backoffState().blockedReason, QStringLiteral("RATE_LIMITED"));
+        QCOMPARE(machine.backoffState().probeStep, 1);
+        machine.handleThrottled(90s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
+        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 90s}));
+        machine.handleSuccess(); // one that was under way; the block stands
+        QCOMPARE(machine.phase(), SyncPhase::Throttled);
+        QVERIFY(machine.backoffState().block.has_value());
+        machine.handleTimeout(m_now + 90s);
+        QCOMPARE(machine.phase(), SyncPhase::Probing);
+        QVERIFY(!machine.backoffState().block);
     }
 
-    void aStoredBlockIsAdoptedWithinReason_data()
+    void restoresOnlyActiveThrottle_data()
     {
-        QTest::addColumn<qint64>("began"); ///< seconds from now; it is 100 long
-        QTest::addColumn<qint64>("waited");
+        QTest::addColumn<qint64>("startOffset"); ///< seconds from now; it is 100 long
+        QTest::addColumn<qint64>("remaining");
         QTest::newRow("past") << qint64(-100) << qint64(0);
         QTest::newRow("ahead") << qint64(-10) << qint64(90);
         QTest::newRow("of a clock that was set back") << qint64(3600) << qint64(0);
     }
-    void aStoredBlockIsAdoptedWithinReason()
+    void restoresOnlyActiveThrottle()
     {
-        QFETCH(qint64, began);
-        QFETCH(qint64, waited);
-        SyncPass pass(m_random);
-        pass.adopt({Wait{m_now + std::chrono::seconds(began), 100s}, QStringLiteral("RATE_LIMITED"), 3},
-                   m_now);
-        QCOMPARE(pass.waits().probeStep, 3);
-        QCOMPARE(pass.phase(), waited > 0 ? SyncPhase::Blocked : SyncPhase::Idle);
-        QCOMPARE(pass.waits().block.has_value(), waited > 0);
-        QCOMPARE(pass.waits().blockedReason.isEmpty(), waited == 0);
-        if (waited > 0)
-            QCOMPARE(pass.waitEndsAt(), m_now + std::chrono::seconds(waited));
+        QFETCH(qint64, startOffset);
+        QFETCH(qint64, remaining);
+        SyncStateMachine machine(m_random);
+        machine.restoreBackoff({BackoffPeriod{m_now + std::chrono::seconds(startOffset), 100s},
+                                QStringLiteral("RATE_LIMITED"), 3},
+                               m_now);
+        QCOMPARE(machine.backoffState().probeStep, 3);
+        QCOMPARE(machine.phase(), remaining > 0 ? SyncPhase::Throttled : SyncPhase::Idle);
+        QCOMPARE(machine.backoffState().block.has_value(), remaining > 0);
+        QCOMPARE(machine.backoffState().blockedReason.isEmpty(), remaining == 0);
+        if (remaining > 0)
+            QCOMPARE(machine.backoffEndsAt(), m_now + std::chrono::seconds(remaining));
     }
 
-    void aClockSetBackEndsAWait()
+    void clockSetBackEndsBackoff()
     {
-        SyncPass pass(m_random);
-        pass.throttled(60s, {}, m_now);
-        pass.timeCame(m_now - 1h);
-        QCOMPARE(pass.phase(), SyncPhase::Probing);
+        SyncStateMachine machine(m_random);
+        machine.handleThrottled(60s, {}, m_now);
+        machine.handleTimeout(m_now - 1h);
+        QCOMPARE(machine.phase(), SyncPhase::Probing);
     }
 
     /// Of those under way together the first was answered before the clock was put right.
-    void aBlockThatIsOverGivesWayToTheNext()
+    void newThrottleReplacesExpiredThrottle()
     {
-        SyncPass pass(m_random);
-        pass.throttled(60s, {}, m_now + 24h * 365);
-        pass.throttled(30s, {}, m_now);
-        QCOMPARE(pass.waits().block, std::optional(Wait{m_now, 30s}));
-        pass.timeCame(m_now + 29s);
-        QCOMPARE(pass.phase(), SyncPhase::Blocked);
+        SyncStateMachine machine(m_random);
+        machine.handleThrottled(60s, {}, m_now + 24h * 365);
+        machine.handleThrottled(30s, {}, m_now);
+        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 30s}));
+        machine.handleTimeout(m_now + 29s);
+        QCOMPARE(machine.phase(), SyncPhase::Throttled);
     }
 
-    void askingForItEndsEveryWait()
+    void syncRequestClearsBackoff()
     {
-        SyncPass pass(m_random);
-        pass.throttled(1h, QStringLiteral("RATE_LIMITED"), m_now);
-        pass.syncRequested();
-        QCOMPARE(pass.phase(), SyncPhase::Probing);
-        QCOMPARE(pass.waits(), AccountWaits());
+        SyncStateMachine machine(m_random);
+        machine.handleThrottled(1h, QStringLiteral("RATE_LIMITED"), m_now);
+        machine.handleSyncRequest();
+        QCOMPARE(machine.phase(), SyncPhase::Probing);
+        QCOMPARE(machine.backoffState(), BackoffState());
     }
 
-    void aFailedStoreIsToldOnceAndLookedAtAgain()
+    void storeFailureIsReportedOnceAndRetried()
     {
-        SyncPass pass(m_random);
-        QVERIFY(pass.storeFailed(m_now));
-        QVERIFY(!pass.storeFailed(m_now + 1s));
-        pass.timeCame(m_now + 60s);
-        QCOMPARE(pass.phase(), SyncPhase::Idle);
+        SyncStateMachine machine(m_random);
+        QVERIFY(machine.handleStoreFailure(m_now));
+        QVERIFY(!machine.handleStoreFailure(m_now + 1s));
+        machine.handleTimeout(m_now + 60s);
+        QCOMPARE(machine.phase(), SyncPhase::Idle);
     }
 
 private:
@@ -156,7 +157,7 @@ private:
     Instant m_now = fromEpochMilliseconds(1'768'291'200'000);
 };
 
-DAYBOOK_TEST(tst_SyncPass)
+DAYBOOK_TEST(TestSyncStateMachine)
 
 } // namespace daybook::tst_syncstatemachine
 

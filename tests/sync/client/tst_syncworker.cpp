@@ -10,367 +10,370 @@
 namespace daybook::tst_syncworker {
 
 using namespace std::chrono_literals;
-using End = TransportReply::End;
-using Reach = SyncFacts::Connection;
+using Completion = TransportReply::Completion;
+using ConnectionState = ServiceStatus::Connection;
 
 /// What the worker does with answers. What it does with time is in tst_syncworkerbackoff.
-class tst_SyncWorker : public QObject
+class TestSyncWorker : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<SyncWorld>(); }
+    void init() { m_fixture = std::make_unique<SyncFixture>(); }
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
-        m_world.reset();
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
+        m_fixture.reset();
     }
 
-    void sendsWhatWaits()
+    void sendsPendingOperations()
     {
-        const auto ids = m_world->add(3);
-        m_world->start();
-        QSignalSpy changes(m_world->worker.get(), &SyncWorker::entriesChanged);
-        QVERIFY(m_world->facts.busy);
-        m_world->serve();
+        const auto ids = m_fixture->addEntries(3);
+        m_fixture->start();
+        QSignalSpy changes(m_fixture->worker.get(), &SyncWorker::entriesChanged);
+        QVERIFY(m_fixture->status.isBusy);
+        m_fixture->serve();
         for (const ClientEntryId &id : ids) {
-            QCOMPARE(m_world->badge(id), SyncState::Synced);
-            QCOMPARE(m_world->sentCount(id), 1);
+            QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
+            QCOMPARE(m_fixture->sentCount(id), 1);
             QVERIFY(std::any_of(changes.begin(), changes.end(), [&id](const auto &signal) {
                 return signal.first().template value<QList<ClientEntryId>>().contains(id);
             }));
         }
-        QCOMPARE(m_world->facts.connection, Reach::Online);
-        QVERIFY(!m_world->facts.busy);
-        QCOMPARE(m_world->facts.lastSyncedAt, std::optional(m_world->clock.now()));
-        QCOMPARE(m_world->facts.nextAttemptAt, std::nullopt);
-        QCOMPARE(m_world->facts.lastErrorCode, QString());
-        WAIT_COMPARE(m_world->idleCount, 1);
-        QVERIFY(!m_world->wakeup->pending());
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
+        QVERIFY(!m_fixture->status.isBusy);
+        QCOMPARE(m_fixture->status.lastSyncedAt, std::optional(m_fixture->clock.now()));
+        QCOMPARE(m_fixture->status.nextAttemptAt, std::nullopt);
+        QCOMPARE(m_fixture->status.lastErrorCode, QString());
+        WAIT_COMPARE(m_fixture->idleCount, 1);
+        QVERIFY(!m_fixture->timer->remainingTime());
     }
 
-    void anEmptyQueueIsIdleAndQuiet()
+    void emptyQueueIsIdle()
     {
-        m_world->start();
-        m_world->serve();
-        QCOMPARE(m_world->transport->count(), size_t(0));
-        WAIT_COMPARE(m_world->idleCount, 1);
-        QVERIFY(!m_world->wakeup->pending());
-        QVERIFY(SyncWorld::isHeld(m_world->pullTransport->last()));
+        m_fixture->start();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(0));
+        WAIT_COMPARE(m_fixture->idleCount, 1);
+        QVERIFY(!m_fixture->timer->remainingTime());
+        QVERIFY(SyncFixture::isLongPoll(m_fixture->pullTransport->lastRequest()));
     }
 
-    void firstOneAloneThenSixAtOnce()
+    void probesThenSendsSixConcurrently()
     {
-        m_world->add(20);
-        m_world->start();
-        QCOMPARE(m_world->transport->openCount(), size_t(1));
-        m_world->transport->answer(0, m_world->server.entries(m_world->transport->request(0)));
-        QCOMPARE(m_world->transport->openCount(), size_t(6));
-        QCOMPARE(m_world->summary().sending, 6);
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 20);
-        QCOMPARE(m_world->highestOpenCount(), 6);
-        QCOMPARE(m_world->transport->count(), size_t(20));
+        m_fixture->addEntries(20);
+        m_fixture->start();
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
+        m_fixture->transport->respond(0, m_fixture->server.handleCreate(m_fixture->transport->request(0)));
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(6));
+        QCOMPARE(m_fixture->summary().sending, 6);
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 20);
+        QCOMPARE(m_fixture->maxInFlightCount(), 6);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(20));
     }
 
     ///
-    void aLostReplyIsReplayedWithTheSameKeyAndBody_data()
+    void retriesLostResponseWithSameKeyAndBody_data()
     {
-        QTest::addColumn<int>("lostOne");
+        QTest::addColumn<int>("lostIndex");
         QTest::newRow("the first") << 0;
         QTest::newRow("the third") << 2;
     }
-    void aLostReplyIsReplayedWithTheSameKeyAndBody()
+    void retriesLostResponseWithSameKeyAndBody()
     {
-        QFETCH(int, lostOne);
-        const auto ids = m_world->add(5);
-        const QByteArray key = m_world->operation(ids[lostOne]).id.toString().toLatin1();
+        QFETCH(int, lostIndex);
+        const auto ids = m_fixture->addEntries(5);
+        const QByteArray key = m_fixture->operation(ids[lostIndex]).id.toString().toLatin1();
         int losses = 1;
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            const TransportReply reply = m_world->server.entries(request);
-            const bool isLost = headerOf(request, header::idempotencyKey) == key && losses-- > 0;
-            return isLost ? replyEnding(End::NoReply) : reply;
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            const TransportReply reply = m_fixture->server.handleCreate(request);
+            const bool isLost = headerValue(request, header::idempotencyKey) == key && losses-- > 0;
+            return isLost ? failedReply(Completion::NoReply) : reply;
         };
-        m_world->start();
-        m_world->serve();
+        m_fixture->start();
+        m_fixture->serve();
         for (const ClientEntryId &id : ids) {
-            QCOMPARE(m_world->badge(id), id == ids[lostOne] ? SyncState::AwaitingReply : SyncState::Synced);
+            QCOMPARE(m_fixture->syncState(id),
+                     id == ids[lostIndex] ? SyncState::AwaitingReply : SyncState::Synced);
         }
-        m_world->run(2s);
+        m_fixture->runFor(2s);
 
-        QCOMPARE(m_world->server.executedCount(), 5);
-        QCOMPARE(m_world->transport->count(), size_t(6));
-        QCOMPARE(m_world->sentCount(ids[lostOne]), 2);
-        const auto attempts = m_world->attempts(ids[lostOne]);
+        QCOMPARE(m_fixture->server.executedCount(), 5);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(6));
+        QCOMPARE(m_fixture->sentCount(ids[lostIndex]), 2);
+        const auto attempts = m_fixture->attempts(ids[lostIndex]);
         QCOMPARE(attempts.size(), 2);
         QCOMPARE(*attempts[0].result, AttemptResult::Unknown);
-        QCOMPARE(*attempts[1].result, AttemptResult::Confirmed);
+        QCOMPARE(*attempts[1].result, AttemptResult::Acknowledged);
         QVERIFY(attempts[1].replayed);
-        QCOMPARE(m_world->badge(ids[lostOne]), SyncState::Synced);
+        QCOMPARE(m_fixture->syncState(ids[lostIndex]), SyncState::Synced);
     }
 
     ///
-    void aRefusedEntryHoldsNobody()
+    void rejectedEntryDoesNotBlockQueue()
     {
-        const auto ids = m_world->add(10);
-        const QByteArray third = m_world->operation(ids[2]).id.toString().toLatin1();
-        const QByteArray sixth = m_world->operation(ids[5]).id.toString().toLatin1();
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            const QByteArray key = headerOf(request, header::idempotencyKey);
+        const auto ids = m_fixture->addEntries(10);
+        const QByteArray third = m_fixture->operation(ids[2]).id.toString().toLatin1();
+        const QByteArray sixth = m_fixture->operation(ids[5]).id.toString().toLatin1();
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            const QByteArray key = headerValue(request, header::idempotencyKey);
             return key == third   ? problemReply(422, "VALIDATION_FAILED")
                    : key == sixth ? problemReply(413, "PAYLOAD_TOO_LARGE")
-                                  : m_world->server.entries(request);
+                                  : m_fixture->server.handleCreate(request);
         };
-        m_world->start();
-        m_world->run(1h);
-        QCOMPARE(m_world->server.executedCount(), 8);
-        QCOMPARE(m_world->transport->count(), size_t(10));
-        QCOMPARE(m_world->badge(ids[2]), SyncState::NeedsAttention);
-        QCOMPARE(m_world->operation(ids[2]).lastErrorCode, QStringLiteral("VALIDATION_FAILED"));
-        QCOMPARE(m_world->badge(ids[5]), SyncState::NeedsAttention);
-        QCOMPARE(m_world->wakeup->fired(), 0);
+        m_fixture->start();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->server.executedCount(), 8);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(10));
+        QCOMPARE(m_fixture->syncState(ids[2]), SyncState::NeedsAttention);
+        QCOMPARE(m_fixture->operation(ids[2]).lastErrorCode, QStringLiteral("VALIDATION_FAILED"));
+        QCOMPARE(m_fixture->syncState(ids[5]), SyncState::NeedsAttention);
+        QCOMPARE(m_fixture->timer->timeoutCount(), 0);
     }
 
     /// R-07, also behind a redirect.
-    void aSignInPageConfirmsNothing()
+    void captivePortalAcknowledgesNothing()
     {
-        const auto ids = m_world->add(8);
-        int page = 0;
-        m_world->answerEntries = [&](const TransportRequest &) {
-            return ++page % 2 ? foreignReply(200, "<html>Sign in</html>", {{"Content-Type", "text/html"}})
-                              : foreignReply(302, {}, {{"Location", "http://portal.example/"}});
+        const auto ids = m_fixture->addEntries(8);
+        int responseCount = 0;
+        m_fixture->entryHandler = [&](const TransportRequest &) {
+            return ++responseCount % 2
+                       ? foreignReply(200, "<html>Sign in</html>", {{"Content-Type", "text/html"}})
+                       : foreignReply(302, {}, {{"Location", "http://portal.example/"}});
         };
-        m_world->start();
-        m_world->run(5min);
-        QVERIFY(m_world->transport->count() < 20);
-        QCOMPARE(m_world->facts.connection, Reach::NotResponding);
+        m_fixture->start();
+        m_fixture->runFor(5min);
+        QVERIFY(m_fixture->transport->requestCount() < 20);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::NotResponding);
         for (const ClientEntryId &id : ids)
-            QVERIFY(isUnsynced(m_world->badge(id)));
+            QVERIFY(isUnsynced(m_fixture->syncState(id)));
 
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            return m_world->server.entries(request);
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            return m_fixture->server.handleCreate(request);
         };
-        m_world->run(10min);
-        QCOMPARE(m_world->server.executedCount(), 8);
+        m_fixture->runFor(10min);
+        QCOMPARE(m_fixture->server.executedCount(), 8);
         for (const ClientEntryId &id : ids)
-            QCOMPARE(m_world->badge(id), SyncState::Synced);
-        QCOMPARE(m_world->facts.connection, Reach::Online);
+            QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
 
     /// the session ends at the seventh of twenty.
-    void anExpiredSessionIsRefreshedOnceForAll()
+    void refreshesExpiredTokenOnce()
     {
-        const auto ids = m_world->add(20);
-        int answered = 0;
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            if (++answered == 7)
-                m_world->server.accessToken = QStringLiteral("token-of-later");
-            return m_world->server.entries(request);
+        const auto ids = m_fixture->addEntries(20);
+        int responseCount = 0;
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            if (++responseCount == 7)
+                m_fixture->server.accessToken = QStringLiteral("token-of-later");
+            return m_fixture->server.handleCreate(request);
         };
-        m_world->start();
-        m_world->serve();
-        QCOMPARE(m_world->server.refreshCount(), 1);
-        QCOMPARE(m_world->server.executedCount(), 20);
+        m_fixture->start();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.refreshCount(), 1);
+        QCOMPARE(m_fixture->server.executedCount(), 20);
         for (const ClientEntryId &id : ids) {
-            QCOMPARE(m_world->badge(id), SyncState::Synced);
-            for (const Attempt &attempt : m_world->attempts(id))
-                QVERIFY(attempt.charged == (*attempt.result == AttemptResult::Confirmed));
+            QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
+            for (const Attempt &attempt : m_fixture->attempts(id))
+                QVERIFY(attempt.countsTowardBackoff == (*attempt.result == AttemptResult::Acknowledged));
         }
-        QCOMPARE(m_world->tokens->stored, 1);
+        QCOMPARE(m_fixture->tokens->storeCount, 1);
     }
 
     /// nothing more is sent until somebody signs in again.
-    void aRefusedRefreshWaitsForThePerson()
+    void rejectedRefreshRequiresSignIn()
     {
-        m_world->add(5);
-        m_world->server.accessToken = QStringLiteral("token-of-later");
-        m_world->server.refreshes = false;
-        m_world->start();
-        m_world->run(1h);
-        QCOMPARE(m_world->facts.connection, Reach::SignInNeeded);
-        QCOMPARE(m_world->server.refreshCount(), 1);
-        QCOMPARE(m_world->transport->count(), size_t(1));
-        QCOMPARE(m_world->summary().pending, 5);
-        QVERIFY(!m_world->wakeup->pending());
-        m_world->worker->syncNow();
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->serve();
-        QCOMPARE(m_world->transport->count(), size_t(1));
+        m_fixture->addEntries(5);
+        m_fixture->server.accessToken = QStringLiteral("token-of-later");
+        m_fixture->server.acceptsRefresh = false;
+        m_fixture->start();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::SignInNeeded);
+        QCOMPARE(m_fixture->server.refreshCount(), 1);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
+        QCOMPARE(m_fixture->summary().pending, 5);
+        QVERIFY(!m_fixture->timer->remainingTime());
+        m_fixture->worker->syncNow();
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->serve();
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
 
-        m_world->tokens->tokens = {QStringLiteral("token-of-later"), QStringLiteral("refresh-9")};
-        m_world->worker->sessionRenewed();
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 5);
-        QCOMPARE(m_world->facts.connection, Reach::Online);
+        m_fixture->tokens->tokens = {QStringLiteral("token-of-later"), QStringLiteral("refresh-9")};
+        m_fixture->worker->resumeAfterSignIn();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 5);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
 
-    void aTokenRefusedFreshFromItsRefreshEndsTheSession()
+    void rejectedFreshTokenEndsSession()
     {
-        m_world->add(1);
-        m_world->answerEntries = [](const TransportRequest &) { return problemReply(401, "TOKEN_EXPIRED"); };
-        m_world->start();
-        m_world->run(1h);
-        QCOMPARE(m_world->facts.connection, Reach::SignInNeeded);
-        QCOMPARE(m_world->transport->count(), size_t(2));
-        QCOMPARE(m_world->server.refreshCount(), 1);
-        QCOMPARE(m_world->summary().pending, 1);
+        m_fixture->addEntries(1);
+        m_fixture->entryHandler = [](const TransportRequest &) { return problemReply(401, "TOKEN_EXPIRED"); };
+        m_fixture->start();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::SignInNeeded);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(2));
+        QCOMPARE(m_fixture->server.refreshCount(), 1);
+        QCOMPARE(m_fixture->summary().pending, 1);
     }
 
-    void withoutTokensNothingIsSent()
+    void sendsNothingWithoutTokens()
     {
-        m_world->tokens->tokens.reset();
-        m_world->add(2);
-        m_world->start();
-        QCOMPARE(m_world->facts.connection, Reach::SignInNeeded);
-        WAIT_COMPARE(m_world->idleCount, 1);
-        QCOMPARE(m_world->transport->count(), size_t(0));
-        QCOMPARE(m_world->operation(m_world->store->entriesAfter({}, {}, 1).value().first().id).attemptCount,
-                 0);
+        m_fixture->tokens->tokens.reset();
+        m_fixture->addEntries(2);
+        m_fixture->start();
+        QCOMPARE(m_fixture->status.connection, ConnectionState::SignInNeeded);
+        WAIT_COMPARE(m_fixture->idleCount, 1);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(0));
+        QCOMPARE(
+            m_fixture->operation(m_fixture->store->entriesAfter({}, {}, 1).value().first().id).attemptCount,
+            0);
     }
 
-    void anotherAccountsSessionPauses()
+    void accountMismatchPausesSync()
     {
-        m_world->add(3);
-        m_world->answerEntries = [](const TransportRequest &) {
+        m_fixture->addEntries(3);
+        m_fixture->entryHandler = [](const TransportRequest &) {
             return problemReply(403, "ACCOUNT_MISMATCH");
         };
-        m_world->start();
-        m_world->run(1h);
-        QCOMPARE(m_world->facts.connection, Reach::Paused);
-        QCOMPARE(m_world->transport->count(), size_t(1));
-        QCOMPARE(m_world->summary().pending, 3);
+        m_fixture->start();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Paused);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
+        QCOMPARE(m_fixture->summary().pending, 3);
     }
 
     /// The server executed it long ago and forgot its answer. Others may have written the entry since: what
     /// stands behind starts from what the operation made of it, not from what nobody here has seen.
-    void anExpiredResultIsTakenFromItsReceipt()
+    void usesReceiptIfResponseExpired()
     {
-        const auto ids = m_world->add(1);
-        m_world->start();
-        const Entry shown = m_world->store->entry(ids[0]).value();
-        EntryFields corrected = shown.fields;
+        const auto ids = m_fixture->addEntries(1);
+        m_fixture->start();
+        const Entry localEntry = m_fixture->store->entry(ids[0]).value();
+        EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(m_world->store->editEntry({ids[0], shown.fields, {}, corrected}));
-        m_world->transport->answer(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
-        QCOMPARE(m_world->transport->count(), size_t(2));
-        QCOMPARE(m_world->transport->last().url.path(), QStringLiteral("/v1/receipts"));
-        QCOMPARE(m_world->key(1), m_world->key(0));
-        QCOMPARE(m_world->badge(ids[0]), SyncState::Sending);
+        QVERIFY(m_fixture->store->editEntry({ids[0], localEntry.fields, {}, corrected}));
+        m_fixture->transport->respond(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(2));
+        QCOMPARE(m_fixture->transport->lastRequest().url.path(), QStringLiteral("/v1/receipts"));
+        QCOMPARE(m_fixture->idempotencyKey(1), m_fixture->idempotencyKey(0));
+        QCOMPARE(m_fixture->syncState(ids[0]), SyncState::Sending);
 
-        const Instant then = m_world->clock.now();
-        m_world->transport->answerLast(
-            ownReply(200, encodeReceipt({201, OperationType::CreateEntry, ids[0], 1, then, then})));
-        QCOMPARE(m_world->summary().unfinished(), 1);
-        QCOMPARE(headerOf(m_world->transport->last(), "If-Match"), QByteArray("\"1\""));
+        const Instant completedAt = m_fixture->clock.now();
+        m_fixture->transport->respondToLast(serverReply(
+            200, encodeReceipt({201, OperationType::CreateEntry, ids[0], 1, completedAt, completedAt})));
+        QCOMPARE(m_fixture->summary().unfinished(), 1);
+        QCOMPARE(headerValue(m_fixture->transport->lastRequest(), "If-Match"), QByteArray("\"1\""));
     }
 
-    void aRefusedReceiptIsNoVerdictOnTheOperation()
+    void missingReceiptDoesNotRejectOperation()
     {
-        const auto ids = m_world->add(1);
-        m_world->start();
-        m_world->transport->answer(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
-        m_world->transport->answerLast(problemReply(404, "OPERATION_UNKNOWN"));
-        QCOMPARE(m_world->operation(ids[0]).state, OperationState::RetryWaiting);
-        QVERIFY(m_world->wakeup->pending());
+        const auto ids = m_fixture->addEntries(1);
+        m_fixture->start();
+        m_fixture->transport->respond(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
+        m_fixture->transport->respondToLast(problemReply(404, "OPERATION_UNKNOWN"));
+        QCOMPARE(m_fixture->operation(ids[0]).state, OperationState::RetryWaiting);
+        QVERIFY(m_fixture->timer->remainingTime());
     }
 
     /// five clicks, timer, network change and new work together.
-    void noOperationIsEverTwiceUnderWay()
+    void operationIsNeverInFlightTwice()
     {
-        m_world->add(30);
-        m_world->start();
+        m_fixture->addEntries(30);
+        m_fixture->start();
         for (int i = 0; i < 5; ++i)
-            m_world->worker->syncNow();
-        m_world->wakeup->fire();
-        m_world->worker->wake(AttemptTrigger::Reconnected);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->wakeup->fire();
-        m_world->worker->syncNow();
-        m_world->serve();
+            m_fixture->worker->syncNow();
+        m_fixture->timer->fire();
+        m_fixture->worker->wake(AttemptTrigger::Reconnected);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->timer->fire();
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
         QSet<QByteArray> keys;
-        for (size_t i = 0; i < m_world->transport->count(); ++i)
-            keys.insert(m_world->key(i));
+        for (size_t i = 0; i < m_fixture->transport->requestCount(); ++i)
+            keys.insert(m_fixture->idempotencyKey(i));
         QCOMPARE(keys.size(), 30);
-        QCOMPARE(m_world->transport->count(), size_t(30));
-        QVERIFY(m_world->highestOpenCount() <= 6);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(30));
+        QVERIFY(m_fixture->maxInFlightCount() <= 6);
     }
 
-    void stoppingGivesBackWhatIsUnderWay()
+    void stopReleasesLeases()
     {
-        const auto ids = m_world->add(8);
-        m_world->start();
-        m_world->transport->answer(0, m_world->server.entries(m_world->transport->request(0)));
+        const auto ids = m_fixture->addEntries(8);
+        m_fixture->start();
+        m_fixture->transport->respond(0, m_fixture->server.handleCreate(m_fixture->transport->request(0)));
         for (size_t i = 1; i < 7; ++i) // executed, but the answers come too late
-            (void)m_world->server.entries(m_world->transport->request(i));
-        m_world->worker->stop();
-        QCOMPARE(m_world->transport->openCount(), size_t(0));
-        QCOMPARE(m_world->summary().sending, 0);
-        QCOMPARE(m_world->summary().pending, 7);
-        QCOMPARE(*m_world->attempts(ids[1]).last().result, AttemptResult::Aborted);
-        m_world->worker->syncNow();
-        m_world->worker->wake(AttemptTrigger::Nudge);
-        QCOMPARE(m_world->transport->count(), size_t(7));
+            (void)m_fixture->server.handleCreate(m_fixture->transport->request(i));
+        m_fixture->worker->stop();
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(0));
+        QCOMPARE(m_fixture->summary().sending, 0);
+        QCOMPARE(m_fixture->summary().pending, 7);
+        QCOMPARE(*m_fixture->attempts(ids[1]).last().result, AttemptResult::Aborted);
+        m_fixture->worker->syncNow();
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(7));
 
-        m_world->start();
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 8);
-        QCOMPARE(m_world->summary().unfinished(), 0);
+        m_fixture->start();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 8);
+        QCOMPARE(m_fixture->summary().unfinished(), 0);
     }
 
     void workingOfflineSendsNothing()
     {
-        const auto ids = m_world->add(3);
-        m_world->start();
-        m_world->worker->setWorkingOffline(true);
-        QCOMPARE(m_world->transport->openCount(), size_t(0));
-        QCOMPARE(m_world->facts.connection, Reach::WorkingOffline);
-        QCOMPARE(m_world->badge(ids[0]), SyncState::AwaitingReply);
-        QVERIFY(!m_world->wakeup->pending());
-        m_world->add(1);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->worker->syncNow();
-        m_world->run(1h);
-        QCOMPARE(m_world->transport->count(), size_t(1));
+        const auto ids = m_fixture->addEntries(3);
+        m_fixture->start();
+        m_fixture->worker->setWorkingOffline(true);
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(0));
+        QCOMPARE(m_fixture->status.connection, ConnectionState::WorkingOffline);
+        QCOMPARE(m_fixture->syncState(ids[0]), SyncState::AwaitingReply);
+        QVERIFY(!m_fixture->timer->remainingTime());
+        m_fixture->addEntries(1);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->worker->syncNow();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
 
-        m_world->worker->setWorkingOffline(false);
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 4);
-        QCOMPARE(m_world->facts.connection, Reach::Online);
+        m_fixture->worker->setWorkingOffline(false);
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 4);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
 
     /// A local failure after the server's yes is not a failed attempt: as soon as the store works, the server
     /// replays.
-    void aStoreThatFailsAfterTheReplyLosesNothing()
+    void storeFailureAfterResponseLosesNothing()
     {
-        const auto ids = m_world->add(1);
-        m_world->start();
-        QSignalSpy failures(m_world->worker.get(), &SyncWorker::storeFailed);
-        const auto spoiler = Connection::open(m_world->path()).value();
-        const auto rename = [&spoiler](const char *from, const char *to) {
-            QSqlQuery query(spoiler->database());
+        const auto ids = m_fixture->addEntries(1);
+        m_fixture->start();
+        QSignalSpy failures(m_fixture->worker.get(), &SyncWorker::storeFailed);
+        const auto otherConnection = Connection::open(m_fixture->path()).value();
+        const auto rename = [&otherConnection](const char *from, const char *to) {
+            QSqlQuery query(otherConnection->database());
             QVERIFY(query.exec(
                 QStringLiteral("ALTER TABLE %1 RENAME TO %2").arg(QLatin1String(from), QLatin1String(to))));
         };
         rename("operation_attempts", "hidden");
-        m_world->serve();
+        m_fixture->serve();
         rename("hidden", "operation_attempts");
         QCOMPARE(failures.count(), 1);
-        QCOMPARE(m_world->facts.connection, Reach::Paused);
-        QCOMPARE(m_world->operation(ids[0]).state, OperationState::Sending);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Paused);
+        QCOMPARE(m_fixture->operation(ids[0]).state, OperationState::Sending);
 
-        m_world->run(1min); // less than a lease
-        QCOMPARE(m_world->badge(ids[0]), SyncState::Synced);
-        QCOMPARE(m_world->server.executedCount(), 1);
-        QCOMPARE(m_world->sentCount(ids[0]), 2);
-        QCOMPARE(*m_world->attempts(ids[0]).first().result, AttemptResult::Aborted);
+        m_fixture->runFor(1min); // less than a lease
+        QCOMPARE(m_fixture->syncState(ids[0]), SyncState::Synced);
+        QCOMPARE(m_fixture->server.executedCount(), 1);
+        QCOMPARE(m_fixture->sentCount(ids[0]), 2);
+        QCOMPARE(*m_fixture->attempts(ids[0]).first().result, AttemptResult::Aborted);
     }
 
 private:
-    std::unique_ptr<SyncWorld> m_world;
+    std::unique_ptr<SyncFixture> m_fixture;
 };
 
-DAYBOOK_TEST(tst_SyncWorker)
+DAYBOOK_TEST(TestSyncWorker)
 
 } // namespace daybook::tst_syncworker
 

@@ -6,94 +6,102 @@
 namespace daybook::tst_syncworkerbackoff {
 
 using namespace std::chrono_literals;
-using End = TransportReply::End;
-using Reach = SyncFacts::Connection;
+using Completion = TransportReply::Completion;
+using ConnectionState = ServiceStatus::Connection;
 
 /// When the worker tries, waits and wakes.
-class tst_SyncWorkerTime : public QObject
+class TestSyncWorkerBackoff : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<SyncWorld>(); }
+    void init() { m_fixture = std::make_unique<SyncFixture>(); }
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
-        m_world.reset();
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
+        m_fixture.reset();
     }
 
     /// ten minutes without a server, then ten of a gateway that says 503.
-    void itIsQuietWhileTheServerIsOut()
+    void backsOffDuringOutage()
     {
-        const auto ids = m_world->add(40);
-        m_world->answerEntries = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-        m_world->start();
-        m_world->run(10min);
-        QVERIFY2(m_world->transport->count() <= 20, qPrintable(QString::number(m_world->transport->count())));
-        QCOMPARE(m_world->facts.connection, Reach::NotReachable);
-        QVERIFY(m_world->facts.nextAttemptAt.has_value());
-        QCOMPARE(m_world->summary().pending, 40);
-        const auto probes = m_world->attempts(ids.first());
-        QCOMPARE(size_t(probes.size()), m_world->transport->count());
-        QVERIFY(
-            std::none_of(probes.begin(), probes.end(), [](const Attempt &probe) { return probe.charged; }));
+        const auto ids = m_fixture->addEntries(40);
+        m_fixture->entryHandler = [](const TransportRequest &) {
+            return failedReply(Completion::NotConnected);
+        };
+        m_fixture->start();
+        m_fixture->runFor(10min);
+        QVERIFY2(m_fixture->transport->requestCount() <= 20,
+                 qPrintable(QString::number(m_fixture->transport->requestCount())));
+        QCOMPARE(m_fixture->status.connection, ConnectionState::NotReachable);
+        QVERIFY(m_fixture->status.nextAttemptAt.has_value());
+        QCOMPARE(m_fixture->summary().pending, 40);
+        const auto probes = m_fixture->attempts(ids.first());
+        QCOMPARE(size_t(probes.size()), m_fixture->transport->requestCount());
+        QVERIFY(std::none_of(probes.begin(), probes.end(),
+                             [](const Attempt &probe) { return probe.countsTowardBackoff; }));
 
-        m_world->answerEntries = [](const TransportRequest &) { return foreignReply(503, "busy"); };
-        const size_t before = m_world->transport->count();
-        m_world->run(10min);
-        QVERIFY(m_world->transport->count() - before <= 20);
-        QVERIFY(m_world->transport->count() - before >= 1);
-        QCOMPARE(m_world->facts.connection, Reach::NotResponding);
+        m_fixture->entryHandler = [](const TransportRequest &) { return foreignReply(503, "busy"); };
+        const size_t before = m_fixture->transport->requestCount();
+        m_fixture->runFor(10min);
+        QVERIFY(m_fixture->transport->requestCount() - before <= 20);
+        QVERIFY(m_fixture->transport->requestCount() - before >= 1);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::NotResponding);
 
         serveNormally();
-        m_world->worker->syncNow();
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 40);
-        QCOMPARE(m_world->summary().unfinished(), 0);
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 40);
+        QCOMPARE(m_fixture->summary().unfinished(), 0);
     }
 
     /// starts over and over, for weeks.
-    void itComesBackByItselfHoweverLongItTook()
+    void recoversAfterLongOutage()
     {
-        m_world->add(10);
-        m_world->answerEntries = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
+        m_fixture->addEntries(10);
+        m_fixture->entryHandler = [](const TransportRequest &) {
+            return failedReply(Completion::NotConnected);
+        };
         for (int start = 0; start < 10; ++start) {
-            m_world->start();
-            QCOMPARE(m_world->transport->openCount(), size_t(1)); // one asks for all
-            m_world->run(10min);
-            m_world->clock.advance(72h);
+            m_fixture->start();
+            QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1)); // one asks for all
+            m_fixture->runFor(10min);
+            m_fixture->clock.advance(72h);
         }
-        m_world->start();
-        m_world->run(1h);
-        QCOMPARE(m_world->summary().pending, 10);
+        m_fixture->start();
+        m_fixture->runFor(1h);
+        QCOMPARE(m_fixture->summary().pending, 10);
         serveNormally();
-        m_world->run(5min);
-        QCOMPARE(m_world->server.executedCount(), 10);
+        m_fixture->runFor(5min);
+        QCOMPARE(m_fixture->server.executedCount(), 10);
     }
 
-    void aProbeGoesAloneAndTheFirstAnswerOpensAllLanes()
+    void successfulProbeRestoresConcurrency()
     {
-        m_world->add(20);
-        m_world->answerEntries = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-        m_world->start();
-        m_world->run(30s);
-        const size_t before = m_world->transport->count();
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        QCOMPARE(m_world->transport->count(), before);
-        m_world->worker->wake(AttemptTrigger::Reconnected);
-        QCOMPARE(m_world->transport->openCount(), size_t(1));
-        QCOMPARE(m_world->key(before), m_world->key(0)); // the oldest one
-        m_world->worker->syncNow();
-        QCOMPARE(m_world->transport->openCount(), size_t(1));
-        m_world->transport->answerLast(m_world->server.entries(m_world->transport->last()));
-        QCOMPARE(m_world->transport->openCount(), size_t(6));
-        m_world->transport->answerLast(replyEnding(End::NotConnected));
-        QCOMPARE(m_world->transport->openCount(), size_t(5)); // the others go on, no new one starts
+        m_fixture->addEntries(20);
+        m_fixture->entryHandler = [](const TransportRequest &) {
+            return failedReply(Completion::NotConnected);
+        };
+        m_fixture->start();
+        m_fixture->runFor(30s);
+        const size_t before = m_fixture->transport->requestCount();
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        QCOMPARE(m_fixture->transport->requestCount(), before);
+        m_fixture->worker->wake(AttemptTrigger::Reconnected);
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
+        QCOMPARE(m_fixture->idempotencyKey(before), m_fixture->idempotencyKey(0)); // the oldest one
+        m_fixture->worker->syncNow();
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
+        m_fixture->transport->respondToLast(
+            m_fixture->server.handleCreate(m_fixture->transport->lastRequest()));
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(6));
+        m_fixture->transport->respondToLast(failedReply(Completion::NotConnected));
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(5)); // the others go on, no new one starts
     }
 
     ///
-    void retryAfterHoldsTheWholeQueue_data()
+    void retryAfterPausesWholeQueue_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("retryAfter");
@@ -101,284 +109,292 @@ private Q_SLOTS:
         QTest::newRow("429 seconds") << 429 << QByteArray("120") << 120;
         QTest::newRow("503 date") << 503 << QByteArray("Tue, 13 Jan 2026 08:01:30 GMT") << 90;
     }
-    void retryAfterHoldsTheWholeQueue()
+    void retryAfterPausesWholeQueue()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, retryAfter);
         QFETCH(int, seconds);
-        m_world->add(20);
-        int answered = 0;
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            return ++answered > 3
+        m_fixture->addEntries(20);
+        int responseCount = 0;
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            return ++responseCount > 3
                        ? problemReply(
                              status, status == 429 ? "RATE_LIMITED" : "STORAGE_UNAVAILABLE",
                              {{"Retry-After", retryAfter}, {"Date", "Tue, 13 Jan 2026 08:00:00 GMT"}})
-                       : m_world->server.entries(request);
+                       : m_fixture->server.handleCreate(request);
         };
-        m_world->start();
-        m_world->serve();
-        const size_t before = m_world->transport->count();
-        const Instant blockedAt = m_world->clock.now();
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->worker->wake(AttemptTrigger::Reconnected);
-        m_world->worker->setWorkingOffline(true);
-        m_world->worker->setWorkingOffline(false);
-        m_world->run(std::chrono::seconds(seconds) - 1ms);
-        QCOMPARE(m_world->transport->count(), before);
-        QVERIFY(m_world->facts.nextAttemptAt >= blockedAt + std::chrono::seconds(seconds));
-        QCOMPARE(m_world->summary().needAttention(), 0);
+        m_fixture->start();
+        m_fixture->serve();
+        const size_t before = m_fixture->transport->requestCount();
+        const Instant throttledAt = m_fixture->clock.now();
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->worker->wake(AttemptTrigger::Reconnected);
+        m_fixture->worker->setWorkingOffline(true);
+        m_fixture->worker->setWorkingOffline(false);
+        m_fixture->runFor(std::chrono::seconds(seconds) - 1ms);
+        QCOMPARE(m_fixture->transport->requestCount(), before);
+        QVERIFY(m_fixture->status.nextAttemptAt >= throttledAt + std::chrono::seconds(seconds));
+        QCOMPARE(m_fixture->summary().needAttention(), 0);
 
-        m_world->start(); // a restart does not forget it
-        m_world->serve();
-        QCOMPARE(m_world->transport->count(), size_t(0));
+        m_fixture->start(); // a restart does not forget it
+        m_fixture->serve();
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(0));
         serveNormally();
-        m_world->run(std::chrono::seconds(seconds) / 10 + 2ms);
-        QCOMPARE(m_world->server.executedCount(), 20);
+        m_fixture->runFor(std::chrono::seconds(seconds) / 10 + 2ms);
+        QCOMPARE(m_fixture->server.executedCount(), 20);
     }
 
-    void syncNowEndsEveryWait()
+    void syncNowClearsBackoff()
     {
-        m_world->add(3);
-        m_world->answerEntries = [](const TransportRequest &) {
+        m_fixture->addEntries(3);
+        m_fixture->entryHandler = [](const TransportRequest &) {
             return problemReply(503, "STORAGE_UNAVAILABLE", {{"Retry-After", "3600"}});
         };
-        m_world->start();
-        m_world->serve();
+        m_fixture->start();
+        m_fixture->serve();
         serveNormally();
-        m_world->worker->syncNow();
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 3);
-        QCOMPARE(m_world->attempts(m_world->store->entriesAfter({}, {}, 1).value().first().id).last().trigger,
-                 AttemptTrigger::Manual);
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 3);
+        QCOMPARE(
+            m_fixture->attempts(m_fixture->store->entriesAfter({}, {}, 1).value().first().id).last().trigger,
+            AttemptTrigger::Manual);
     }
 
     /// A broken entry must not stop the queue; a broken server must not be hammered.
-    void fiveFailuresInARowEndThePass_data()
+    void fiveConsecutiveFailuresStartBackoff_data()
     {
         QTest::addColumn<bool>("timeouts");
         QTest::newRow("500") << false;
         QTest::newRow("timeouts") << true;
     }
-    void fiveFailuresInARowEndThePass()
+    void fiveConsecutiveFailuresStartBackoff()
     {
         QFETCH(bool, timeouts);
-        m_world->add(15);
+        m_fixture->addEntries(15);
         bool first = true;
-        m_world->answerEntries = [&](const TransportRequest &request) {
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
             if (std::exchange(first, false))
-                return m_world->server.entries(request);
-            return timeouts ? replyEnding(End::NoReply) : problemReply(500, "INTERNAL_ERROR");
+                return m_fixture->server.handleCreate(request);
+            return timeouts ? failedReply(Completion::NoReply) : problemReply(500, "INTERNAL_ERROR");
         };
-        m_world->start();
-        m_world->serve();
+        m_fixture->start();
+        m_fixture->serve();
         // The first alone, six at once, and one more for each of the four that failed before the pass ended.
-        QCOMPARE(m_world->transport->count(), size_t(1 + 6 + 4));
-        QCOMPARE(m_world->facts.connection, timeouts ? Reach::NotResponding : Reach::Online);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1 + 6 + 4));
+        QCOMPARE(m_fixture->status.connection,
+                 timeouts ? ConnectionState::NotResponding : ConnectionState::Online);
     }
 
-    void oneBrokenEntryDoesNotStopTheQueue()
+    void failingEntryDoesNotBlockQueue()
     {
-        const auto ids = m_world->add(20);
-        const QByteArray broken = m_world->operation(ids[3]).id.toString().toLatin1();
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            return headerOf(request, header::idempotencyKey) == broken ? problemReply(500, "INTERNAL_ERROR")
-                                                                       : m_world->server.entries(request);
+        const auto ids = m_fixture->addEntries(20);
+        const QByteArray broken = m_fixture->operation(ids[3]).id.toString().toLatin1();
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            return headerValue(request, header::idempotencyKey) == broken
+                       ? problemReply(500, "INTERNAL_ERROR")
+                       : m_fixture->server.handleCreate(request);
         };
-        m_world->start();
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 19);
-        m_world->run(24h);
-        QCOMPARE(m_world->badge(ids[3]), SyncState::RetryWaiting);
-        QVERIFY(m_world->sentCount(ids[3]) > 24); // for ever, and no faster than its backoff
-        QVERIFY(m_world->sentCount(ids[3]) < 120);
+        m_fixture->start();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 19);
+        m_fixture->runFor(24h);
+        QCOMPARE(m_fixture->syncState(ids[3]), SyncState::RetryWaiting);
+        QVERIFY(m_fixture->sentCount(ids[3]) > 24); // for ever, and no faster than its backoff
+        QVERIFY(m_fixture->sentCount(ids[3]) < 120);
     }
 
     /// no tight loop around a refresh that cannot be had.
-    void aRefreshWithoutAnAnswerIsProbedLikeTheServer()
+    void unreachableRefreshUsesProbeBackoff()
     {
-        m_world->add(5);
-        m_world->server.accessToken = QStringLiteral("token-of-later");
-        m_world->answerSession = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-        m_world->start();
-        m_world->run(10min);
-        QCOMPARE(m_world->facts.connection, Reach::NotReachable);
-        QVERIFY(m_world->sessionTransport->count() <= 20);
-        QVERIFY(m_world->sessionTransport->count() >= 5);
-        QCOMPARE(m_world->transport->count(), size_t(1));
-        m_world->answerSession = [this](const TransportRequest &request) {
-            return m_world->server.refresh(request);
+        m_fixture->addEntries(5);
+        m_fixture->server.accessToken = QStringLiteral("token-of-later");
+        m_fixture->sessionHandler = [](const TransportRequest &) {
+            return failedReply(Completion::NotConnected);
         };
-        m_world->run(5min);
-        QCOMPARE(m_world->server.executedCount(), 5);
-        QCOMPARE(m_world->server.refreshCount(), 1);
+        m_fixture->start();
+        m_fixture->runFor(10min);
+        QCOMPARE(m_fixture->status.connection, ConnectionState::NotReachable);
+        QVERIFY(m_fixture->sessionTransport->requestCount() <= 20);
+        QVERIFY(m_fixture->sessionTransport->requestCount() >= 5);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
+        m_fixture->sessionHandler = [this](const TransportRequest &request) {
+            return m_fixture->server.handleRefresh(request);
+        };
+        m_fixture->runFor(5min);
+        QCOMPARE(m_fixture->server.executedCount(), 5);
+        QCOMPARE(m_fixture->server.refreshCount(), 1);
     }
 
     /// Nothing polls: a wait costs a look a minute at most, an empty queue none.
-    void wakeUpsAreFew()
+    void timerFiresAtMostOncePerMinute()
     {
-        const auto ids = m_world->add(1);
-        m_world->answerEntries = [](const TransportRequest &) {
+        const auto ids = m_fixture->addEntries(1);
+        m_fixture->entryHandler = [](const TransportRequest &) {
             return problemReply(409, "OPERATION_IN_PROGRESS", {{"Retry-After", "3600"}});
         };
-        m_world->start();
-        m_world->run(10min);
-        QCOMPARE(m_world->wakeup->fired(), 10);
-        QCOMPARE(m_world->transport->count(), size_t(1));
+        m_fixture->start();
+        m_fixture->runFor(10min);
+        QCOMPARE(m_fixture->timer->timeoutCount(), 10);
+        QCOMPARE(m_fixture->transport->requestCount(), size_t(1));
         serveNormally();
-        m_world->worker->syncNow();
-        m_world->run(24h);
-        QCOMPARE(m_world->wakeup->fired(), 10);
-        QCOMPARE(m_world->badge(ids[0]), SyncState::Synced);
+        m_fixture->worker->syncNow();
+        m_fixture->runFor(24h);
+        QCOMPARE(m_fixture->timer->timeoutCount(), 10);
+        QCOMPARE(m_fixture->syncState(ids[0]), SyncState::Synced);
     }
 
     /// the computer slept through the reply, and wakes without a network.
-    void aSleepInTheMiddleOfARequestIsSurvived()
+    void recoversFromSuspendDuringRequest()
     {
-        const auto ids = m_world->add(2);
-        m_world->start();
-        m_world->clock.advance(10min);
-        m_world->transport->answer(0, replyEnding(End::NoReply));
-        m_world->answerEntries = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-        m_world->run(1min);
+        const auto ids = m_fixture->addEntries(2);
+        m_fixture->start();
+        m_fixture->clock.advance(10min);
+        m_fixture->transport->respond(0, failedReply(Completion::NoReply));
+        m_fixture->entryHandler = [](const TransportRequest &) {
+            return failedReply(Completion::NotConnected);
+        };
+        m_fixture->runFor(1min);
         serveNormally();
-        m_world->run(5min);
+        m_fixture->runFor(5min);
         for (const ClientEntryId &id : ids)
-            QCOMPARE(m_world->badge(id), SyncState::Synced);
-        QCOMPARE(m_world->server.executedCount(), 2);
+            QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
+        QCOMPARE(m_fixture->server.executedCount(), 2);
     }
 
     /// Another program had found the server unreachable, and written that down.
-    void whatTheServerAskedForOutlastsTheProgram()
+    void retryAfterSurvivesRestart()
     {
-        m_world->add(1);
-        int asked = 0;
-        m_world->answerEntries = [&asked](const TransportRequest &) {
-            ++asked;
+        m_fixture->addEntries(1);
+        int requestCount = 0;
+        m_fixture->entryHandler = [&requestCount](const TransportRequest &) {
+            ++requestCount;
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "3600"}});
         };
-        m_world->start();
-        const auto other = SyncJournal::open(m_world->path(), m_world->store->account().id,
-                                             QStringLiteral("other"), m_world->clock, m_world->random)
+        m_fixture->start();
+        const auto other = SyncStore::open(m_fixture->path(), m_fixture->store->account().id,
+                                           QStringLiteral("other"), m_fixture->clock, m_fixture->random)
                                .value();
-        QVERIFY(other->setWaits({}, {{}, {}, 1}).value());
-        m_world->serve();
-        QCOMPARE(asked, 1);
-        m_world->start();
-        m_world->add(1);
-        m_world->run(50min);
-        QCOMPARE(asked, 1);
-        m_world->run(15min);
-        QVERIFY(asked > 1);
+        QVERIFY(other->setBackoffState({}, {{}, {}, 1}).value());
+        m_fixture->serve();
+        QCOMPARE(requestCount, 1);
+        m_fixture->start();
+        m_fixture->addEntries(1);
+        m_fixture->runFor(50min);
+        QCOMPARE(requestCount, 1);
+        m_fixture->runFor(15min);
+        QVERIFY(requestCount > 1);
     }
 
     /// a wait whose start lies in the future is over.
-    void aClockSetBackEndsAWait()
+    void clockSetBackEndsBackoff()
     {
-        m_world->add(1);
-        m_world->answerEntries = [](const TransportRequest &) {
+        m_fixture->addEntries(1);
+        m_fixture->entryHandler = [](const TransportRequest &) {
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "3600"}});
         };
-        m_world->start();
-        m_world->serve();
-        m_world->clock.setNow(m_world->clock.now() - 25h);
+        m_fixture->start();
+        m_fixture->serve();
+        m_fixture->clock.setNow(m_fixture->clock.now() - 25h);
         serveNormally();
-        m_world->run(1min);
-        QCOMPARE(m_world->server.executedCount(), 1);
+        m_fixture->runFor(1min);
+        QCOMPARE(m_fixture->server.executedCount(), 1);
     }
 
-    void anOldErrorGoesWithTheNextSuccess_data()
+    void successClearsLastError_data()
     {
         QTest::addColumn<TransportReply>("reply");
-        QTest::addColumn<Reach>("reach");
-        QTest::newRow("no connection") << replyEnding(End::NotConnected) << Reach::NotReachable;
-        QTest::newRow("no reply") << replyEnding(End::NoReply) << Reach::NotResponding;
-        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << Reach::NotResponding;
-        QTest::newRow("overloaded") << problemReply(503, "STORAGE_UNAVAILABLE") << Reach::Online;
+        QTest::addColumn<ConnectionState>("reach");
+        QTest::newRow("no connection")
+            << failedReply(Completion::NotConnected) << ConnectionState::NotReachable;
+        QTest::newRow("no reply") << failedReply(Completion::NoReply) << ConnectionState::NotResponding;
+        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
+        QTest::newRow("overloaded") << problemReply(503, "STORAGE_UNAVAILABLE") << ConnectionState::Online;
     }
-    void anOldErrorGoesWithTheNextSuccess()
+    void successClearsLastError()
     {
         QFETCH(const TransportReply, reply);
-        m_world->add(1);
-        const SyncWorld::Reply serve = m_world->answerEntries;
-        const SyncWorld::Reply tell = m_world->answerChanges;
-        m_world->answerEntries =
-            m_world->answerChanges = [&reply](const TransportRequest &) { return reply; };
-        m_world->start();
-        m_world->serve();
-        QTEST(m_world->facts.connection, "reach");
-        QVERIFY(!m_world->facts.lastErrorCode.isEmpty());
-        m_world->answerEntries = serve;
-        m_world->answerChanges = tell;
-        m_world->worker->syncNow();
-        m_world->serve();
-        QCOMPARE(m_world->facts.connection, Reach::Online);
-        QCOMPARE(m_world->facts.lastErrorCode, QString());
-        QCOMPARE(m_world->facts.lastErrorDetail, QString());
+        m_fixture->addEntries(1);
+        const SyncFixture::RequestHandler respondToPush = m_fixture->entryHandler;
+        const SyncFixture::RequestHandler respondToPull = m_fixture->changesHandler;
+        m_fixture->entryHandler =
+            m_fixture->changesHandler = [&reply](const TransportRequest &) { return reply; };
+        m_fixture->start();
+        m_fixture->serve();
+        QTEST(m_fixture->status.connection, "reach");
+        QVERIFY(!m_fixture->status.lastErrorCode.isEmpty());
+        m_fixture->entryHandler = respondToPush;
+        m_fixture->changesHandler = respondToPull;
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
+        QCOMPARE(m_fixture->status.lastErrorCode, QString());
+        QCOMPARE(m_fixture->status.lastErrorDetail, QString());
     }
 
-    void aSessionThatCannotBeRefreshedIsTheLastError()
+    void reportsRefreshFailureAsLastError()
     {
-        m_world->add(1);
-        m_world->server.accessToken = QStringLiteral("another"); // 401 to the one held
-        const SyncWorld::Reply refresh = m_world->answerSession;
-        m_world->answerSession = [](const TransportRequest &) {
+        m_fixture->addEntries(1);
+        m_fixture->server.accessToken = QStringLiteral("another"); // 401 to the one held
+        const SyncFixture::RequestHandler refresh = m_fixture->sessionHandler;
+        m_fixture->sessionHandler = [](const TransportRequest &) {
             return problemReply(503, "STORAGE_UNAVAILABLE");
         };
-        m_world->start();
-        m_world->serve();
-        QCOMPARE(m_world->facts.connection, Reach::NotResponding);
-        QCOMPARE(m_world->facts.lastErrorCode, QStringLiteral("STORAGE_UNAVAILABLE"));
-        m_world->answerSession = refresh;
-        m_world->worker->syncNow();
-        m_world->serve();
-        QCOMPARE(m_world->facts.connection, Reach::Online);
-        QCOMPARE(m_world->facts.lastErrorCode, QString());
+        m_fixture->start();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->status.connection, ConnectionState::NotResponding);
+        QCOMPARE(m_fixture->status.lastErrorCode, QStringLiteral("STORAGE_UNAVAILABLE"));
+        m_fixture->sessionHandler = refresh;
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
+        QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
+        QCOMPARE(m_fixture->status.lastErrorCode, QString());
     }
 
-    void theServersClockIsCompared()
+    void measuresServerClockOffset()
     {
         QByteArray date = "Tue, 13 Jan 2026 09:00:00 GMT"; // an hour ahead
-        m_world->answerEntries = [&](const TransportRequest &request) {
-            TransportReply reply = m_world->server.entries(request);
+        m_fixture->entryHandler = [&](const TransportRequest &request) {
+            TransportReply reply = m_fixture->server.handleCreate(request);
             reply.headers.emplaceBack("Date", date);
             return reply;
         };
-        m_world->start();
-        QCOMPARE(m_world->facts.clockDifference, std::nullopt);
+        m_fixture->start();
+        QCOMPARE(m_fixture->status.clockOffset, std::nullopt);
         const auto sync = [this] {
-            m_world->add(1);
-            m_world->worker->syncNow();
-            m_world->serve();
+            m_fixture->addEntries(1);
+            m_fixture->worker->syncNow();
+            m_fixture->serve();
         };
         sync();
-        const auto first = m_world->facts.clockDifference;
+        const auto first = m_fixture->status.clockOffset;
         QCOMPARE(first, std::optional(Milliseconds(3'600'500)));
         date = "Tue, 13 Jan 2026 09:00:01 GMT"; // as exact as this is measured, the same
         sync();
-        QCOMPARE(m_world->facts.clockDifference, first);
+        QCOMPARE(m_fixture->status.clockOffset, first);
         date = "Tue, 13 Jan 2026 08:00:00 GMT";
         sync();
-        QCOMPARE(m_world->facts.clockDifference, std::optional(Milliseconds(500)));
+        QCOMPARE(m_fixture->status.clockOffset, std::optional(Milliseconds(500)));
 
-        m_world->answerEntries = [](const TransportRequest &) { // whoever this is, it is not the server
+        m_fixture->entryHandler = [](const TransportRequest &) { // whoever this is, it is not the server
             return foreignReply(200, "<html>", {{"Date", "Tue, 13 Jan 2026 12:00:00 GMT"}});
         };
         sync();
-        QCOMPARE(m_world->facts.clockDifference, std::optional(Milliseconds(500)));
+        QCOMPARE(m_fixture->status.clockOffset, std::optional(Milliseconds(500)));
     }
 
 private:
     void serveNormally()
     {
-        m_world->answerEntries = [this](const TransportRequest &request) {
-            return m_world->server.entries(request);
+        m_fixture->entryHandler = [this](const TransportRequest &request) {
+            return m_fixture->server.handleCreate(request);
         };
     }
 
-    std::unique_ptr<SyncWorld> m_world;
+    std::unique_ptr<SyncFixture> m_fixture;
 };
 
-DAYBOOK_TEST(tst_SyncWorkerTime)
+DAYBOOK_TEST(TestSyncWorkerBackoff)
 
 } // namespace daybook::tst_syncworkerbackoff
 

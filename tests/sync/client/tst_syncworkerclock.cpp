@@ -6,70 +6,70 @@
 namespace daybook::tst_syncworkerclock {
 
 using namespace std::chrono_literals;
-using End = TransportReply::End;
+using Completion = TransportReply::Completion;
 
 namespace {
 
 constexpr auto year = 24h * 365;
-constexpr int entries = 3;
+constexpr int entryCount = 3;
 
 /// Brings the worker to the moment at which the clock goes wrong or the computer falls asleep.
-using Scene = void (*)(SyncWorld &);
-using Change = void (*)(FakeClock &);
+using Scenario = void (*)(SyncFixture &);
+using ClockChange = void (*)(FakeClock &);
 
-void nothingSent(SyncWorld &) {}
+void nothingSent(SyncFixture &) {}
 
-void sending(SyncWorld &world) { world.start(); }
+void sending(SyncFixture &fixture) { fixture.start(); }
 
 template<int status, const char *code>
-void refusedForAnHour(SyncWorld &world)
+void deferredForOneHour(SyncFixture &fixture)
 {
-    world.answerEntries = [](const TransportRequest &) {
+    fixture.entryHandler = [](const TransportRequest &) {
         return problemReply(status, code, {{"Retry-After", "3600"}});
     };
-    world.start();
-    world.run(5min);
+    fixture.start();
+    fixture.runFor(5min);
 }
 
-void withoutServer(SyncWorld &world)
+void withoutServer(SyncFixture &fixture)
 {
-    world.answerEntries = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-    world.start();
-    world.run(2h);
+    fixture.entryHandler = [](const TransportRequest &) { return failedReply(Completion::NotConnected); };
+    fixture.start();
+    fixture.runFor(2h);
 }
 
-void probing(SyncWorld &world)
+void probing(SyncFixture &fixture)
 {
-    withoutServer(world);
-    world.worker->wake(AttemptTrigger::Reconnected);
-    QCOMPARE(world.transport->openCount(), size_t(1));
+    withoutServer(fixture);
+    fixture.worker->wake(AttemptTrigger::Reconnected);
+    QCOMPARE(fixture.transport->inFlightCount(), size_t(1));
 }
 
-void refreshingSession(SyncWorld &world)
+void refreshingSession(SyncFixture &fixture)
 {
-    world.server.accessToken = QStringLiteral("another");
-    world.start();
-    world.transport->answerLast(world.server.entries(world.transport->last()));
-    world.askSession();
-    QCOMPARE(world.sessionTransport->openCount(), size_t(1));
+    fixture.server.accessToken = QStringLiteral("another");
+    fixture.start();
+    fixture.transport->respondToLast(fixture.server.handleCreate(fixture.transport->lastRequest()));
+    fixture.processSessionTimer();
+    QCOMPARE(fixture.sessionTransport->inFlightCount(), size_t(1));
 }
 
-void withoutSession(SyncWorld &world)
+void withoutSession(SyncFixture &fixture)
 {
-    world.server.accessToken = QStringLiteral("another");
-    world.answerSession = [](const TransportRequest &) { return replyEnding(End::NotConnected); };
-    world.start();
-    world.run(2h);
+    fixture.server.accessToken = QStringLiteral("another");
+    fixture.sessionHandler = [](const TransportRequest &) { return failedReply(Completion::NotConnected); };
+    fixture.start();
+    fixture.runFor(2h);
 }
 
-void leasedByADeadProgram(SyncWorld &world)
+void leasedByDeadProcess(SyncFixture &fixture)
 {
-    world.start();
-    const auto account = world.store->account().id;
-    world.worker.reset();
+    fixture.start();
+    const auto account = fixture.store->account().id;
+    fixture.worker.reset();
     const auto dead =
-        SyncJournal::open(world.path(), account, QStringLiteral("dead"), world.clock, world.random);
-    QCOMPARE(dead.value()->lease(entries, AttemptTrigger::Start).value().leases.size(), entries);
+        SyncStore::open(fixture.path(), account, QStringLiteral("dead"), fixture.clock, fixture.random);
+    QCOMPARE(dead.value()->lease(entryCount, AttemptTrigger::Start).value().leases.size(), entryCount);
 }
 
 constexpr char inProgress[] = "OPERATION_IN_PROGRESS";
@@ -79,68 +79,69 @@ constexpr char rateLimited[] = "RATE_LIMITED";
 
 /// A clock that is wrong by a year, set in the middle of anything, and a night's sleep: none of it makes the
 /// queue wait longer than the minute after which the worker looks at the clock, or keeps it busy.
-class tst_SyncWorkerClock : public QObject
+class TestSyncWorkerClock : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void goesOnWithinAMinute_data()
+    void resumesWithinOneMinute_data()
     {
-        QTest::addColumn<Scene>("reach");
-        QTest::addColumn<Change>("change");
-        const std::pair<const char *, Scene> scenes[] = {
+        QTest::addColumn<Scenario>("setUp");
+        QTest::addColumn<ClockChange>("change");
+        const std::pair<const char *, Scenario> scenarios[] = {
             {"nothing sent", nothingSent},
             {"sending", sending},
-            {"operations wait", refusedForAnHour<409, inProgress>},
-            {"account blocked", refusedForAnHour<429, rateLimited>},
+            {"operations wait", deferredForOneHour<409, inProgress>},
+            {"account blocked", deferredForOneHour<429, rateLimited>},
             {"server not reachable", withoutServer},
             {"probing", probing},
             {"refreshing the session", refreshingSession},
             {"session not refreshed", withoutSession},
-            {"leased by a dead program", leasedByADeadProgram},
+            {"leased by a dead program", leasedByDeadProcess},
         };
-        const std::pair<const char *, Change> changes[] = {
+        const std::pair<const char *, ClockChange> changes[] = {
             {"a year ahead", [](FakeClock &clock) { clock.setNow(clock.now() + year); }},
             {"a year back", [](FakeClock &clock) { clock.setNow(clock.now() - year); }},
             {"eight hours of sleep", [](FakeClock &clock) { clock.advance(8h); }},
         };
-        for (const auto &[scene, reach] : scenes) {
-            for (const auto &[what, change] : changes)
-                QTest::addRow("%s, %s", scene, what) << reach << change;
+        for (const auto &[scenarioName, setUp] : scenarios) {
+            for (const auto &[changeName, change] : changes)
+                QTest::addRow("%s, %s", scenarioName, changeName) << setUp << change;
         }
     }
-    void goesOnWithinAMinute()
+    void resumesWithinOneMinute()
     {
-        QFETCH(const Scene, reach);
-        QFETCH(const Change, change);
-        SyncWorld world;
-        const SyncWorld::Reply serveEntries = world.answerEntries;
-        const SyncWorld::Reply serveSession = world.answerSession;
-        const auto ids = world.add(entries);
-        reach(world);
-        change(world.clock);
-        world.answerEntries = serveEntries;
-        world.answerSession = serveSession;
-        if (!world.worker)
-            world.start();
-        const int before = world.wakeup->fired();
-        world.run(1min);
+        QFETCH(const Scenario, setUp);
+        QFETCH(const ClockChange, change);
+        SyncFixture fixture;
+        const SyncFixture::RequestHandler serveEntries = fixture.entryHandler;
+        const SyncFixture::RequestHandler serveSession = fixture.sessionHandler;
+        const auto ids = fixture.addEntries(entryCount);
+        setUp(fixture);
+        change(fixture.clock);
+        fixture.entryHandler = serveEntries;
+        fixture.sessionHandler = serveSession;
+        if (!fixture.worker)
+            fixture.start();
+        const int before = fixture.timer->timeoutCount();
+        fixture.runFor(1min);
         for (const ClientEntryId &id : ids)
-            QCOMPARE(world.badge(id), SyncState::Synced);
-        QCOMPARE(world.server.executedCount(), entries);
-        QVERIFY2(world.wakeup->fired() - before <= 2, qPrintable(QString::number(world.wakeup->fired())));
+            QCOMPARE(fixture.syncState(id), SyncState::Synced);
+        QCOMPARE(fixture.server.executedCount(), entryCount);
+        QVERIFY2(fixture.timer->timeoutCount() - before <= 2,
+                 qPrintable(QString::number(fixture.timer->timeoutCount())));
 
-        change(world.clock); // and whatever was written meanwhile does no harm later
-        world.add(1);
-        world.worker->wake(AttemptTrigger::NewOperation);
-        world.run(0ms);
-        QCOMPARE(world.server.executedCount(), entries + 1);
-        world.worker.reset();
-        QVERIFY(world.isSound());
+        change(fixture.clock); // and whatever was written meanwhile does no harm later
+        fixture.addEntries(1);
+        fixture.worker->wake(AttemptTrigger::NewOperation);
+        fixture.runFor(0ms);
+        QCOMPARE(fixture.server.executedCount(), entryCount + 1);
+        fixture.worker.reset();
+        QVERIFY(fixture.passesIntegrityCheck());
     }
 };
 
-DAYBOOK_TEST(tst_SyncWorkerClock)
+DAYBOOK_TEST(TestSyncWorkerClock)
 
 } // namespace daybook::tst_syncworkerclock
 

@@ -5,30 +5,30 @@
 
 namespace daybook::tst_decimal {
 
-class TestDecimalValue : public QObject
+class TestDecimal : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void readsJsonNumbersExactly_data();
-    void readsJsonNumbersExactly();
-    void refusesJsonNumbers_data();
-    void refusesJsonNumbers();
-    void readsWhatPeopleType_data();
-    void readsWhatPeopleType();
-    void showsWhatCanBeReadAgain();
-    void readsNumbersAsEachLocaleGroupsThem();
-    void knowsWhereACommaWasMeant();
-    void refusesThousandthsOutOfRange();
+    void parsesJsonNumbersExactly_data();
+    void parsesJsonNumbersExactly();
+    void rejectsInvalidJsonNumbers_data();
+    void rejectsInvalidJsonNumbers();
+    void parsesUserInput_data();
+    void parsesUserInput();
+    void userTextRoundTripsInEveryLocale();
+    void parsesDigitGroupingOfEveryLocale();
+    void suggestsValueForDecimalComma();
+    void rejectsThousandthsOutOfRange();
 };
 
-void TestDecimalValue::readsJsonNumbersExactly_data()
+void TestDecimal::parsesJsonNumbersExactly_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<qint64>("thousandths");
-    QTest::addColumn<QString>("written");
-    const auto row = [](const char *text, qint64 thousandths, const char *written) {
-        QTest::newRow(text) << QByteArray(text) << thousandths << QString::fromLatin1(written);
+    QTest::addColumn<QString>("serialized");
+    const auto row = [](const char *text, qint64 thousandths, const char *serialized) {
+        QTest::newRow(text) << QByteArray(text) << thousandths << QString::fromLatin1(serialized);
     };
     row("0", 0, "0");
     row("-0", 0, "0");
@@ -49,18 +49,18 @@ void TestDecimalValue::readsJsonNumbersExactly_data()
     row("0.000000000000999999999999999e24", 999999999999999, "999999999999.999");
 }
 
-void TestDecimalValue::readsJsonNumbersExactly()
+void TestDecimal::parsesJsonNumbersExactly()
 {
     QFETCH(QByteArray, text);
     QFETCH(qint64, thousandths);
-    QFETCH(QString, written);
-    const auto value = DecimalValue::fromJsonNumber(text.toStdString());
-    QVERIFY2(value.ok(), qPrintable(value.ok() ? QString() : value.error().detail));
+    QFETCH(QString, serialized);
+    const auto value = Decimal::fromJsonNumber(text.toStdString());
+    QVERIFY2(value.has_value(), qPrintable(value.has_value() ? QString() : value.error().detail));
     QCOMPARE(value->thousandths(), thousandths);
-    QCOMPARE(value->toString(), written);
+    QCOMPARE(value->toString(), serialized);
 }
 
-void TestDecimalValue::refusesJsonNumbers_data()
+void TestDecimal::rejectsInvalidJsonNumbers_data()
 {
     QTest::addColumn<QByteArray>("text");
     for (const char *text : {"",
@@ -95,25 +95,25 @@ void TestDecimalValue::refusesJsonNumbers_data()
         QTest::newRow(text) << QByteArray(text);
 }
 
-void TestDecimalValue::refusesJsonNumbers()
+void TestDecimal::rejectsInvalidJsonNumbers()
 {
     QFETCH(QByteArray, text);
-    const auto value = DecimalValue::fromJsonNumber(text.toStdString());
-    QVERIFY(!value.ok());
+    const auto value = Decimal::fromJsonNumber(text.toStdString());
+    QVERIFY(!value.has_value());
     QCOMPARE(value.error().kind, ErrorKind::InvalidValue);
 }
 
-void TestDecimalValue::readsWhatPeopleType_data()
+void TestDecimal::parsesUserInput_data()
 {
     QTest::addColumn<QLocale>("locale");
     QTest::addColumn<QString>("text");
-    QTest::addColumn<QString>("read"); // empty: refused; two: asked about
+    QTest::addColumn<QString>("expected"); // empty: refused; two: asked about
     const QLocale german(QLocale::German);
     const QLocale russian(QLocale::Russian);
     const QLocale english(QLocale::English, QLocale::UnitedStates);
     const QLocale arabic(QLocale::Arabic, QLocale::Egypt);
-    const auto row = [](const char *name, const QLocale &locale, const QString &text, const char *read) {
-        QTest::newRow(name) << locale << text << QString::fromLatin1(read);
+    const auto row = [](const char *name, const QLocale &locale, const QString &text, const char *expected) {
+        QTest::newRow(name) << locale << text << QString::fromLatin1(expected);
     };
     row("german comma", german, QStringLiteral("93,5"), "93.5");
     row("german pasted point", german, QStringLiteral("93.5"), "93.5");
@@ -163,73 +163,73 @@ void TestDecimalValue::readsWhatPeopleType_data()
     row("beyond the limit", english, QStringLiteral("1000000000000"), "");
 }
 
-void TestDecimalValue::readsWhatPeopleType()
+void TestDecimal::parsesUserInput()
 {
     QFETCH(QLocale, locale);
     QFETCH(QString, text);
-    QFETCH(QString, read);
-    QStringList readings;
-    for (const DecimalValue value : DecimalValue::readingsOf(text, locale))
-        readings += value.toString();
-    QCOMPARE(readings.join(QStringLiteral(" or ")), read);
-    const auto value = DecimalValue::fromUserText(text, locale);
-    QCOMPARE(value.ok(), readings.size() == 1);
+    QFETCH(QString, expected);
+    QStringList candidates;
+    for (const Decimal value : Decimal::parseCandidates(text, locale))
+        candidates += value.toString();
+    QCOMPARE(candidates.join(QStringLiteral(" or ")), expected);
+    const auto value = Decimal::fromUserText(text, locale);
+    QCOMPARE(value.has_value(), candidates.size() == 1);
     if (value)
-        QCOMPARE(value->toString(), read);
+        QCOMPARE(value->toString(), expected);
 }
 
 /// Whoever opens an entry and saves it has changed nothing, wherever that is.
-void TestDecimalValue::showsWhatCanBeReadAgain()
+void TestDecimal::userTextRoundTripsInEveryLocale()
 {
     const auto locales =
         QLocale::matchingLocales(QLocale::AnyLanguage, QLocale::AnyScript, QLocale::AnyTerritory);
     QVERIFY(locales.size() > 300);
     for (const QLocale &locale : locales) {
         for (const qint64 thousandths : {0LL, 1LL, -1LL, 93500LL, 1234LL, -1234567LL, 999999999999999LL}) {
-            const QString shown = DecimalValue::fromThousandths(thousandths)->toUserText(locale);
-            const auto readings = DecimalValue::readingsOf(shown, locale);
-            QVERIFY2(readings.size() == 1, qPrintable(locale.name() + u' ' + shown));
-            QCOMPARE(readings.first().thousandths(), thousandths);
+            const QString formatted = Decimal::fromThousandths(thousandths)->toUserText(locale);
+            const auto candidates = Decimal::parseCandidates(formatted, locale);
+            QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formatted));
+            QCOMPARE(candidates.first().thousandths(), thousandths);
         }
     }
-    QCOMPARE(DecimalValue::fromThousandths(-1234567)->toUserText(QLocale(QLocale::German)),
+    QCOMPARE(Decimal::fromThousandths(-1234567)->toUserText(QLocale(QLocale::German)),
              QStringLiteral("-1234,567"));
 }
 
-void TestDecimalValue::readsNumbersAsEachLocaleGroupsThem()
+void TestDecimal::parsesDigitGroupingOfEveryLocale()
 {
     for (const QLocale &locale :
          QLocale::matchingLocales(QLocale::AnyLanguage, QLocale::AnyScript, QLocale::AnyTerritory)) {
-        const QString written = locale.toString(123456789012LL);
-        const auto readings = DecimalValue::readingsOf(written, locale);
-        QVERIFY2(readings.size() == 1, qPrintable(locale.name() + u' ' + written));
-        QCOMPARE(readings.first().toString(), QStringLiteral("123456789012"));
+        const QString formatted = locale.toString(123456789012LL);
+        const auto candidates = Decimal::parseCandidates(formatted, locale);
+        QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formatted));
+        QCOMPARE(candidates.first().toString(), QStringLiteral("123456789012"));
     }
 }
 
-void TestDecimalValue::knowsWhereACommaWasMeant()
+void TestDecimal::suggestsValueForDecimalComma()
 {
-    const auto meant = [](const char *text) {
-        const auto value = DecimalValue::readingWithComma(QString::fromLatin1(text));
+    const auto suggestion = [](const char *text) {
+        const auto value = Decimal::parseWithDecimalComma(QString::fromLatin1(text));
         return value ? value->toString() : QString();
     };
-    QCOMPARE(meant(" 72,4"), QStringLiteral("72.4"));
-    QCOMPARE(meant("-1.234,5"), QStringLiteral("-1234.5"));
-    QCOMPARE(meant("72,4,1"), QString());
-    QCOMPARE(meant("72,4567"), QString());
-    const auto refused = DecimalValue::fromUserText(QStringLiteral("72,4"), QLocale::c());
-    QVERIFY2(!refused && refused.error().detail.endsWith(QLatin1String("comma: 72.4")),
+    QCOMPARE(suggestion(" 72,4"), QStringLiteral("72.4"));
+    QCOMPARE(suggestion("-1.234,5"), QStringLiteral("-1234.5"));
+    QCOMPARE(suggestion("72,4,1"), QString());
+    QCOMPARE(suggestion("72,4567"), QString());
+    const auto rejected = Decimal::fromUserText(QStringLiteral("72,4"), QLocale::c());
+    QVERIFY2(!rejected && rejected.error().detail.endsWith(QLatin1String("comma: 72.4")),
              "it is told, not taken");
 }
 
-void TestDecimalValue::refusesThousandthsOutOfRange()
+void TestDecimal::rejectsThousandthsOutOfRange()
 {
-    QVERIFY(DecimalValue::fromThousandths(DecimalValue::maximumThousandths).ok());
-    QVERIFY(!DecimalValue::fromThousandths(DecimalValue::maximumThousandths + 1).ok());
-    QVERIFY(!DecimalValue::fromThousandths(std::numeric_limits<qint64>::min()).ok());
+    QVERIFY(Decimal::fromThousandths(Decimal::maximumThousandths).has_value());
+    QVERIFY(!Decimal::fromThousandths(Decimal::maximumThousandths + 1).has_value());
+    QVERIFY(!Decimal::fromThousandths(std::numeric_limits<qint64>::min()).has_value());
 }
 
-DAYBOOK_TEST(TestDecimalValue)
+DAYBOOK_TEST(TestDecimal)
 
 } // namespace daybook::tst_decimal
 

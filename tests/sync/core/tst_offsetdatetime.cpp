@@ -8,48 +8,48 @@ namespace daybook::tst_offsetdatetime {
 namespace {
 
 /// The time zone of the computer, until this goes.
-class InZone
+class ScopedTimeZone
 {
 public:
-    explicit InZone(const QByteArray &zone) : m_former(qgetenv("TZ")) { enter(zone); }
-    ~InZone() { enter(m_former); }
-    Q_DISABLE_COPY_MOVE(InZone)
+    explicit ScopedTimeZone(const QByteArray &zone) : m_previousZone(qgetenv("TZ")) { setTimeZone(zone); }
+    ~ScopedTimeZone() { setTimeZone(m_previousZone); }
+    Q_DISABLE_COPY_MOVE(ScopedTimeZone)
 
 private:
-    static void enter(const QByteArray &zone)
+    static void setTimeZone(const QByteArray &zone)
     {
         zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
         tzset();
     }
 
-    QByteArray m_former;
+    QByteArray m_previousZone;
 };
 
 } // namespace
 
-class TestRecordedAt : public QObject
+class TestOffsetDateTime : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void reads_data();
-    void reads();
-    void refuses_data();
-    void refuses();
-    void keepsTheWallClock();
-    void takesTheOffsetOfTheInstant();
-    void findsTheMomentsOfAWallClock_data();
-    void findsTheMomentsOfAWallClock();
+    void parsesRfc3339_data();
+    void parsesRfc3339();
+    void rejectsInvalidRfc3339_data();
+    void rejectsInvalidRfc3339();
+    void preservesWallClockTime();
+    void usesOffsetInEffectAtInstant();
+    void resolvesLocalTime_data();
+    void resolvesLocalTime();
 };
 
-void TestRecordedAt::reads_data()
+void TestOffsetDateTime::parsesRfc3339_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<qint64>("milliseconds");
     QTest::addColumn<int>("offsetMinutes");
-    QTest::addColumn<QString>("written");
-    const auto row = [](const char *text, qint64 milliseconds, int offset, const char *written) {
-        QTest::newRow(text) << QByteArray(text) << milliseconds << offset << QString::fromLatin1(written);
+    QTest::addColumn<QString>("serialized");
+    const auto row = [](const char *text, qint64 milliseconds, int offset, const char *serialized) {
+        QTest::newRow(text) << QByteArray(text) << milliseconds << offset << QString::fromLatin1(serialized);
     };
     row("1970-01-01T00:00:00Z", 0, 0, "1970-01-01T00:00:00Z");
     row("1970-01-01t00:00:00z", 0, 0, "1970-01-01T00:00:00Z");
@@ -67,20 +67,20 @@ void TestRecordedAt::reads_data()
     row("9999-12-31T23:59:59+23:59", 253402214459000, 1439, "9999-12-31T23:59:59+23:59");
 }
 
-void TestRecordedAt::reads()
+void TestOffsetDateTime::parsesRfc3339()
 {
     QFETCH(QByteArray, text);
     QFETCH(qint64, milliseconds);
     QFETCH(int, offsetMinutes);
-    QFETCH(QString, written);
-    const auto time = RecordedAt::fromRfc3339(text.toStdString());
-    QVERIFY(time.ok());
+    QFETCH(QString, serialized);
+    const auto time = OffsetDateTime::fromRfc3339(text.toStdString());
+    QVERIFY(time.has_value());
     QCOMPARE(toEpochMilliseconds(time->instant), milliseconds);
     QCOMPARE(static_cast<int>(time->utcOffset.count()), offsetMinutes);
-    QCOMPARE(time->toRfc3339(), written);
+    QCOMPARE(time->toRfc3339(), serialized);
 }
 
-void TestRecordedAt::refuses_data()
+void TestOffsetDateTime::rejectsInvalidRfc3339_data()
 {
     QTest::addColumn<QByteArray>("text");
     for (const char *text : {"",
@@ -113,41 +113,42 @@ void TestRecordedAt::refuses_data()
         QTest::newRow(text) << QByteArray(text);
 }
 
-void TestRecordedAt::refuses()
+void TestOffsetDateTime::rejectsInvalidRfc3339()
 {
     QFETCH(QByteArray, text);
-    const auto time = RecordedAt::fromRfc3339(text.toStdString());
-    QVERIFY(!time.ok());
+    const auto time = OffsetDateTime::fromRfc3339(text.toStdString());
+    QVERIFY(!time.has_value());
     QCOMPARE(time.error().kind, ErrorKind::InvalidTime);
 }
 
-void TestRecordedAt::keepsTheWallClock()
+void TestOffsetDateTime::preservesWallClockTime()
 {
-    const auto time = RecordedAt::fromRfc3339("2026-06-15T09:00:00+01:00");
-    QVERIFY(time.ok());
+    const auto time = OffsetDateTime::fromRfc3339("2026-06-15T09:00:00+01:00");
+    QVERIFY(time.has_value());
     QCOMPARE(time->wallClock().time(), QTime(9, 0));
     QCOMPARE(time->wallClock().offsetFromUtc(), 3600);
 }
 
-void TestRecordedAt::takesTheOffsetOfTheInstant()
+void TestOffsetDateTime::usesOffsetInEffectAtInstant()
 {
     // Summer time in summer and none in winter, whatever the season is now.
-    const InZone london("Europe/London");
-    const RecordedAt juneHere = recordedHere(RecordedAt::fromRfc3339("2026-06-15T08:00:00Z")->instant);
-    const RecordedAt januaryHere = recordedHere(RecordedAt::fromRfc3339("2026-01-15T09:00:00Z")->instant);
-    QCOMPARE(juneHere.toRfc3339(), QStringLiteral("2026-06-15T09:00:00+01:00"));
-    QCOMPARE(januaryHere.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
+    const ScopedTimeZone london("Europe/London");
+    const OffsetDateTime june = withLocalOffset(OffsetDateTime::fromRfc3339("2026-06-15T08:00:00Z")->instant);
+    const OffsetDateTime january =
+        withLocalOffset(OffsetDateTime::fromRfc3339("2026-01-15T09:00:00Z")->instant);
+    QCOMPARE(june.toRfc3339(), QStringLiteral("2026-06-15T09:00:00+01:00"));
+    QCOMPARE(january.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
 }
 
-void TestRecordedAt::findsTheMomentsOfAWallClock_data()
+void TestOffsetDateTime::resolvesLocalTime_data()
 {
     QTest::addColumn<QByteArray>("zone");
     QTest::addColumn<QDateTime>("wallClock");
-    QTest::addColumn<QString>("moments");
-    const auto row = [](const char *name, const char *zone, const char *wallClock, const char *moments) {
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char *name, const char *zone, const char *wallClock, const char *expected) {
         QTest::newRow(name) << QByteArray(zone)
                             << QDateTime::fromString(QString::fromLatin1(wallClock), Qt::ISODate)
-                            << QString::fromLatin1(moments);
+                            << QString::fromLatin1(expected);
     };
     row("any day", "Europe/Berlin", "2026-01-15T02:30:00", "2026-01-15T02:30:00+01:00");
     row("skipped in spring", "Europe/Berlin", "2026-03-29T02:30:00", "");
@@ -164,19 +165,19 @@ void TestRecordedAt::findsTheMomentsOfAWallClock_data()
     row("no summer time", "UTC", "2026-03-29T02:30:00", "2026-03-29T02:30:00Z");
 }
 
-void TestRecordedAt::findsTheMomentsOfAWallClock()
+void TestOffsetDateTime::resolvesLocalTime()
 {
     QFETCH(QByteArray, zone);
     QFETCH(QDateTime, wallClock);
-    QFETCH(QString, moments);
-    const InZone here(zone);
-    QStringList found;
-    for (const RecordedAt &moment : momentsHere(wallClock))
-        found += moment.toRfc3339();
-    QCOMPARE(found.join(u' '), moments);
+    QFETCH(QString, expected);
+    const ScopedTimeZone scopedZone(zone);
+    QStringList actual;
+    for (const OffsetDateTime &candidate : resolveLocalTime(wallClock))
+        actual += candidate.toRfc3339();
+    QCOMPARE(actual.join(u' '), expected);
 }
 
-DAYBOOK_TEST(TestRecordedAt)
+DAYBOOK_TEST(TestOffsetDateTime)
 
 } // namespace daybook::tst_offsetdatetime
 

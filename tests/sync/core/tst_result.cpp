@@ -10,17 +10,17 @@ class TestResult : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatATemporaryHeldOutlivesIt();
+    void valueOutlivesTemporaryResult();
 };
 
-void TestResult::whatATemporaryHeldOutlivesIt()
+void TestResult::valueOutlivesTemporaryResult()
 {
     const auto shared = std::make_shared<int>(7);
-    const auto read = [&shared] { return Result<std::shared_ptr<int>>(shared); };
+    const auto makeResult = [&shared] { return Result<std::shared_ptr<int>>(shared); };
     // As a range-based for loop takes hold of what it walks over.
-    const auto &dereferenced = *read();
+    const auto &dereferenced = *makeResult();
     QCOMPARE(shared.use_count(), 2);
-    const auto &value = read().value();
+    const auto &value = makeResult().value();
     QCOMPARE(shared.use_count(), 3);
     QCOMPARE(*dereferenced + *value, 14);
 }

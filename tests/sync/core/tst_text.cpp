@@ -10,21 +10,21 @@ class TestText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void checks_data();
-    void checks();
-    void readsIds_data();
-    void readsIds();
+    void validatesText_data();
+    void validatesText();
+    void parsesIds_data();
+    void parsesIds();
     void idsAreVersion4AndRepeatable();
 };
 
-void TestText::checks_data()
+void TestText::validatesText_data()
 {
     QTest::addColumn<QString>("text");
-    QTest::addColumn<bool>("good");
+    QTest::addColumn<bool>("isValid");
     QTest::addColumn<QString>("cleaned");
     const QString emoji = QStringLiteral("\U0001F600");
-    const auto row = [](const char *label, const QString &text, bool good, const QString &cleaned) {
-        QTest::newRow(label) << text << good << cleaned;
+    const auto row = [](const char *label, const QString &text, bool isValid, const QString &cleaned) {
+        QTest::newRow(label) << text << isValid << cleaned;
     };
     row("empty", {}, true, {});
     row("four", QStringLiteral("abcd"), true, QStringLiteral("abcd"));
@@ -43,24 +43,24 @@ void TestText::checks_data()
     row("high before plain", QString(QChar(0xD83D)) + QLatin1Char('x'), false, QStringLiteral("x"));
 }
 
-void TestText::checks()
+void TestText::validatesText()
 {
     QFETCH(QString, text);
-    QFETCH(bool, good);
+    QFETCH(bool, isValid);
     QFETCH(QString, cleaned);
     const auto checked = checkText(text, 4, QLatin1StringView("note"));
-    QCOMPARE(checked.ok(), good);
-    if (!good) {
+    QCOMPARE(checked.has_value(), isValid);
+    if (!isValid) {
         QCOMPARE(checked.error().kind, ErrorKind::InvalidText);
         QVERIFY(checked.error().detail.contains(QStringLiteral("note")));
     }
-    QCOMPARE(withoutUnstorable(text), cleaned);
+    QCOMPARE(removeUnstorableCharacters(text), cleaned);
 }
 
-void TestText::readsIds_data()
+void TestText::parsesIds_data()
 {
     QTest::addColumn<QString>("text");
-    QTest::addColumn<bool>("good");
+    QTest::addColumn<bool>("isValid");
     QTest::newRow("canonical") << QStringLiteral("0190a4f2-7f2e-4c3a-9d1e-0123456789ab") << true;
     QTest::newRow("upper case") << QStringLiteral("0190A4F2-7F2E-4C3A-9D1E-0123456789AB") << true;
     QTest::newRow("braces") << QStringLiteral("{0190a4f2-7f2e-4c3a-9d1e-0123456789ab}") << false;
@@ -71,13 +71,13 @@ void TestText::readsIds_data()
     QTest::newRow("empty") << QString() << false;
 }
 
-void TestText::readsIds()
+void TestText::parsesIds()
 {
     QFETCH(QString, text);
-    QFETCH(bool, good);
+    QFETCH(bool, isValid);
     const auto id = ClientEntryId::fromString(text);
-    QCOMPARE(id.has_value(), good);
-    if (good)
+    QCOMPARE(id.has_value(), isValid);
+    if (isValid)
         QCOMPARE(id->toString(), text.toLower());
 }
 
@@ -91,8 +91,8 @@ void TestText::idsAreVersion4AndRepeatable()
     QCOMPARE(id.uuid().version(), QUuid::Random);
     QCOMPARE(id.uuid().variant(), QUuid::DCE);
     for (int i = 0; i < 1000; ++i) {
-        const double unit = first.unit();
-        QVERIFY(unit >= 0.0 && unit < 1.0);
+        const double sample = first.nextDouble();
+        QVERIFY(sample >= 0.0 && sample < 1.0);
     }
 }
 

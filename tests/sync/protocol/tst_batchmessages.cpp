@@ -10,13 +10,13 @@ class TestBatchMessages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void aBatchComesBack();
-    void aBodySaysWhichEntryEvenWhereItIsNotValid();
-    void resultsComeBack();
-    void aPageOfChangesComesBack();
+    void batchRoundTrips();
+    void extractsEntryIdFromInvalidBody();
+    void resultsRoundTrip();
+    void changePageRoundTrips();
 };
 
-void TestBatchMessages::aBatchComesBack()
+void TestBatchMessages::batchRoundTrips()
 {
     const std::vector<BatchOperation> sent = {{QStringLiteral("k1"),
                                                "POST",
@@ -24,8 +24,8 @@ void TestBatchMessages::aBatchComesBack()
                                                {},
                                                R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
                                               {QStringLiteral("k2"), "DELETE", "/v1/entries/1", "\"3\"", {}}};
-    const auto read = decodeBatch(encodeBatch(sent));
-    const auto *elements = std::get_if<std::vector<BatchElement>>(&read);
+    const auto decoded = decodeBatch(encodeBatch(sent));
+    const auto *elements = std::get_if<std::vector<BatchElement>>(&decoded);
     QVERIFY(elements);
     QCOMPARE(elements->size(), sent.size());
     for (size_t i = 0; i < sent.size(); ++i) {
@@ -34,31 +34,31 @@ void TestBatchMessages::aBatchComesBack()
     }
 }
 
-void TestBatchMessages::aBodySaysWhichEntryEvenWhereItIsNotValid()
+void TestBatchMessages::extractsEntryIdFromInvalidBody()
 {
     const QByteArray body =
         R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
-    const auto read = decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", "/v1/entries", {}, body}}));
-    const BatchElement &element = std::get<std::vector<BatchElement>>(read).front();
+    const auto decoded = decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", "/v1/entries", {}, body}}));
+    const BatchElement &element = std::get<std::vector<BatchElement>>(decoded).front();
     QCOMPARE(element.entryId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     QCOMPARE(element.operation.body, body);
 }
 
-void TestBatchMessages::resultsComeBack()
+void TestBatchMessages::resultsRoundTrip()
 {
     const std::vector<BatchResult> sent = {{QStringLiteral("k1"),
                                             201,
                                             {{"ETag", "\"1\""}, {"Content-Type", "application/json"}},
                                             R"({"value":1.5})"},
                                            {{}, 204, {}, {}}};
-    const auto read = decodeBatchResults(encodeBatchResults(sent));
-    QVERIFY(read && *read == sent);
-    QVERIFY(read->back().operationId.isNull());
+    const auto decoded = decodeBatchResults(encodeBatchResults(sent));
+    QVERIFY(decoded && *decoded == sent);
+    QVERIFY(decoded->back().operationId.isNull());
     QVERIFY(!decodeBatchResults(R"({"results":[{"operationId":"k"}]})"));
     QVERIFY(!decodeBatchResults("<html>Sign in</html>"));
 }
 
-void TestBatchMessages::aPageOfChangesComesBack()
+void TestBatchMessages::changePageRoundTrips()
 {
     const auto id = ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
     const Instant now = fromEpochMilliseconds(1'768'291'200'000);

@@ -18,10 +18,10 @@ const ClientEntryId &entryId()
 EntryFields fields(std::string_view value, std::string_view recordedAt, const QString &category,
                    const QString &note)
 {
-    return {*DecimalValue::fromJsonNumber(value), *RecordedAt::fromRfc3339(recordedAt), category, note};
+    return {*Decimal::fromJsonNumber(value), *OffsetDateTime::fromRfc3339(recordedAt), category, note};
 }
 
-EntryFields usualFields() { return fields("120", "2026-01-13T09:10:00+09:00", {}, {}); }
+EntryFields sampleFields() { return fields("120", "2026-01-13T09:10:00+09:00", {}, {}); }
 
 } // namespace
 
@@ -32,12 +32,12 @@ class TestFingerprint : public QObject
 private Q_SLOTS:
     void matchesFixedVectors_data();
     void matchesFixedVectors();
-    void formIsAsDocumented();
-    void spellingDoesNotMatter_data();
-    void spellingDoesNotMatter();
-    void contentMatters_data();
-    void contentMatters();
-    void typeAndEntryMatter();
+    void canonicalFormMatchesDocumentation();
+    void ignoresJsonFormatting_data();
+    void ignoresJsonFormatting();
+    void dependsOnContent_data();
+    void dependsOnContent();
+    void dependsOnTypeAndEntryId();
 };
 
 // The digests were computed outside this program, from the form documented in fingerprint.h.
@@ -46,9 +46,9 @@ void TestFingerprint::matchesFixedVectors_data()
     QTest::addColumn<OperationType>("type");
     QTest::addColumn<EntryFields>("content");
     QTest::addColumn<QByteArray>("digest");
-    QTest::newRow("create") << OperationType::CreateEntry << usualFields()
+    QTest::newRow("create") << OperationType::CreateEntry << sampleFields()
                             << QByteArray("dce8a3560e2bce6066920494404a44454400499034ab149896dbf8ae1ceec9da");
-    QTest::newRow("update") << OperationType::UpdateEntry << usualFields()
+    QTest::newRow("update") << OperationType::UpdateEntry << sampleFields()
                             << QByteArray("fa14f1b158010b45317716ff119b289762d9b79504ebc17eb571e00866b4c4b3");
     QTest::newRow("delete") << OperationType::DeleteEntry << EntryFields()
                             << QByteArray("239210022bf38d93e989a27a8ca880246ac812de44a2f68f926a6076e857bda8");
@@ -71,13 +71,13 @@ void TestFingerprint::matchesFixedVectors()
     QFETCH(OperationType, type);
     QFETCH(EntryFields, content);
     QFETCH(QByteArray, digest);
-    const EntryFields *given = type == OperationType::DeleteEntry ? nullptr : &content;
-    QCOMPARE(fingerprint(type, entryId(), given).toHex(), digest);
+    const EntryFields *fieldsOrNull = type == OperationType::DeleteEntry ? nullptr : &content;
+    QCOMPARE(fingerprint(type, entryId(), fieldsOrNull).toHex(), digest);
 }
 
-void TestFingerprint::formIsAsDocumented()
+void TestFingerprint::canonicalFormMatchesDocumentation()
 {
-    const EntryFields content = usualFields();
+    const EntryFields content = sampleFields();
     QCOMPARE(canonicalForm(OperationType::CreateEntry, entryId(), &content).toHex(),
              QByteArray("646179626f6f6b2d66696e6765727072696e74" // daybook-fingerprint
                         "01"                                     // version
@@ -89,7 +89,7 @@ void TestFingerprint::formIsAsDocumented()
                         "00000000"));                            // note
 }
 
-void TestFingerprint::spellingDoesNotMatter_data()
+void TestFingerprint::ignoresJsonFormatting_data()
 {
     QTest::addColumn<QByteArray>("members");
     const auto row = [](const QByteArray &members) { QTest::newRow(members.constData()) << members; };
@@ -102,7 +102,7 @@ void TestFingerprint::spellingDoesNotMatter_data()
     row("  \"note\" : \"\" ,\n\"category\":\"\",\t\"value\":1.5, \"recordedAt\":\"2026-01-13T07:10:00Z\" ");
 }
 
-void TestFingerprint::spellingDoesNotMatter()
+void TestFingerprint::ignoresJsonFormatting()
 {
     QFETCH(QByteArray, members);
     const auto decoded = decodeUpdateEntry(R"({"schemaVersion":1,)" + members + '}');
@@ -113,7 +113,7 @@ void TestFingerprint::spellingDoesNotMatter()
              fingerprint(OperationType::UpdateEntry, entryId(), &plain));
 }
 
-void TestFingerprint::contentMatters_data()
+void TestFingerprint::dependsOnContent_data()
 {
     QTest::addColumn<EntryFields>("content");
     const char *const time = "2026-01-13T09:10:00+09:00";
@@ -126,17 +126,17 @@ void TestFingerprint::contentMatters_data()
     QTest::newRow("white space") << fields("120", time, u" "_s, {});
 }
 
-void TestFingerprint::contentMatters()
+void TestFingerprint::dependsOnContent()
 {
     QFETCH(EntryFields, content);
-    const EntryFields other = usualFields();
+    const EntryFields other = sampleFields();
     QVERIFY(fingerprint(OperationType::CreateEntry, entryId(), &content) !=
             fingerprint(OperationType::CreateEntry, entryId(), &other));
 }
 
-void TestFingerprint::typeAndEntryMatter()
+void TestFingerprint::dependsOnTypeAndEntryId()
 {
-    const EntryFields content = usualFields();
+    const EntryFields content = sampleFields();
     const auto otherId = *ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c13"_s);
     const QByteArray create = fingerprint(OperationType::CreateEntry, entryId(), &content);
     QCOMPARE(create.size(), 32);

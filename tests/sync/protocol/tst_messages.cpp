@@ -11,46 +11,46 @@ namespace {
 constexpr auto id = "4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12";
 
 ClientEntryId entryId() { return *ClientEntryId::fromString(QString::fromLatin1(id)); }
-Instant instant(std::string_view text) { return RecordedAt::fromRfc3339(text)->instant; }
+Instant instant(std::string_view text) { return OffsetDateTime::fromRfc3339(text)->instant; }
 
-EntryFields usualFields()
+EntryFields sampleFields()
 {
-    return {*DecimalValue::fromJsonNumber("-0.25"), *RecordedAt::fromRfc3339("2026-01-13T09:10:00.5+09:00"),
+    return {*Decimal::fromJsonNumber("-0.25"), *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00.5+09:00"),
             u"weight"_s, u"line\n\"two\" 😀"_s};
 }
 
-EntryResource usualEntry()
+EntryResource sampleEntry()
 {
     return {u"7"_s,
             entryId(),
             3,
-            usualFields(),
+            sampleFields(),
             instant("2026-01-13T00:10:01Z"),
             instant("2026-01-13T00:10:02.007Z")};
 }
 
 /// A create body with one more or one other member: members are separated by commas.
-QByteArray create(const QByteArray &members) { return R"({"schemaVersion":1,)" + members + '}'; }
+QByteArray createBody(const QByteArray &members) { return R"({"schemaVersion":1,)" + members + '}'; }
 
-QByteArray usualMembers(const QByteArray &value = "120",
-                        const QByteArray &recordedAt = "2026-01-13T09:10:00+09:00")
+QByteArray sampleMembers(const QByteArray &value = "120",
+                         const QByteArray &recordedAt = "2026-01-13T09:10:00+09:00")
 {
     return "\"clientEntryId\":\"" + QByteArray(id) + "\",\"value\":" + value + ",\"recordedAt\":\"" +
            recordedAt + "\"";
 }
 
 template<typename T>
-QStringList refusedPointers(const Decoded<T> &decoded)
+QStringList errorPointers(const Decoded<T> &decoded)
 {
     QStringList pointers;
     if (const auto *problem = std::get_if<Problem>(&decoded))
-        for (const ProblemMember &member : problem->members)
+        for (const ValidationError &member : problem->errors)
             pointers.append(member.pointer);
     return pointers;
 }
 
 template<typename T>
-std::optional<ProblemCode> refusal(const Decoded<T> &decoded)
+std::optional<ProblemCode> problemCode(const Decoded<T> &decoded)
 {
     const auto *problem = std::get_if<Problem>(&decoded);
     return problem ? std::optional(problem->code) : std::nullopt;
@@ -63,59 +63,59 @@ class TestMessages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void writesEntryRequests();
-    void entryRequestsComeBack();
-    void absentAndNullTextsAreEmpty();
-    void takesLimits();
-    void refusesEntries_data();
-    void refusesEntries();
-    void tellsAllThatIsWrong();
-    void listOfRefusalsIsBounded();
-    void updateNamesNoEntry();
-    void writesEntries();
-    void entriesComeBack();
-    void refusesEntriesInReplies_data();
-    void refusesEntriesInReplies();
-    void receiptsComeBack();
-    void refusesReceipts_data();
-    void refusesReceipts();
-    void accountRequestsComeBack();
-    void refusesSignUp_data();
-    void refusesSignUp();
-    void signInIsNotHeldToTheRulesOfSignUp();
-    void refusesSessionRequests();
-    void sessionsComeBack();
-    void refusesSessions_data();
-    void refusesSessions();
-    void configComesBack();
-    void repliesOfANewerServerAreUnderstood();
+    void encodesEntryRequests();
+    void entryRequestsRoundTrip();
+    void absentAndNullStringsAreEmpty();
+    void acceptsValuesAtLimits();
+    void rejectsInvalidEntryRequests_data();
+    void rejectsInvalidEntryRequests();
+    void reportsAllValidationErrors();
+    void limitsValidationErrorCount();
+    void updateRejectsClientEntryId();
+    void encodesEntries();
+    void entriesRoundTrip();
+    void rejectsInvalidEntryResponses_data();
+    void rejectsInvalidEntryResponses();
+    void receiptsRoundTrip();
+    void rejectsInvalidReceipts_data();
+    void rejectsInvalidReceipts();
+    void accountRequestsRoundTrip();
+    void validatesSignUp_data();
+    void validatesSignUp();
+    void signInChecksOnlyMaximumLengths();
+    void rejectsInvalidSessionRequests();
+    void sessionsRoundTrip();
+    void rejectsInvalidSessions_data();
+    void rejectsInvalidSessions();
+    void configRoundTrips();
+    void responsesMayContainUnknownMembers();
 };
 
-void TestMessages::writesEntryRequests()
+void TestMessages::encodesEntryRequests()
 {
     const QByteArray fields = R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00",)"
                               R"("category":"weight","note":"line\n\"two\" 😀"})";
     const QByteArray createStart =
         R"({"schemaVersion":1,"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)";
     const QByteArray updateStart = R"({"schemaVersion":1,)";
-    QCOMPARE(encodeCreateEntry(entryId(), usualFields()), createStart + fields);
-    QCOMPARE(encodeUpdateEntry(usualFields()), updateStart + fields);
+    QCOMPARE(encodeCreateEntry(entryId(), sampleFields()), createStart + fields);
+    QCOMPARE(encodeUpdateEntry(sampleFields()), updateStart + fields);
 }
 
-void TestMessages::entryRequestsComeBack()
+void TestMessages::entryRequestsRoundTrip()
 {
-    const auto create = decodeCreateEntry(encodeCreateEntry(entryId(), usualFields()));
+    const auto create = decodeCreateEntry(encodeCreateEntry(entryId(), sampleFields()));
     QVERIFY(std::holds_alternative<EntryRequest>(create));
-    QCOMPARE(std::get<EntryRequest>(create), (EntryRequest{entryId(), usualFields()}));
-    const auto update = decodeUpdateEntry(encodeUpdateEntry(usualFields()));
+    QCOMPARE(std::get<EntryRequest>(create), (EntryRequest{entryId(), sampleFields()}));
+    const auto update = decodeUpdateEntry(encodeUpdateEntry(sampleFields()));
     QVERIFY(std::holds_alternative<EntryRequest>(update));
-    QCOMPARE(std::get<EntryRequest>(update), (EntryRequest{{}, usualFields()}));
+    QCOMPARE(std::get<EntryRequest>(update), (EntryRequest{{}, sampleFields()}));
 }
 
-void TestMessages::absentAndNullTextsAreEmpty()
+void TestMessages::absentAndNullStringsAreEmpty()
 {
     for (const char *texts : {"", R"(,"category":null,"note":null)", R"(,"category":"","note":"")"}) {
-        const auto decoded = decodeCreateEntry(create(usualMembers() + texts));
+        const auto decoded = decodeCreateEntry(createBody(sampleMembers() + texts));
         const auto *request = std::get_if<EntryRequest>(&decoded);
         QVERIFY(request);
         QCOMPARE(request->fields.category, QString());
@@ -124,23 +124,23 @@ void TestMessages::absentAndNullTextsAreEmpty()
     }
 }
 
-void TestMessages::takesLimits()
+void TestMessages::acceptsValuesAtLimits()
 {
     for (const char *value : {"999999999999.999", "-999999999999.9990000", "999999999999999e-3", "1e11",
                               "0.001", "1000000000000000e-4", "0e9999", "-0"})
-        QVERIFY2(!refusal(decodeCreateEntry(create(usualMembers(value)))), value);
+        QVERIFY2(!problemCode(decodeCreateEntry(createBody(sampleMembers(value)))), value);
     for (const char *time :
          {"0001-01-01T00:00:00Z", "9999-12-31T23:59:59.999999999Z", "2024-02-29T12:00:00-23:59"})
-        QVERIFY2(!refusal(decodeCreateEntry(create(usualMembers("1", time)))), time);
+        QVERIFY2(!problemCode(decodeCreateEntry(createBody(sampleMembers("1", time)))), time);
     // Code points count, neither bytes nor UTF-16 units.
     const QByteArray texts = ",\"category\":\"" + QByteArray("😀").repeated(64) + "\",\"note\":\"" +
                              QByteArray("日").repeated(2000) + '"';
-    QVERIFY(!refusal(decodeCreateEntry(create(usualMembers() + texts))));
-    const QByteArray otherOne = R"({"schemaVersion":1.0,)" + usualMembers() + '}';
-    QVERIFY(!refusal(decodeCreateEntry(otherOne)));
+    QVERIFY(!problemCode(decodeCreateEntry(createBody(sampleMembers() + texts))));
+    const QByteArray decimalSchemaVersion = R"({"schemaVersion":1.0,)" + sampleMembers() + '}';
+    QVERIFY(!problemCode(decodeCreateEntry(decimalSchemaVersion)));
 }
 
-void TestMessages::refusesEntries_data()
+void TestMessages::rejectsInvalidEntryRequests_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<ProblemCode>("code");
@@ -148,18 +148,18 @@ void TestMessages::refusesEntries_data()
     const auto row = [](const char *name, const QByteArray &body, const QStringList &pointers) {
         QTest::newRow(name) << body << ProblemCode::ValidationFailed << pointers;
     };
-    const auto value = [row](const char *text) { row(text, create(usualMembers(text)), {u"/value"_s}); };
+    const auto value = [row](const char *text) { row(text, createBody(sampleMembers(text)), {u"/value"_s}); };
     const auto time = [row](const char *text) {
-        row(text, create(usualMembers("1", text)), {u"/recordedAt"_s});
+        row(text, createBody(sampleMembers("1", text)), {u"/recordedAt"_s});
     };
     const auto otherSchema = [](const char *version) {
         QTest::addRow("schema %s", version)
-            << R"({"schemaVersion":)" + QByteArray(version) + ',' + usualMembers() + '}'
+            << R"({"schemaVersion":)" + QByteArray(version) + ',' + sampleMembers() + '}'
             << ProblemCode::SchemaVersionUnsupported << QStringList(u"/schemaVersion"_s);
     };
 
     QTest::newRow("not JSON") << QByteArray("{") << ProblemCode::MalformedJson << QStringList();
-    QTest::newRow("twice") << create(usualMembers() + R"(,"value":120)") << ProblemCode::MalformedJson
+    QTest::newRow("twice") << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson
                            << QStringList();
     otherSchema("0");
     otherSchema("2");
@@ -172,21 +172,21 @@ void TestMessages::refusesEntries_data()
 
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})
         row(QByteArray("body ").append(json).constData(), json, {QString()});
-    row("no schemaVersion", '{' + usualMembers() + '}', {u"/schemaVersion"_s});
-    row("schemaVersion is a text", R"({"schemaVersion":"1",)" + usualMembers() + '}', {u"/schemaVersion"_s});
-    row("schemaVersion is null", R"({"schemaVersion":null,)" + usualMembers() + '}', {u"/schemaVersion"_s});
+    row("no schemaVersion", '{' + sampleMembers() + '}', {u"/schemaVersion"_s});
+    row("schemaVersion is a text", R"({"schemaVersion":"1",)" + sampleMembers() + '}', {u"/schemaVersion"_s});
+    row("schemaVersion is null", R"({"schemaVersion":null,)" + sampleMembers() + '}', {u"/schemaVersion"_s});
 
     row("no value",
-        create(R"("clientEntryId":")" + QByteArray(id) + R"(","recordedAt":"2026-01-13T09:10:00Z")"),
+        createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","recordedAt":"2026-01-13T09:10:00Z")"),
         {u"/value"_s});
     for (const char *text : {"null", "\"120\"", "true", "[120]", "{}", "0.0001", "1.2345", "1000000000000",
                              "-999999999999.9991", "1e12", "1e-4", "1e400", "1e99999999999"})
         value(text);
 
-    row("no recordedAt", create(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1)"),
+    row("no recordedAt", createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1)"),
         {u"/recordedAt"_s});
     row("recordedAt is a number",
-        create(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1,"recordedAt":1)"),
+        createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1,"recordedAt":1)"),
         {u"/recordedAt"_s});
     for (const char *text :
          {"", "yesterday", "2026-01-13", "2026-01-13T09:10:00", "2026-01-13 09:10:00Z",
@@ -194,82 +194,84 @@ void TestMessages::refusesEntries_data()
           "9999-12-31T23:59:59-00:01", "2026-01-13T09:10:00+24:00"})
         time(text);
 
-    row("id is no UUID", create(R"("clientEntryId":"1","value":1,"recordedAt":"2026-01-13T09:10:00Z")"),
+    row("id is no UUID", createBody(R"("clientEntryId":"1","value":1,"recordedAt":"2026-01-13T09:10:00Z")"),
         {u"/clientEntryId"_s});
     row("id in braces",
-        create(R"("clientEntryId":"{4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12}","value":1,)"
-               R"("recordedAt":"2026-01-13T09:10:00Z")"),
+        createBody(R"("clientEntryId":"{4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12}","value":1,)"
+                   R"("recordedAt":"2026-01-13T09:10:00Z")"),
         {u"/clientEntryId"_s});
     row("nil id",
-        create(R"("clientEntryId":"00000000-0000-0000-0000-000000000000","value":1,)"
-               R"("recordedAt":"2026-01-13T09:10:00Z")"),
+        createBody(R"("clientEntryId":"00000000-0000-0000-0000-000000000000","value":1,)"
+                   R"("recordedAt":"2026-01-13T09:10:00Z")"),
         {u"/clientEntryId"_s});
 
-    row("category too long", create(usualMembers() + ",\"category\":\"" + QByteArray("😀").repeated(65) + '"'),
+    row("category too long",
+        createBody(sampleMembers() + ",\"category\":\"" + QByteArray("😀").repeated(65) + '"'),
         {u"/category"_s});
-    row("note too long", create(usualMembers() + ",\"note\":\"" + QByteArray("a").repeated(2001) + '"'),
+    row("note too long", createBody(sampleMembers() + ",\"note\":\"" + QByteArray("a").repeated(2001) + '"'),
         {u"/note"_s});
-    row("U+0000 in note", create(usualMembers() + R"(,"note":"a\u0000")"), {u"/note"_s});
-    row("U+FFFE in note", create(usualMembers() + R"(,"note":"a\uFFFE")"), {u"/note"_s});
-    row("U+FFFF in category", create(usualMembers() + ",\"category\":\"\xEF\xBF\xBF\""), {u"/category"_s});
-    row("U+0000 in category", create(usualMembers() + R"(,"category":"\u0000")"), {u"/category"_s});
-    row("note is a number", create(usualMembers() + R"(,"note":1)"), {u"/note"_s});
-    row("category is an object", create(usualMembers() + R"(,"category":{})"), {u"/category"_s});
+    row("U+0000 in note", createBody(sampleMembers() + R"(,"note":"a\u0000")"), {u"/note"_s});
+    row("U+FFFE in note", createBody(sampleMembers() + R"(,"note":"a\uFFFE")"), {u"/note"_s});
+    row("U+FFFF in category", createBody(sampleMembers() + ",\"category\":\"\xEF\xBF\xBF\""),
+        {u"/category"_s});
+    row("U+0000 in category", createBody(sampleMembers() + R"(,"category":"\u0000")"), {u"/category"_s});
+    row("note is a number", createBody(sampleMembers() + R"(,"note":1)"), {u"/note"_s});
+    row("category is an object", createBody(sampleMembers() + R"(,"category":{})"), {u"/category"_s});
 
-    row("unknown member", create(usualMembers() + R"(,"colour":"red")"), {u"/colour"_s});
-    row("unknown member, null", create(usualMembers() + R"(,"colour":null)"), {u"/colour"_s});
-    row("member in another case", create(usualMembers() + R"(,"Note":"")"), {u"/Note"_s});
-    row("name to escape", create(usualMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
-    row("empty name", create(usualMembers() + R"(,"":1)"), {u"/"_s});
-    row("version of the server", create(usualMembers() + R"(,"version":1)"), {u"/version"_s});
+    row("unknown member", createBody(sampleMembers() + R"(,"colour":"red")"), {u"/colour"_s});
+    row("unknown member, null", createBody(sampleMembers() + R"(,"colour":null)"), {u"/colour"_s});
+    row("member in another case", createBody(sampleMembers() + R"(,"Note":"")"), {u"/Note"_s});
+    row("name to escape", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
+    row("empty name", createBody(sampleMembers() + R"(,"":1)"), {u"/"_s});
+    row("version of the server", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
 }
 
-void TestMessages::refusesEntries()
+void TestMessages::rejectsInvalidEntryRequests()
 {
     QFETCH(QByteArray, body);
     QFETCH(ProblemCode, code);
     QFETCH(QStringList, pointers);
     const auto decoded = decodeCreateEntry(body);
-    QCOMPARE(refusal(decoded), std::optional(code));
-    QCOMPARE(refusedPointers(decoded), pointers);
+    QCOMPARE(problemCode(decoded), std::optional(code));
+    QCOMPARE(errorPointers(decoded), pointers);
 }
 
-void TestMessages::tellsAllThatIsWrong()
+void TestMessages::reportsAllValidationErrors()
 {
     const auto decoded =
         decodeCreateEntry(R"({"schemaVersion":1,"value":"x","recordedAt":1,"note":2,"more":3})");
-    QCOMPARE(refusedPointers(decoded),
+    QCOMPARE(errorPointers(decoded),
              QStringList({u"/clientEntryId"_s, u"/value"_s, u"/recordedAt"_s, u"/note"_s, u"/more"_s}));
 }
 
-void TestMessages::listOfRefusalsIsBounded()
+void TestMessages::limitsValidationErrorCount()
 {
-    QByteArray members = usualMembers();
+    QByteArray members = sampleMembers();
     for (int i = 0; i < 50; ++i)
         members += ",\"m" + QByteArray::number(i) + "\":0";
-    QCOMPARE(refusedPointers(decodeCreateEntry(create(members))).size(), 32);
+    QCOMPARE(errorPointers(decodeCreateEntry(createBody(members))).size(), 32);
 }
 
-void TestMessages::updateNamesNoEntry()
+void TestMessages::updateRejectsClientEntryId()
 {
-    QCOMPARE(refusedPointers(decodeUpdateEntry(create(usualMembers()))), QStringList(u"/clientEntryId"_s));
+    QCOMPARE(errorPointers(decodeUpdateEntry(createBody(sampleMembers()))), QStringList(u"/clientEntryId"_s));
 }
 
-void TestMessages::writesEntries()
+void TestMessages::encodesEntries()
 {
     const QByteArray expected =
         R"({"entryId":"7","clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":3,)"
         R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00","category":"weight",)"
         R"("note":"line\n\"two\" 😀","createdAt":"2026-01-13T00:10:01Z","updatedAt":"2026-01-13T00:10:02.007Z"})";
-    QCOMPARE(encodeEntry(usualEntry()), expected);
+    QCOMPARE(encodeEntry(sampleEntry()), expected);
 }
 
-void TestMessages::entriesComeBack()
+void TestMessages::entriesRoundTrip()
 {
-    QCOMPARE(decodeEntry(encodeEntry(usualEntry())), std::optional(usualEntry()));
+    QCOMPARE(decodeEntry(encodeEntry(sampleEntry())), std::optional(sampleEntry()));
 }
 
-void TestMessages::refusesEntriesInReplies_data()
+void TestMessages::rejectsInvalidEntryResponses_data()
 {
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
@@ -296,17 +298,17 @@ void TestMessages::refusesEntriesInReplies_data()
     row("}", "");
 }
 
-void TestMessages::refusesEntriesInReplies()
+void TestMessages::rejectsInvalidEntryResponses()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
-    QByteArray body = encodeEntry(usualEntry());
+    QByteArray body = encodeEntry(sampleEntry());
     QVERIFY(body.contains(from));
     body.replace(from, to);
     QCOMPARE(decodeEntry(body), std::nullopt);
 }
 
-void TestMessages::receiptsComeBack()
+void TestMessages::receiptsRoundTrip()
 {
     for (const auto type :
          {OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry}) {
@@ -315,17 +317,17 @@ void TestMessages::receiptsComeBack()
         QCOMPARE(decodeReceipt(encodeReceipt(receipt)), std::optional(receipt));
     }
     // What was refused inside the transaction has no version.
-    const Receipt refused{404, OperationType::DeleteEntry,      entryId(),
-                          0,   instant("2026-01-13T00:10:01Z"), Instant()};
-    QCOMPARE(decodeReceipt(encodeReceipt(refused)), std::optional(refused));
+    const Receipt rejected{404, OperationType::DeleteEntry,      entryId(),
+                           0,   instant("2026-01-13T00:10:01Z"), Instant()};
+    QCOMPARE(decodeReceipt(encodeReceipt(rejected)), std::optional(rejected));
     const QByteArray expected =
         R"({"state":"completed","status":404,"operationType":"DELETE_ENTRY",)"
         R"("clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":0,)"
         R"("completedAt":"2026-01-13T00:10:01Z","responseExpiresAt":"1970-01-01T00:00:00Z"})";
-    QCOMPARE(encodeReceipt(refused), expected);
+    QCOMPARE(encodeReceipt(rejected), expected);
 }
 
-void TestMessages::refusesReceipts_data()
+void TestMessages::rejectsInvalidReceipts_data()
 {
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
@@ -341,7 +343,7 @@ void TestMessages::refusesReceipts_data()
     row("2026-02-12T00:10:01Z", "");
 }
 
-void TestMessages::refusesReceipts()
+void TestMessages::rejectsInvalidReceipts()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
@@ -352,7 +354,7 @@ void TestMessages::refusesReceipts()
     QCOMPARE(decodeReceipt(body), std::nullopt);
 }
 
-void TestMessages::accountRequestsComeBack()
+void TestMessages::accountRequestsRoundTrip()
 {
     const SignUpRequest signUp{u"Zoë"_s, u"pass word\n\"8\""_s, u"Zoë B."_s};
     QCOMPARE(std::get<SignUpRequest>(decodeSignUp(encodeSignUp(signUp))), signUp);
@@ -366,7 +368,7 @@ void TestMessages::accountRequestsComeBack()
     QCOMPARE(std::get<SignUpRequest>(bare).displayName, QString());
 }
 
-void TestMessages::refusesSignUp_data()
+void TestMessages::validatesSignUp_data()
 {
     QTest::addColumn<SignUpRequest>("request");
     QTest::addColumn<QStringList>("pointers");
@@ -391,33 +393,33 @@ void TestMessages::refusesSignUp_data()
     row("display name too long", {u"a"_s, u"12345678"_s, u"x"_s.repeated(65)}, u"/displayName"_s);
 }
 
-void TestMessages::refusesSignUp()
+void TestMessages::validatesSignUp()
 {
     QFETCH(SignUpRequest, request);
     QFETCH(QStringList, pointers);
-    QCOMPARE(refusedPointers(decodeSignUp(encodeSignUp(request))), pointers);
+    QCOMPARE(errorPointers(decodeSignUp(encodeSignUp(request))), pointers);
 }
 
-void TestMessages::signInIsNotHeldToTheRulesOfSignUp()
+void TestMessages::signInChecksOnlyMaximumLengths()
 {
-    QVERIFY(!refusal(decodeSignIn(encodeSignIn({u"no such name"_s, u"short"_s, {}}))));
-    QCOMPARE(refusedPointers(decodeSignIn(
+    QVERIFY(!problemCode(decodeSignIn(encodeSignIn({u"no such name"_s, u"short"_s, {}}))));
+    QCOMPARE(errorPointers(decodeSignIn(
                  encodeSignIn({u"x"_s.repeated(65), u"x"_s.repeated(257), u"x"_s.repeated(65)}))),
              QStringList({u"/username"_s, u"/password"_s, u"/deviceName"_s}));
 }
 
-void TestMessages::refusesSessionRequests()
+void TestMessages::rejectsInvalidSessionRequests()
 {
-    QCOMPARE(refusal(decodeSignIn("[")), std::optional(ProblemCode::MalformedJson));
-    QCOMPARE(refusedPointers(decodeSignIn("{}")), QStringList({u"/username"_s, u"/password"_s}));
-    QCOMPARE(refusedPointers(decodeSignUp("{}")), QStringList({u"/username"_s, u"/password"_s}));
-    const QByteArray twoFaults = R"({"refreshToken":1,"x":2})";
-    QCOMPARE(refusedPointers(decodeRefresh(twoFaults)), QStringList({u"/refreshToken"_s, u"/x"_s}));
-    QCOMPARE(refusedPointers(decodeRefresh(encodeRefresh(u"x"_s.repeated(513)))),
+    QCOMPARE(problemCode(decodeSignIn("[")), std::optional(ProblemCode::MalformedJson));
+    QCOMPARE(errorPointers(decodeSignIn("{}")), QStringList({u"/username"_s, u"/password"_s}));
+    QCOMPARE(errorPointers(decodeSignUp("{}")), QStringList({u"/username"_s, u"/password"_s}));
+    const QByteArray twoErrors = R"({"refreshToken":1,"x":2})";
+    QCOMPARE(errorPointers(decodeRefresh(twoErrors)), QStringList({u"/refreshToken"_s, u"/x"_s}));
+    QCOMPARE(errorPointers(decodeRefresh(encodeRefresh(u"x"_s.repeated(513)))),
              QStringList(u"/refreshToken"_s));
 }
 
-void TestMessages::sessionsComeBack()
+void TestMessages::sessionsRoundTrip()
 {
     const SessionResource session{u"access"_s, 3600s, u"refresh"_s, {u"12"_s, u"zoe"_s, u"Zoë"_s}};
     const QByteArray body = encodeSession(session);
@@ -428,7 +430,7 @@ void TestMessages::sessionsComeBack()
     QCOMPARE(decodeSession(body), std::optional(session));
 }
 
-void TestMessages::refusesSessions_data()
+void TestMessages::rejectsInvalidSessions_data()
 {
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
@@ -443,7 +445,7 @@ void TestMessages::refusesSessions_data()
     row(R"("refreshToken":"refresh",)", "");
 }
 
-void TestMessages::refusesSessions()
+void TestMessages::rejectsInvalidSessions()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
@@ -453,7 +455,7 @@ void TestMessages::refusesSessions()
     QVERIFY(!decodeSession(body));
 }
 
-void TestMessages::configComesBack()
+void TestMessages::configRoundTrips()
 {
     const ServerConfig config{720h, 9600h, 65536, 64, 2000, {1, 2}, instant("2026-01-13T00:10:01Z"),
                               true, 100};
@@ -465,10 +467,10 @@ void TestMessages::configComesBack()
     QVERIFY(!decodeConfig("{}"));
 }
 
-void TestMessages::repliesOfANewerServerAreUnderstood()
+void TestMessages::responsesMayContainUnknownMembers()
 {
     const auto newer = [](QByteArray body) { return body.replace(0, 1, R"({"new":[{"x":1.23456789}],)"); };
-    QVERIFY(decodeEntry(newer(encodeEntry(usualEntry()))));
+    QVERIFY(decodeEntry(newer(encodeEntry(sampleEntry()))));
     QVERIFY(decodeAccount(newer(encodeAccount({u"1"_s, u"a"_s, {}}))));
     QVERIFY(decodeSession(newer(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
     QVERIFY(decodeConfig(newer(encodeConfig({}))));

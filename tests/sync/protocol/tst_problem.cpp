@@ -64,7 +64,7 @@ CurrentEntry liveEntry()
             *ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s),
             4,
             false,
-            {*DecimalValue::fromJsonNumber("120.5"), *RecordedAt::fromRfc3339("2026-01-13T09:10:00+09:00"),
+            {*Decimal::fromJsonNumber("120.5"), *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"),
              u"weight"_s, u"\"morning\"\n"_s},
             Instant(1'768'291'200s),
             Instant(1'768'291'260s)};
@@ -77,35 +77,35 @@ class TestProblem : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyCodeIsAsAgreed_data();
-    void everyCodeIsAsAgreed();
-    void thereAreNoOtherCodes();
-    void writesTheAgreedForm();
-    void writesDeletedEntriesWithoutContent();
-    void comesBackAsItWas_data();
-    void comesBackAsItWas();
-    void passesOverWhatItDoesNotKnow();
-    void refusesWhatIsNoProblemOfOurs_data();
-    void refusesWhatIsNoProblemOfOurs();
+    void codeMatchesSpecification_data();
+    void codeMatchesSpecification();
+    void tableCoversAllCodes();
+    void encodesProblemDetails();
+    void encodesTombstoneWithoutContent();
+    void roundTrips_data();
+    void roundTrips();
+    void ignoresUnknownMembers();
+    void rejectsMalformedProblem_data();
+    void rejectsMalformedProblem();
 };
 
-void TestProblem::everyCodeIsAsAgreed_data()
+void TestProblem::codeMatchesSpecification_data()
 {
     QTest::addColumn<int>("index");
     for (int i = 0; i < static_cast<int>(std::size(rows)); ++i)
         QTest::newRow(rows[i].name) << i;
 }
 
-void TestProblem::everyCodeIsAsAgreed()
+void TestProblem::codeMatchesSpecification()
 {
     QFETCH(int, index);
     const Row &row = rows[index];
-    const ProblemInfo &fixed = info(row.code);
-    QCOMPARE(fixed.code, row.code);
-    QCOMPARE(fixed.name, QLatin1StringView(row.name));
-    QCOMPARE(fixed.status, row.status);
-    QCOMPARE(fixed.retryable, row.retryable);
-    QVERIFY(!fixed.title.isEmpty());
+    const ProblemInfo &info = problemInfo(row.code);
+    QCOMPARE(info.code, row.code);
+    QCOMPARE(info.name, QLatin1StringView(row.name));
+    QCOMPARE(info.status, row.status);
+    QCOMPARE(info.retryable, row.retryable);
+    QVERIFY(!info.title.isEmpty());
     QCOMPARE(problemCodeFromName(QString::fromLatin1(row.name)), std::optional(row.code));
 
     const Problem problem{.code = row.code, .detail = u"why"_s};
@@ -117,18 +117,18 @@ void TestProblem::everyCodeIsAsAgreed()
     QCOMPARE(decodeProblem(body, row.status), std::optional(problem));
 }
 
-void TestProblem::thereAreNoOtherCodes()
+void TestProblem::tableCoversAllCodes()
 {
     QCOMPARE(std::size(rows), static_cast<size_t>(ProblemCode::StorageUnavailable) + 1);
     QSet<QLatin1StringView> names;
     for (const Row &row : rows)
-        names.insert(info(row.code).name);
+        names.insert(problemInfo(row.code).name);
     QCOMPARE(static_cast<size_t>(names.size()), std::size(rows));
     QCOMPARE(problemCodeFromName(u"version_conflict"), std::nullopt);
     QCOMPARE(problemCodeFromName(u""), std::nullopt);
 }
 
-void TestProblem::writesTheAgreedForm()
+void TestProblem::encodesProblemDetails()
 {
     const Problem problem{
         .code = ProblemCode::VersionConflict, .detail = u"It is 4 now."_s, .current = liveEntry()};
@@ -142,7 +142,7 @@ void TestProblem::writesTheAgreedForm()
     QCOMPARE(encodeProblem(problem), expected);
 }
 
-void TestProblem::writesDeletedEntriesWithoutContent()
+void TestProblem::encodesTombstoneWithoutContent()
 {
     CurrentEntry current = liveEntry();
     current.deleted = true;
@@ -152,7 +152,7 @@ void TestProblem::writesDeletedEntriesWithoutContent()
     QVERIFY(body.endsWith(end));
 }
 
-void TestProblem::comesBackAsItWas_data()
+void TestProblem::roundTrips_data()
 {
     QTest::addColumn<Problem>("problem");
     QTest::newRow("members") << validationFailed(
@@ -166,13 +166,13 @@ void TestProblem::comesBackAsItWas_data()
                                      .detail = u"\u0001 \\ \" / \u2028 😀"_s};
 }
 
-void TestProblem::comesBackAsItWas()
+void TestProblem::roundTrips()
 {
     QFETCH(Problem, problem);
     QCOMPARE(decodeProblem(encodeProblem(problem), problem.status()), std::optional(problem));
 }
 
-void TestProblem::passesOverWhatItDoesNotKnow()
+void TestProblem::ignoresUnknownMembers()
 {
     const auto problem = decodeProblem(
         R"({"instance":"/x","code":"RATE_LIMITED","type":"urn:daybook:problem:RATE_LIMITED","status":429,)"
@@ -181,7 +181,7 @@ void TestProblem::passesOverWhatItDoesNotKnow()
     QCOMPARE(problem, std::optional(Problem{.code = ProblemCode::RateLimited}));
 }
 
-void TestProblem::refusesWhatIsNoProblemOfOurs_data()
+void TestProblem::rejectsMalformedProblem_data()
 {
     QTest::addColumn<QByteArray>("body");
     const auto row = [](const char *name, const QByteArray &body) { QTest::newRow(name) << body; };
@@ -210,7 +210,7 @@ void TestProblem::refusesWhatIsNoProblemOfOurs_data()
     row("current is a text", start + R"(,"current":"4"})");
 }
 
-void TestProblem::refusesWhatIsNoProblemOfOurs()
+void TestProblem::rejectsMalformedProblem()
 {
     QFETCH(QByteArray, body);
     QCOMPARE(decodeProblem(body, 412), std::nullopt);

@@ -6,7 +6,7 @@ namespace daybook::tst_protocolproperties {
 
 namespace {
 
-QByteArray jsonText(const QString &text)
+QByteArray escapedJsonString(const QString &text)
 {
     QByteArray json = "\"";
     for (const QChar unit : text)
@@ -15,17 +15,17 @@ QByteArray jsonText(const QString &text)
 }
 
 /// The same fields, spelled as no encoder of ours would: another exponent, another offset, all texts escaped.
-QByteArray otherSpelling(const EntryFields &fields, int exponent, int offset)
+QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offset)
 {
-    const RecordedAt at{fields.recordedAt.instant, std::chrono::minutes(offset)};
+    const OffsetDateTime recordedAt{fields.recordedAt.instant, std::chrono::minutes(offset)};
     const qint64 thousandths = fields.value.thousandths();
     QByteArray digits = QByteArray::number(thousandths);
     if (thousandths != 0) // no leading zeros
         digits +=
             exponent < 0 ? QByteArray(-exponent, '0') + 'e' + QByteArray::number(exponent - 3) : ".0E-03";
-    return "{ \"note\" : " + jsonText(fields.note) + ",\"recordedAt\":" + jsonText(at.toRfc3339()) +
-           ",\n\"category\":\t" + jsonText(fields.category) + ",\"value\":" + digits +
-           ",\"\\u0073chemaVersion\":1e0 }\r\n";
+    return "{ \"note\" : " + escapedJsonString(fields.note) +
+           ",\"recordedAt\":" + escapedJsonString(recordedAt.toRfc3339()) + ",\n\"category\":\t" +
+           escapedJsonString(fields.category) + ",\"value\":" + digits + ",\"\\u0073chemaVersion\":1e0 }\r\n";
 }
 
 /// What an operation asks for.
@@ -36,15 +36,18 @@ struct Request
     EntryFields fields;
 
     const EntryFields *content() const { return type == OperationType::DeleteEntry ? nullptr : &fields; }
-    QByteArray form() const { return canonicalForm(type, id, content()); }
-    QByteArray print() const { return fingerprint(type, id, content()); }
-    bool isLike(const Request &other) const
+    QByteArray canonicalBytes() const { return canonicalForm(type, id, content()); }
+    QByteArray digest() const { return fingerprint(type, id, content()); }
+    bool isEquivalentTo(const Request &other) const
     {
-        return type == other.type && id == other.id && (!content() || storedAlike(fields, other.fields));
+        return type == other.type && id == other.id && (!content() || isSameContent(fields, other.fields));
     }
 };
 
-void showValue(const Request &request, std::ostream &out) { out << request.form().toHex().toStdString(); }
+void showValue(const Request &request, std::ostream &out)
+{
+    out << request.canonicalBytes().toHex().toStdString();
+}
 
 /// Out of few entries, and of contents that are often equal.
 rc::Gen<Request> requests()
@@ -57,7 +60,7 @@ rc::Gen<Request> requests()
             return Request{type, entry, fields};
         },
         gen::element(OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry), id,
-        fewFields());
+        similarFields());
 }
 
 } // namespace
@@ -67,18 +70,18 @@ class TestProtocolProperties : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void requestsComeBack();
-    void entriesComeBack();
+    void requestsRoundTrip();
+    void entriesRoundTrip();
     void equalFingerprintsMeanEqualContent();
-    void spellingDoesNotMatter();
-    void damagedBodiesAreRefusedOrReadAlike();
+    void fingerprintIgnoresJsonFormatting();
+    void corruptedBodyIsRejectedOrRoundTrips();
 };
 
-void TestProtocolProperties::requestsComeBack()
+void TestProtocolProperties::requestsRoundTrip()
 {
     const bool holds = rc::check("a create request comes back as it was", [] {
-        const auto id = *ids();
-        const auto fields = *anyFields();
+        const auto id = *arbitraryEntryId();
+        const auto fields = *arbitraryFields();
         const auto decoded = decodeCreateEntry(encodeCreateEntry(id, fields));
         RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
         RC_ASSERT((std::get<EntryRequest>(decoded) == EntryRequest{id, fields}));
@@ -88,16 +91,16 @@ void TestProtocolProperties::requestsComeBack()
     QVERIFY(holds);
 }
 
-void TestProtocolProperties::entriesComeBack()
+void TestProtocolProperties::entriesRoundTrip()
 {
     const bool holds = rc::check("an entry in a reply comes back as it was", [] {
         EntryResource entry;
         entry.entryId = QStringLiteral("e");
-        entry.clientEntryId = *ids();
+        entry.clientEntryId = *arbitraryEntryId();
         entry.version = *gen::inRange<qint64>(1, 1'000'000'000'000);
-        entry.fields = *anyFields();
-        entry.createdAt = (*times()).instant;
-        entry.updatedAt = (*times()).instant;
+        entry.fields = *arbitraryFields();
+        entry.createdAt = (*arbitraryTime()).instant;
+        entry.updatedAt = (*arbitraryTime()).instant;
         RC_ASSERT(decodeEntry(encodeEntry(entry)) == entry);
     });
     QVERIFY(holds);
@@ -110,35 +113,35 @@ void TestProtocolProperties::equalFingerprintsMeanEqualContent()
         const Request other = *requests();
         const Request b{*gen::element(a.type, other.type), *gen::element(a.id, other.id),
                         *gen::element(a.fields, other.fields)};
-        RC_CLASSIFY(a.isLike(b), "alike");
-        RC_ASSERT((a.form() == b.form()) == a.isLike(b));
-        RC_ASSERT((a.print() == b.print()) == a.isLike(b));
+        RC_CLASSIFY(a.isEquivalentTo(b), "alike");
+        RC_ASSERT((a.canonicalBytes() == b.canonicalBytes()) == a.isEquivalentTo(b));
+        RC_ASSERT((a.digest() == b.digest()) == a.isEquivalentTo(b));
     });
     QVERIFY(holds);
 }
 
-void TestProtocolProperties::spellingDoesNotMatter()
+void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
 {
     const bool holds = rc::check("another spelling is the same request", [] {
-        const auto id = *ids();
-        const auto fields = *anyFields();
-        const auto body = otherSpelling(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
+        const auto id = *arbitraryEntryId();
+        const auto fields = *arbitraryFields();
+        const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
         const auto decoded = decodeUpdateEntry(body);
         RC_LOG() << body.toStdString();
         RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
-        const auto &read = std::get<EntryRequest>(decoded).fields;
-        RC_ASSERT(storedAlike(read, fields));
-        RC_ASSERT(fingerprint(OperationType::UpdateEntry, id, &read) ==
+        const auto &decodedFields = std::get<EntryRequest>(decoded).fields;
+        RC_ASSERT(isSameContent(decodedFields, fields));
+        RC_ASSERT(fingerprint(OperationType::UpdateEntry, id, &decodedFields) ==
                   fingerprint(OperationType::UpdateEntry, id, &fields));
     });
     QVERIFY(holds);
 }
 
-void TestProtocolProperties::damagedBodiesAreRefusedOrReadAlike()
+void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
 {
     const bool holds =
         rc::check("a body with one byte changed is refused, or means what its own encoding means", [] {
-            QByteArray body = encodeUpdateEntry(*anyFields());
+            QByteArray body = encodeUpdateEntry(*arbitraryFields());
             body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
             const auto decoded = decodeUpdateEntry(body);
             if (const auto *problem = std::get_if<Problem>(&decoded)) {

@@ -18,129 +18,131 @@ class TestOperationQueue : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<StoreWorld>();
-        m_queue = std::make_unique<OperationQueue>(*m_world->connection, m_world->account.id);
+        m_fixture = std::make_unique<StoreFixture>();
+        m_queue = std::make_unique<OperationQueue>(*m_fixture->connection, m_fixture->account.id);
     }
 
-    void transitionNamesWhatItComesFrom_data();
-    void transitionNamesWhatItComesFrom();
-    void supersedesAndDiscardsOnlyWhatTheTableAllows_data();
-    void supersedesAndDiscardsOnlyWhatTheTableAllows();
-    void supersedesOnlyWhatNeverLeft();
-    void headIsTheFirstUnfinished();
+    void transitionRequiresExpectedState_data();
+    void transitionRequiresExpectedState();
+    void closeAllFollowsStateTable_data();
+    void closeAllFollowsStateTable();
+    void supersedesOnlyUnsentOperation();
+    void headIsFirstUnfinishedOperation();
     void baseVersionIsSetOnce();
-    void readyIsInTheOrderOfIntentsAndThenWhatFailed();
-    void nothingWalksOverAllRows();
-    void summaryAndMetricsCount();
+    void ordersPendingBeforeRetries();
+    void statementsUseIndexes();
+    void reportsSummaryAndMetrics();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    Transaction begin() { return must(Transaction::begin(*w().connection)); }
+    StoreFixture &fixture() { return *m_fixture; }
+    Transaction begin() { return unwrap(Transaction::begin(*fixture().connection)); }
     void setState(const OperationId &id, OperationState state)
     {
-        must(execute(*w().connection,
-                     QStringLiteral("UPDATE offline_operations SET state = ? WHERE operation_id = ?"), state,
-                     id));
+        unwrap(execute(*fixture().connection,
+                       QStringLiteral("UPDATE offline_operations SET state = ? WHERE operation_id = ?"),
+                       state, id));
     }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
     std::unique_ptr<OperationQueue> m_queue;
 };
 
-void TestOperationQueue::transitionNamesWhatItComesFrom_data()
+void TestOperationQueue::transitionRequiresExpectedState_data()
 {
-    QTest::addColumn<QString>("differs");
-    QTest::addColumn<bool>("moves");
+    QTest::addColumn<QString>("assignment");
+    QTest::addColumn<bool>("succeeds");
     QTest::newRow("nothing differs") << "" << true;
     QTest::newRow("state") << "state = 2" << false;
     QTest::newRow("attempt") << "attempt_count = 5" << false;
     QTest::newRow("owner") << "lease_owner = 'other'" << false;
     QTest::newRow("no owner") << "lease_owner = NULL" << false;
 }
-void TestOperationQueue::transitionNamesWhatItComesFrom()
+void TestOperationQueue::transitionRequiresExpectedState()
 {
-    QFETCH(QString, differs);
-    QFETCH(bool, moves);
-    w().add(1);
-    const Operation leased = w().lease().operation;
-    if (!differs.isEmpty())
-        must(execute(*w().connection, QStringLiteral("UPDATE offline_operations SET ") + differs));
-    const Operation before = must(m_queue->find(leased.id)).value();
+    QFETCH(QString, assignment);
+    QFETCH(bool, succeeds);
+    fixture().add(1);
+    const Operation leased = fixture().lease().operation;
+    if (!assignment.isEmpty())
+        unwrap(execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET ") + assignment));
+    const Operation before = unwrap(m_queue->find(leased.id)).value();
     auto transaction = begin();
-    QCOMPARE(must(m_queue->transition(transaction, leased, ended(leased, OperationState::Done))), moves);
-    const Operation after = must(m_queue->find(leased.id)).value();
-    QCOMPARE(after, moves ? ended(leased, OperationState::Done) : before);
+    QCOMPARE(unwrap(m_queue->transition(transaction, leased, withState(leased, OperationState::Done))),
+             succeeds);
+    const Operation after = unwrap(m_queue->find(leased.id)).value();
+    QCOMPARE(after, succeeds ? withState(leased, OperationState::Done) : before);
 }
 
-void TestOperationQueue::supersedesAndDiscardsOnlyWhatTheTableAllows_data()
+void TestOperationQueue::closeAllFollowsStateTable_data()
 {
     QTest::addColumn<OperationState>("from");
     for (const OperationState state : allOperationStates)
         QTest::newRow(name(state).data()) << state;
 }
-void TestOperationQueue::supersedesAndDiscardsOnlyWhatTheTableAllows()
+void TestOperationQueue::closeAllFollowsStateTable()
 {
     QFETCH(OperationState, from);
-    const ClientEntryId id = w().add(1);
-    const OperationId operation = w().lastOperation(id).id;
+    const ClientEntryId id = fixture().add(1);
+    const OperationId operation = fixture().lastOperation(id).id;
     for (const OperationState to : {OperationState::Superseded, OperationState::Discarded}) {
         auto transaction = begin();
         setState(operation, from);
-        must(m_queue->closeAll(transaction, id, to, {}, w().clock.now()));
-        const bool allowed = isUnfinished(from) && mayBecome(from, to);
-        QCOMPARE(must(m_queue->find(operation))->state, allowed ? to : from);
+        unwrap(m_queue->closeAll(transaction, id, to, {}, fixture().clock.now()));
+        const bool allowed = isUnfinished(from) && canTransition(from, to);
+        QCOMPARE(unwrap(m_queue->find(operation))->state, allowed ? to : from);
     }
 }
 
-void TestOperationQueue::supersedesOnlyWhatNeverLeft()
+void TestOperationQueue::supersedesOnlyUnsentOperation()
 {
-    const ClientEntryId id = w().add(1);
-    const OperationId operation = w().lastOperation(id).id;
+    const ClientEntryId id = fixture().add(1);
+    const OperationId operation = fixture().lastOperation(id).id;
     const auto supersede = [&] {
         auto transaction = begin();
-        return must(m_queue->supersedeUnsent(transaction, operation, OperationId(), w().clock.now()));
+        return unwrap(m_queue->supersedeUnsent(transaction, operation, OperationId(), fixture().clock.now()));
     };
     QVERIFY(supersede()); // not committed
-    must(w().journal->recordUncharged(w().lease(), attemptEnd(AttemptResult::NotReachable)));
-    QCOMPARE(w().lastOperation(id).state, OperationState::Pending);
+    unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(),
+                                                     attemptOutcome(AttemptResult::NotReachable)));
+    QCOMPARE(fixture().lastOperation(id).state, OperationState::Pending);
     QVERIFY(!supersede());
 }
 
-void TestOperationQueue::headIsTheFirstUnfinished()
+void TestOperationQueue::headIsFirstUnfinishedOperation()
 {
-    const ClientEntryId id = w().synced(1);
-    QVERIFY(!must(m_queue->head(id)));
-    must(w().edit(id, fieldsWith(2)));
-    const Lease lease = w().lease();
-    must(w().edit(id, fieldsWith(3)));
-    QCOMPARE(must(m_queue->head(id))->id, lease.operation.id);
-    QVERIFY(must(m_queue->head(id))->sequence < w().lastOperation(id).sequence);
+    const ClientEntryId id = fixture().addSynced(1);
+    QVERIFY(!unwrap(m_queue->head(id)));
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    const Lease lease = fixture().lease();
+    unwrap(fixture().edit(id, fieldsWith(3)));
+    QCOMPARE(unwrap(m_queue->head(id))->id, lease.operation.id);
+    QVERIFY(unwrap(m_queue->head(id))->sequence < fixture().lastOperation(id).sequence);
 }
 
 void TestOperationQueue::baseVersionIsSetOnce()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
     auto transaction = begin();
-    must(m_queue->setBaseVersion(transaction, id, 9));
-    QCOMPARE(must(m_queue->head(id))->baseVersion, std::optional<qint64>(1));
+    unwrap(m_queue->setBaseVersion(transaction, id, 9));
+    QCOMPARE(unwrap(m_queue->head(id))->baseVersion, std::optional<qint64>(1));
 }
 
-void TestOperationQueue::readyIsInTheOrderOfIntentsAndThenWhatFailed()
+void TestOperationQueue::ordersPendingBeforeRetries()
 {
     QList<OperationId> ids;
     for (int i = 0; i < 5; ++i)
-        ids.append(w().lastOperation(w().add(i)).id);
+        ids.append(fixture().lastOperation(fixture().add(i)).id);
     // The second waits on, the first and the fourth have waited long enough.
-    const Instant now = w().clock.now();
+    const Instant now = fixture().clock.now();
     for (const auto &[index, length] : {std::pair(0, 20), {1, 100}, {3, 10}})
-        must(execute(*w().connection,
-                     QStringLiteral("UPDATE offline_operations SET state = 2, wait_started_at = ?, "
-                                    "wait_length = ? WHERE operation_id = ?"),
-                     now - Milliseconds(50), length, ids[index]));
+        unwrap(execute(*fixture().connection,
+                       QStringLiteral("UPDATE offline_operations SET state = 2, wait_started_at = ?, "
+                                      "wait_length = ? WHERE operation_id = ?"),
+                       now - Milliseconds(50), length, ids[index]));
     const auto readyIds = [&](int limit) {
         QList<OperationId> ready;
-        for (const Operation &operation : must(m_queue->ready(now, limit)))
+        for (const Operation &operation : unwrap(m_queue->ready(now, limit)))
             ready.append(operation.id);
         return ready;
     };
@@ -150,57 +152,58 @@ void TestOperationQueue::readyIsInTheOrderOfIntentsAndThenWhatFailed()
 }
 
 /// Every statement of saving, leasing and reconciling finds its rows through an index.
-void TestOperationQueue::nothingWalksOverAllRows()
+void TestOperationQueue::statementsUseIndexes()
 {
-    const auto connection = must(Connection::open(w().path));
-    OperationQueue queue(*connection, w().account.id);
-    EntryRepository entries(*connection, w().account.id);
-    AttemptLog attempts(*connection, w().account.id);
-    const Instant now = w().clock.now();
-    const ClientEntryId id = ClientEntryId::random(w().random);
+    const auto connection = unwrap(Connection::open(fixture().path));
+    OperationQueue queue(*connection, fixture().account.id);
+    RecordTable entries(*connection, fixture().account.id);
+    AttemptLog attempts(*connection, fixture().account.id);
+    const Instant now = fixture().clock.now();
+    const ClientEntryId id = ClientEntryId::random(fixture().random);
     const EntryFields fields = fieldsWith(1);
     {
-        auto transaction = must(Transaction::begin(*connection));
-        must(entries.insert(transaction, {id, fields, false, serverHas(1, fields), {}}));
-        const Operation made =
-            makeOperation(OperationType::CreateEntry, id, &fields, {}, {}, w().random, now);
-        must(queue.append(transaction, made));
-        must(queue.promoteHead(transaction, id));
-        must(queue.setBaseVersion(transaction, id, 1));
-        QVERIFY(must(queue.transition(transaction, made, ended(made, OperationState::Sending))));
-        must(queue.lease(transaction, {}, QStringLiteral("x"), now));
-        must(attempts.open(transaction, {made}, AttemptTrigger::Start, now));
-        must(entries.setSending(transaction, {made}));
-        const Confirmation confirmation{{made, 1}, {}, serverHas(1, fields)};
-        must(entries.takeAsShown(transaction, {confirmation}));
-        must(attempts.close(transaction, {confirmation}, now));
-        must(queue.finish(transaction, {made}, now));
-        must(attempts.close(transaction, made.id, 1, {}, now));
-        must(attempts.charged(made.id));
-        must(attempts.traces(made.id));
-        must(attempts.of(made.id));
-        must(queue.find(made.id));
-        must(queue.head(id));
-        must(queue.ofEntry(id));
-        must(queue.ready(now, 6));
-        must(queue.withExpiredLease(now));
-        must(queue.leasedBy(QStringLiteral("x")));
-        must(queue.leaseOwnersExcept(QStringLiteral("x")));
-        must(queue.waiting(now, 10));
-        must(queue.supersedeUnsent(transaction, made.id, {}, now));
-        must(queue.discardUnsent(transaction, id, now));
-        must(queue.closeAll(transaction, id, OperationState::Superseded, {}, now));
-        must(entries.find(id));
-        must(entries.refusedWith(QStringLiteral("FORBIDDEN")));
-        must(entries.show(transaction, id, fields, true));
-        must(entries.setStatus(transaction, id, {}));
-        must(entries.forgetServerState(transaction, id));
-        must(entries.remove(transaction, id));
-        must(nextReadyAt(*connection, w().account.id, now));
-        must(unansweredCount(*connection, w().account.id));
+        auto transaction = unwrap(Transaction::begin(*connection));
+        unwrap(entries.insert(transaction, {id, fields, false, makeServerState(1, fields), {}}));
+        const Operation operation =
+            makeOperation(OperationType::CreateEntry, id, &fields, {}, {}, fixture().random, now);
+        unwrap(queue.append(transaction, operation));
+        unwrap(queue.promoteHead(transaction, id));
+        unwrap(queue.setBaseVersion(transaction, id, 1));
+        QVERIFY(
+            unwrap(queue.transition(transaction, operation, withState(operation, OperationState::Sending))));
+        unwrap(queue.lease(transaction, {}, QStringLiteral("x"), now));
+        unwrap(attempts.begin(transaction, {operation}, AttemptTrigger::Start, now));
+        unwrap(entries.setSending(transaction, {operation}));
+        const Acknowledgment acknowledgment{{operation, 1}, {}, makeServerState(1, fields)};
+        unwrap(entries.markSynced(transaction, {acknowledgment}));
+        unwrap(attempts.finish(transaction, {acknowledgment}, now));
+        unwrap(queue.markDone(transaction, {operation}, now));
+        unwrap(attempts.finish(transaction, operation.id, 1, {}, now));
+        unwrap(attempts.backoffAttemptCount(operation.id));
+        unwrap(attempts.deliveryStatus(operation.id));
+        unwrap(attempts.attemptsOf(operation.id));
+        unwrap(queue.find(operation.id));
+        unwrap(queue.head(id));
+        unwrap(queue.operationsOf(id));
+        unwrap(queue.ready(now, 6));
+        unwrap(queue.withExpiredLease(now));
+        unwrap(queue.leasedBy(QStringLiteral("x")));
+        unwrap(queue.leaseOwnersExcept(QStringLiteral("x")));
+        unwrap(queue.backingOff(now, 10));
+        unwrap(queue.supersedeUnsent(transaction, operation.id, {}, now));
+        unwrap(queue.discardUnsent(transaction, id, now));
+        unwrap(queue.closeAll(transaction, id, OperationState::Superseded, {}, now));
+        unwrap(entries.find(id));
+        unwrap(entries.rejectedWith(QStringLiteral("FORBIDDEN")));
+        unwrap(entries.updateLocalState(transaction, id, fields, true));
+        unwrap(entries.setStatus(transaction, id, {}));
+        unwrap(entries.clearServerState(transaction, id));
+        unwrap(entries.remove(transaction, id));
+        unwrap(nextReadyAt(*connection, fixture().account.id, now));
+        unwrap(awaitingResponseCount(*connection, fixture().account.id));
     }
-    QVERIFY(connection->statements().size() > 25);
-    for (const QString &sql : connection->statements()) {
+    QVERIFY(connection->preparedStatements().size() > 25);
+    for (const QString &sql : connection->preparedStatements()) {
         if (sql.startsWith(QLatin1String("PRAGMA")) || !sql.contains(QLatin1Char(' ')))
             continue;
         const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
@@ -212,64 +215,66 @@ void TestOperationQueue::nothingWalksOverAllRows()
         QVERIFY2(!scans, qPrintable(sql + QLatin1Char('\n') + plan));
     }
     // The order by sequence comes from the indexes, except among the few that ready() found.
-    const auto branches = [&](const char *index) {
-        for (const QString &sql : connection->statements())
+    const auto readyQueryUses = [&](const char *index) {
+        for (const QString &sql : connection->preparedStatements())
             if (sql.startsWith(QLatin1String("SELECT")) &&
                 sql.contains(QLatin1String("UNION ALL SELECT * FROM (SELECT seq")))
                 return queryPlan(*connection, sql).join(QLatin1Char('\n')).contains(QLatin1String(index));
         return false;
     };
-    QVERIFY(branches("INDEX operations_pending (account_id=? AND is_head=?)"));
-    QVERIFY(branches("INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
-    QVERIFY(branches("INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
+    QVERIFY(readyQueryUses("INDEX operations_pending (account_id=? AND is_head=?)"));
+    QVERIFY(readyQueryUses("INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
+    QVERIFY(readyQueryUses("INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
 }
 
-void TestOperationQueue::summaryAndMetricsCount()
+void TestOperationQueue::reportsSummaryAndMetrics()
 {
-    const Instant start = w().clock.now();
-    w().synced(1);
-    const AttemptEnd refusal = attemptEnd(AttemptResult::Refused, QStringLiteral("VALIDATION_FAILED"));
-    w().add(2);
-    must(w().journal->recordRefused(w().lease(), refusal));
-    w().clock.advance(std::chrono::seconds(5));
-    w().add(3);
-    must(w().journal->recordRetry(w().lease(), attemptEnd(AttemptResult::NotNow), std::chrono::seconds(60)));
-    w().clock.advance(std::chrono::seconds(5));
-    w().add(4);
-    w().lease();
+    const Instant start = fixture().clock.now();
+    fixture().addSynced(1);
+    const AttemptOutcome rejection =
+        attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"));
+    fixture().add(2);
+    unwrap(fixture().syncStore->recordRejected(fixture().lease(), rejection));
+    fixture().clock.advance(std::chrono::seconds(5));
+    fixture().add(3);
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(), attemptOutcome(AttemptResult::Deferred),
+                                            std::chrono::seconds(60)));
+    fixture().clock.advance(std::chrono::seconds(5));
+    fixture().add(4);
+    fixture().lease();
 
     QueueSummary expected;
     expected.sending = 1;
     expected.retryWaiting = 1;
     expected.permanentFailed = 1;
-    expected.oldestWaitingAt = start + std::chrono::seconds(5);
+    expected.oldestQueuedAt = start + std::chrono::seconds(5);
     expected.nextAttemptAt = start + std::chrono::seconds(65);
-    expected.lastConfirmedAt = start;
-    QCOMPARE(must(w().store->queueSummary()), expected);
-    QCOMPARE(must(w().journal->summary()), expected);
-    w().add(5);
-    QCOMPARE(must(w().store->queueSummary()).pending, 1);
-    QVERIFY(!must(w().store->queueSummary()).nextAttemptAt);
+    expected.lastAcknowledgedAt = start;
+    QCOMPARE(unwrap(fixture().store->queueSummary()), expected);
+    QCOMPARE(unwrap(fixture().syncStore->summary()), expected);
+    fixture().add(5);
+    QCOMPARE(unwrap(fixture().store->queueSummary()).pending, 1);
+    QVERIFY(!unwrap(fixture().store->queueSummary()).nextAttemptAt);
 
-    const QueueMetrics metrics = must(w().store->metrics());
+    const QueueMetrics metrics = unwrap(fixture().store->metrics());
     using enum OperationState;
     QCOMPARE(metrics.operations,
              (QMap<OperationState, qint64>{
                  {Pending, 1}, {Sending, 1}, {RetryWaiting, 1}, {PermanentFailed, 1}, {Done, 1}}));
-    QCOMPARE(metrics.attempts,
-             (QMap<AttemptResult, qint64>{
-                 {AttemptResult::Confirmed, 1}, {AttemptResult::NotNow, 1}, {AttemptResult::Refused, 1}}));
+    QCOMPARE(metrics.attempts, (QMap<AttemptResult, qint64>{{AttemptResult::Acknowledged, 1},
+                                                            {AttemptResult::Deferred, 1},
+                                                            {AttemptResult::Rejected, 1}}));
     QCOMPARE(metrics.permanentFailures, (QMap<QString, qint64>{{QStringLiteral("VALIDATION_FAILED"), 1}}));
     QCOMPARE(metrics.replays, 0);
     QCOMPARE(metrics.leaseRecoveries, 0);
-    QCOMPARE(metrics.oldestWaitingAt, expected.oldestWaitingAt);
+    QCOMPARE(metrics.oldestWaitingAt, expected.oldestQueuedAt);
     QCOMPARE(metrics.databaseBytes,
-             QFileInfo(w().path).size() + QFileInfo(w().path + QLatin1String("-wal")).size());
+             QFileInfo(fixture().path).size() + QFileInfo(fixture().path + QLatin1String("-wal")).size());
     QVERIFY(metrics.databaseBytes > 4096);
 
-    w().clock.advance(leaseLength + std::chrono::seconds(1));
-    must(w().openJournal("two")->lease(5, AttemptTrigger::Scheduled));
-    QCOMPARE(must(w().store->metrics()).leaseRecoveries, 1);
+    fixture().clock.advance(leaseDuration + std::chrono::seconds(1));
+    unwrap(fixture().openSyncStore("two")->lease(5, AttemptTrigger::Scheduled));
+    QCOMPARE(unwrap(fixture().store->metrics()).leaseRecoveries, 1);
 }
 
 DAYBOOK_TEST(TestOperationQueue)

@@ -12,11 +12,11 @@ using std::chrono::hours;
 using std::chrono::seconds;
 
 /// What must never happen to an operation, as conditions on its row before and after.
-struct Witness
+struct ViolationTrigger
 {
     const char *event;
-    QString isWrong;
-    const char *what;
+    QString condition;
+    const char *message;
 };
 
 /// The transitions that the table allows, and staying.
@@ -25,16 +25,16 @@ QString allowedTransitions()
     QStringList pairs;
     for (const OperationState from : allOperationStates)
         for (const OperationState to : allOperationStates)
-            if (from == to || mayBecome(from, to))
+            if (from == to || canTransition(from, to))
                 pairs.append(
                     QStringLiteral("(%1, %2)").arg(static_cast<int>(from)).arg(static_cast<int>(to)));
     return pairs.join(QLatin1String(", "));
 }
 
 /// Has the database write down whatever goes wrong with an operation, however short and whoever does it.
-void setWitnesses(Connection &connection)
+void installViolationTriggers(Connection &connection)
 {
-    const Witness witnesses[] = {
+    const ViolationTrigger triggers[] = {
         {"INSERT", QStringLiteral("new.state <> 0"), "'began as ' || new.state"},
         {"DELETE", QStringLiteral("old.state <= 5"), "'forgotten as ' || old.state"},
         {"UPDATE", QStringLiteral("(old.state, new.state) NOT IN (VALUES %1)").arg(allowedTransitions()),
@@ -53,144 +53,150 @@ void setWitnesses(Connection &connection)
              "new.base_version)"),
          "'changed after it had left'"},
     };
-    must(execute(connection, QStringLiteral("CREATE TABLE complaints (what TEXT)")));
+    unwrap(execute(connection, QStringLiteral("CREATE TABLE complaints (what TEXT)")));
     int number = 0;
-    for (const auto &[event, isWrong, what] : witnesses)
-        must(
-            execute(connection,
-                    QStringLiteral("CREATE TRIGGER witness_%1 AFTER %2 ON offline_operations WHEN %3 "
-                                   "BEGIN INSERT INTO complaints VALUES (%4); END")
-                        .arg(QString::number(++number), QLatin1String(event), isWrong, QLatin1String(what))));
+    for (const auto &[event, condition, message] : triggers)
+        unwrap(execute(
+            connection,
+            QStringLiteral("CREATE TRIGGER witness_%1 AFTER %2 ON offline_operations WHEN %3 "
+                           "BEGIN INSERT INTO complaints VALUES (%4); END")
+                .arg(QString::number(++number), QLatin1String(event), condition, QLatin1String(message))));
 }
 
 /// A person, two processes that send, the other side, and clocks that anybody sets.
-class Play
+class RandomScenario
 {
 public:
-    Play() { setWitnesses(*world.connection); }
+    RandomScenario() { installViolationTriggers(*fixture.connection); }
 
     /// What happens is picked by \p what, to which entry or attempt by \p which, and how by \p how.
-    void happen(int what, size_t which, int how)
+    void step(int action, size_t target, int variant)
     {
-        if (what < 5)
-            byPerson(which, how);
-        else if (what < 10)
-            take(how);
-        else if (what < 14)
-            world.clock.advance(how % 2 == 0 ? wait : leaseLength);
-        else if (what < 16 || m_attempts.isEmpty())
-            byOthers(which, how);
+        if (action < 5)
+            performUserAction(target, variant);
+        else if (action < 10)
+            acquireLeases(variant);
+        else if (action < 14)
+            fixture.clock.advance(variant % 2 == 0 ? retryDelay : leaseDuration);
+        else if (action < 16 || m_attempts.isEmpty())
+            performExternalEvent(target, variant);
         else
-            end(m_attempts.takeAt(qsizetype(which) % m_attempts.size()), how);
+            finishAttempt(m_attempts.takeAt(qsizetype(target) % m_attempts.size()), variant);
     }
 
-    QString complaints() const
+    QString violations() const
     {
-        const QString all = QStringLiteral("SELECT group_concat(what, '; ') FROM complaints");
-        return must(selectFirst(*world.connection, all, readText)).value_or(QString());
+        const QString sql = QStringLiteral("SELECT group_concat(what, '; ') FROM complaints");
+        return unwrap(selectFirst(*fixture.connection, sql, readText)).value_or(QString());
     }
 
     /// Returns the number of deleted entries whose deletion is queued behind a rejected operation.
     qint64 blockedDeletionCount() const
     {
-        return world.number(QStringLiteral(
+        return fixture.queryNumber(QStringLiteral(
             "SELECT count(*) FROM offline_operations o JOIN entries e ON e.local_id = o.local_entity_id "
             "WHERE e.deleted = 1 AND o.state = 3 AND o.operation_type <> 3"));
     }
 
-    StoreWorld world;
+    StoreFixture fixture;
 
 private:
     struct Attempt
     {
         Lease lease;
-        SyncJournal *journal;
+        SyncStore *syncStore;
     };
 
-    void byPerson(size_t which, int how)
+    void performUserAction(size_t target, int variant)
     {
-        AccountStore &store = *world.store;
-        if (how == 0 || m_ids.isEmpty()) {
-            m_ids.append(world.add(++m_value));
+        EntryStore &store = *fixture.store;
+        if (variant == 0 || m_ids.isEmpty()) {
+            m_ids.append(fixture.add(++m_value));
             return;
         }
-        const ClientEntryId id = entry(which);
-        switch (how) {
-        case 1: return tolerate(store.deleteEntries({id}));
-        case 2: return tolerate(store.retryChange(id));
-        case 3: return tolerate(store.discardChange(id));
-        case 4: return tolerate(store.sendAsNew(id));
-        case 5: return tolerate(which % 2 == 0 ? store.undo() : store.redo());
+        const ClientEntryId id = entry(target);
+        switch (variant) {
+        case 1: return expectSuccessOrStale(store.deleteEntries({id}));
+        case 2: return expectSuccessOrStale(store.retryChange(id));
+        case 3: return expectSuccessOrStale(store.discardChange(id));
+        case 4: return expectSuccessOrStale(store.sendAsNew(id));
+        case 5: return expectSuccessOrStale(target % 2 == 0 ? store.undo() : store.redo());
         default:
             if (store.entry(id))
-                tolerate(world.edit(id, fieldsWith(++m_value)));
+                expectSuccessOrStale(fixture.edit(id, fieldsWith(++m_value)));
         }
     }
 
     /// One of the last few, so that much happens to each.
-    ClientEntryId entry(size_t which) const
+    ClientEntryId entry(size_t target) const
     {
-        return m_ids[std::max(m_ids.size() - 1 - qsizetype(which % 4), qsizetype(0))];
+        return m_ids[std::max(m_ids.size() - 1 - qsizetype(target % 4), qsizetype(0))];
     }
 
     /// The person may come too late, and is told so.
-    void tolerate(const Result<void> &done)
+    void expectSuccessOrStale(const Result<void> &done)
     {
         if (!done)
             RC_ASSERT(done.error().kind == ErrorKind::Stale || done.error().kind == ErrorKind::NotFound);
     }
 
-    void take(int how)
+    void acquireLeases(int variant)
     {
-        SyncJournal *journal = how % 2 == 0 ? world.journal.get() : m_other.get();
-        for (const Lease &lease : must(journal->lease(1 + how % 3, AttemptTrigger::NewOperation)).leases)
-            m_attempts.append({lease, journal});
+        SyncStore *syncStore = variant % 2 == 0 ? fixture.syncStore.get() : m_other.get();
+        for (const Lease &lease :
+             unwrap(syncStore->lease(1 + variant % 3, AttemptTrigger::NewOperation)).leases)
+            m_attempts.append({lease, syncStore});
     }
 
     /// However late, and whoever holds the lease by now.
-    void end(const Attempt &attempt, int how)
+    void finishAttempt(const Attempt &attempt, int variant)
     {
-        const auto &[lease, journal] = attempt;
-        switch (how) {
-        case 0: must(journal->recordUncharged(lease, attemptEnd(AttemptResult::NotReachable))); break;
-        case 1: must(journal->recordRetry(lease, attemptEnd(AttemptResult::NotNow), wait)); break;
+        const auto &[lease, syncStore] = attempt;
+        switch (variant) {
+        case 0:
+            unwrap(syncStore->recordImmediateRetry(lease, attemptOutcome(AttemptResult::NotReachable)));
+            break;
+        case 1:
+            unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
+            break;
         case 2: m_server.receive(lease.operation); [[fallthrough]]; // the reply is lost
         case 3:
-            must(journal->recordRetry(lease, attemptEnd(AttemptResult::Unknown, clientcode::noReply), wait));
+            unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
+                                          retryDelay));
             break;
         default:
-            if (m_isRefusing && !lease.operation.discardWanted && !m_server.executed(lease.operation))
-                must(journal->recordRefused(lease, attemptEnd(AttemptResult::Refused)));
+            if (m_isRejecting && !lease.operation.cancelRequested && !m_server.hasExecuted(lease.operation))
+                unwrap(syncStore->recordRejected(lease, attemptOutcome(AttemptResult::Rejected)));
             else
-                answer(m_server, *journal, lease);
+                completeAttempt(m_server, *syncStore, lease);
         }
     }
 
-    void byOthers(size_t which, int how)
+    void performExternalEvent(size_t target, int variant)
     {
         static constexpr std::array<Milliseconds, 4> jumps = {hours(24 * 365), -hours(24 * 365), -seconds(30),
                                                               hours(24 * 8)};
-        switch (how) {
-        case 0: must(world.journal->clearWaits()); break;
-        case 1: must(m_other->releaseLeases()); break;
+        switch (variant) {
+        case 0: unwrap(fixture.syncStore->clearBackoff()); break;
+        case 1: unwrap(m_other->releaseLeases()); break;
         case 2:
-            while (must(world.journal->purge(20))) {
+            while (unwrap(fixture.syncStore->purge(20))) {
             }
             break;
-        case 3: world.clock.setNow(world.clock.now() + jumps.at(which % jumps.size())); break;
+        case 3: fixture.clock.setNow(fixture.clock.now() + jumps.at(target % jumps.size())); break;
         case 4:
             if (!m_ids.isEmpty())
-                m_server.annotate(entry(which));
+                m_server.editRemotely(entry(target));
             break;
-        default: m_isRefusing = !m_isRefusing;
+        default: m_isRejecting = !m_isRejecting;
         }
     }
 
-    static constexpr seconds wait{10};
+    static constexpr seconds retryDelay{10};
 
-    std::unique_ptr<SyncJournal> m_other = world.openJournal("two");
-    PlainServer m_server;
-    bool m_isRefusing = false; ///< whatever it did not execute so far
+    std::unique_ptr<SyncStore> m_other = fixture.openSyncStore("two");
+    InMemoryServer m_server;
+    bool m_isRejecting = false; ///< whatever it did not execute so far
     QList<ClientEntryId> m_ids;
     QList<Attempt> m_attempts; ///< not ended so far, their leases lost or not
     qint64 m_value = 0;
@@ -204,23 +210,24 @@ class TestQueueProperties : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void operationsKeepToTheirTable();
+    void operationsFollowStateTable();
 };
 
-void TestQueueProperties::operationsKeepToTheirTable()
+void TestQueueProperties::operationsFollowStateTable()
 {
     using Steps = std::vector<std::tuple<int, size_t, int>>;
-    const bool holds = rc::check("no operation leaves the state table, and the store stays sound", [] {
-        Play play;
-        const auto step = gen::tuple(gen::inRange(0, 20), gen::inRange<size_t>(0, 60), gen::inRange(0, 8));
-        for (const auto &[what, which, how] : *gen::container<Steps>(step)) {
-            play.happen(what, which, how);
-            RC_ASSERT(play.complaints().toStdString() == "");
-            RC_ASSERT(play.blockedDeletionCount() == 0);
+    const bool passed = rc::check("no operation leaves the state table, and the store stays sound", [] {
+        RandomScenario scenario;
+        const auto stepGenerator =
+            gen::tuple(gen::inRange(0, 20), gen::inRange<size_t>(0, 60), gen::inRange(0, 8));
+        for (const auto &[action, target, variant] : *gen::container<Steps>(stepGenerator)) {
+            scenario.step(action, target, variant);
+            RC_ASSERT(scenario.violations().toStdString() == "");
+            RC_ASSERT(scenario.blockedDeletionCount() == 0);
         }
-        RC_ASSERT(play.world.audited().toStdString() == "");
+        RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
     });
-    QVERIFY(holds);
+    QVERIFY(passed);
 }
 
 DAYBOOK_TEST(TestQueueProperties)

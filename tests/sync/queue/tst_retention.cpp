@@ -16,7 +16,7 @@ namespace {
 
 const QString countOperations = QStringLiteral("SELECT count(*) FROM offline_operations");
 const QString countAttempts = QStringLiteral("SELECT count(*) FROM operation_attempts");
-constexpr auto week = operationsKeptFor;
+constexpr auto week = operationRetention;
 
 } // namespace
 
@@ -26,67 +26,69 @@ class TestRetention : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void forgetsWhatIsOverAfterAWeek_data();
-    void forgetsWhatIsOverAfterAWeek();
-    void keepsTheLatestConfirmation();
-    void keepsTenThousandByTheirOrder();
-    void keepsTheEntryOfWhatIsUnfinished_data();
-    void keepsTheEntryOfWhatIsUnfinished();
-    void forgetsAnEntryFromItsBeginning();
-    void wrongClockTakesNothingThatIsNeeded();
-    void reconcilesALateProofOfWhatIsForgotten_data();
-    void reconcilesALateProofOfWhatIsForgotten();
-    void undoKnowsWhatIsForgotten();
-    void leavesOtherAccountsAlone();
-    void goesInSmallSteps();
-    void goesOnAfterAnInterruption();
-    void findsByIndexesOnly();
-    void givesSpaceBack();
-    void endsInAFileThatCannotShrink();
-    void saveGoesInBetween();
+    void purgesFinishedOperationsAfterOneWeek_data();
+    void purgesFinishedOperationsAfterOneWeek();
+    void keepsLatestAcknowledgment();
+    void limitsFinishedOperationsBySequence();
+    void keepsOperationsOfUnsyncedEntry_data();
+    void keepsOperationsOfUnsyncedEntry();
+    void purgesEntryOperationsInOrder();
+    void clockJumpKeepsUnfinishedOperations();
+    void reconcilesLateAcknowledgmentOfPurgedOperation_data();
+    void reconcilesLateAcknowledgmentOfPurgedOperation();
+    void undoOfPurgedDeletionUsesNewId();
+    void ignoresOtherAccounts();
+    void purgesInSmallSteps();
+    void resumesAfterInterruption();
+    void statementsUseIndexes();
+    void shrinksDatabaseFile();
+    void terminatesWithoutAutoVacuum();
+    void doesNotBlockSaves();
 
 private:
-    StoreWorld &w() { return *m_world; }
+    StoreFixture &fixture() { return *m_fixture; }
     void purge()
     {
-        while (must(w().journal->purge(50))) {
+        while (unwrap(fixture().syncStore->purge(50))) {
         }
     }
     /// Entries that the server has, made at once.
     void fill(int count);
     qint64 fileSize()
     {
-        must(selectAll(*w().connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
-        return QFileInfo(w().path).size();
+        unwrap(
+            selectAll(*fixture().connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
+        return QFileInfo(fixture().path).size();
     }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
 void TestRetention::fill(int count)
 {
-    EntryRepository entries(*w().connection, w().account.id);
-    OperationQueue queue(*w().connection, w().account.id);
-    const qint64 last = w().number(QStringLiteral("SELECT ifnull(max(seq), 0) FROM offline_operations"));
-    auto transaction = must(Transaction::begin(*w().connection));
+    RecordTable entries(*fixture().connection, fixture().account.id);
+    OperationQueue queue(*fixture().connection, fixture().account.id);
+    const qint64 last =
+        fixture().queryNumber(QStringLiteral("SELECT ifnull(max(seq), 0) FROM offline_operations"));
+    auto transaction = unwrap(Transaction::begin(*fixture().connection));
     for (int i = 0; i < count; ++i) {
-        const auto id = ClientEntryId::random(w().random);
+        const auto id = ClientEntryId::random(fixture().random);
         const EntryFields fields = fieldsWith(i % 1000, QStringLiteral("note"), {}, Milliseconds(i));
-        must(entries.insert(transaction,
-                            {id, fields, false, serverHas(1, fields), {SyncState::Synced, {}, {}}}));
-        must(queue.append(transaction, makeOperation(OperationType::CreateEntry, id, &fields, {}, {},
-                                                     w().random, w().clock.now())));
+        unwrap(entries.insert(transaction,
+                              {id, fields, false, makeServerState(1, fields), {SyncState::Synced, {}, {}}}));
+        unwrap(queue.append(transaction, makeOperation(OperationType::CreateEntry, id, &fields, {}, {},
+                                                       fixture().random, fixture().clock.now())));
     }
-    must(execute(*w().connection,
-                 QStringLiteral("UPDATE offline_operations SET state = 6, completed_at = ? WHERE seq > ?"),
-                 w().clock.now(), last));
-    must(transaction.commit());
+    unwrap(execute(*fixture().connection,
+                   QStringLiteral("UPDATE offline_operations SET state = 6, completed_at = ? WHERE seq > ?"),
+                   fixture().clock.now(), last));
+    unwrap(transaction.commit());
 }
 
-void TestRetention::forgetsWhatIsOverAfterAWeek_data()
+void TestRetention::purgesFinishedOperationsAfterOneWeek_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
@@ -101,59 +103,60 @@ void TestRetention::forgetsWhatIsOverAfterAWeek_data()
     row("discarded", "lease ok edit lease refuse discard", "C:done U:discarded");
 }
 
-void TestRetention::forgetsWhatIsOverAfterAWeek()
+void TestRetention::purgesFinishedOperationsAfterOneWeek()
 {
     QFETCH(QString, steps);
     QFETCH(QString, operations);
-    const ClientEntryId id = w().add(1);
+    const ClientEntryId id = fixture().add(1);
     const bool discards = steps.endsWith(QLatin1String(" discard"));
-    play(w(), id, steps.chopped(discards ? 8 : 0));
+    play(fixture(), id, steps.chopped(discards ? 8 : 0));
     if (discards)
-        must(w().store->discardChange(id));
-    QCOMPARE(w().operations(id), operations);
-    const qint64 before = w().number(countAttempts);
-    w().synced(2); // the latest confirmation
+        unwrap(fixture().store->discardChange(id));
+    QCOMPARE(fixture().operations(id), operations);
+    const qint64 before = fixture().queryNumber(countAttempts);
+    fixture().addSynced(2); // the latest confirmation
 
-    w().clock.advance(week - 1ms);
+    fixture().clock.advance(week - 1ms);
     purge();
-    QCOMPARE(w().operations(id), operations);
-    QCOMPARE(w().number(countAttempts), before + 1);
-    w().clock.advance(1ms);
+    QCOMPARE(fixture().operations(id), operations);
+    QCOMPARE(fixture().queryNumber(countAttempts), before + 1);
+    fixture().clock.advance(1ms);
     purge();
-    QCOMPARE(w().operations(id), QString());
-    QCOMPARE(w().number(countAttempts), 1);
+    QCOMPARE(fixture().operations(id), QString());
+    QCOMPARE(fixture().queryNumber(countAttempts), 1);
 }
 
-void TestRetention::keepsTheLatestConfirmation()
+void TestRetention::keepsLatestAcknowledgment()
 {
-    const ClientEntryId first = w().synced(1);
-    w().clock.advance(1h);
-    const ClientEntryId second = w().synced(2);
-    const std::optional<Instant> confirmedAt = w().clock.now();
-    w().clock.advance(52 * week);
+    const ClientEntryId first = fixture().addSynced(1);
+    fixture().clock.advance(1h);
+    const ClientEntryId second = fixture().addSynced(2);
+    const std::optional<Instant> acknowledgedAt = fixture().clock.now();
+    fixture().clock.advance(52 * week);
     purge();
-    QCOMPARE(w().operations(first), QString());
-    QCOMPARE(w().operations(second), QStringLiteral("C:done"));
-    QCOMPARE(must(w().store->queueSummary()).lastConfirmedAt, confirmedAt);
-    QCOMPARE(must(w().store->metrics()).operations,
+    QCOMPARE(fixture().operations(first), QString());
+    QCOMPARE(fixture().operations(second), QStringLiteral("C:done"));
+    QCOMPARE(unwrap(fixture().store->queueSummary()).lastAcknowledgedAt, acknowledgedAt);
+    QCOMPARE(unwrap(fixture().store->metrics()).operations,
              (QMap<OperationState, qint64>{{OperationState::Done, 1}}));
 }
 
-void TestRetention::keepsTenThousandByTheirOrder()
+void TestRetention::limitsFinishedOperationsBySequence()
 {
-    const ClientEntryId waiting = w().add(1);
-    must(w().edit(waiting, fieldsWith(2)));
-    w().clock.advance(100h); // the first ones end with the latest times
+    const ClientEntryId waiting = fixture().add(1);
+    unwrap(fixture().edit(waiting, fieldsWith(2)));
+    fixture().clock.advance(100h); // the first ones end with the latest times
     fill(30);
-    w().clock.advance(-100h);
-    fill(operationsKept - 10);
+    fixture().clock.advance(-100h);
+    fill(maxFinishedOperations - 10);
     purge();
-    QCOMPARE(w().operations(waiting), QStringLiteral("C:superseded C:pending"));
-    QCOMPARE(w().number(countOperations + QStringLiteral(" WHERE seq > 2")), operationsKept);
-    QCOMPARE(w().number(countOperations + QStringLiteral(" WHERE seq BETWEEN 3 AND 22")), 0);
+    QCOMPARE(fixture().operations(waiting), QStringLiteral("C:superseded C:pending"));
+    QCOMPARE(fixture().queryNumber(countOperations + QStringLiteral(" WHERE seq > 2")),
+             maxFinishedOperations);
+    QCOMPARE(fixture().queryNumber(countOperations + QStringLiteral(" WHERE seq BETWEEN 3 AND 22")), 0);
 }
 
-void TestRetention::keepsTheEntryOfWhatIsUnfinished_data()
+void TestRetention::keepsOperationsOfUnsyncedEntry_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
@@ -172,74 +175,74 @@ void TestRetention::keepsTheEntryOfWhatIsUnfinished_data()
     row("quarantined", "lease ok edit unknown", "C:done U:quarantined");
 }
 
-void TestRetention::keepsTheEntryOfWhatIsUnfinished()
+void TestRetention::keepsOperationsOfUnsyncedEntry()
 {
     QFETCH(QString, steps);
     QFETCH(QString, operations);
-    w().synced(2);
-    w().clock.advance(1h);
-    w().synced(3); // the latest confirmation
-    w().clock.advance(-1h);
-    const ClientEntryId id = w().add(1);
+    fixture().addSynced(2);
+    fixture().clock.advance(1h);
+    fixture().addSynced(3); // the latest confirmation
+    fixture().clock.advance(-1h);
+    const ClientEntryId id = fixture().add(1);
     const bool isUnknown = steps.endsWith(QLatin1String(" unknown"));
-    play(w(), id, steps.chopped(isUnknown ? 8 : 0));
+    play(fixture(), id, steps.chopped(isUnknown ? 8 : 0));
     if (isUnknown) {
-        must(execute(*w().connection,
-                     QStringLiteral("UPDATE offline_operations SET payload_version = 9 WHERE state = 0")));
-        must(w().journal->lease(1, AttemptTrigger::Start));
+        unwrap(execute(*fixture().connection,
+                       QStringLiteral("UPDATE offline_operations SET payload_version = 9 WHERE state = 0")));
+        unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
     }
-    QCOMPARE(w().operations(id), operations);
-    const auto details = must(w().store->details(id));
+    QCOMPARE(fixture().operations(id), operations);
+    const auto details = unwrap(fixture().store->details(id));
 
-    w().clock.advance(52 * week);
+    fixture().clock.advance(52 * week);
     purge();
-    QCOMPARE(must(w().store->details(id)), details);
-    QCOMPARE(w().number(countOperations), details.operations.size() + 1);
+    QCOMPARE(unwrap(fixture().store->details(id)), details);
+    QCOMPARE(fixture().queryNumber(countOperations), details.operations.size() + 1);
 }
 
 /// Where a clock set back makes what ended later look older, it stays as long as what it answered.
-void TestRetention::forgetsAnEntryFromItsBeginning()
+void TestRetention::purgesEntryOperationsInOrder()
 {
-    const ClientEntryId id = w().add(1);
-    play(w(), id, QStringLiteral("lease no-answer due refuse"));
-    w().clock.setNow(w().clock.now() + 3 * week);
-    play(w(), id, QStringLiteral("edit lease absent"));
-    w().clock.setNow(w().clock.now() - 3 * week);
-    play(w(), id, QStringLiteral("lease ok"));
-    w().synced(2);
-    w().clock.advance(2 * week);
+    const ClientEntryId id = fixture().add(1);
+    play(fixture(), id, QStringLiteral("lease no-answer due refuse"));
+    fixture().clock.setNow(fixture().clock.now() + 3 * week);
+    play(fixture(), id, QStringLiteral("edit lease absent"));
+    fixture().clock.setNow(fixture().clock.now() - 3 * week);
+    play(fixture(), id, QStringLiteral("lease ok"));
+    fixture().addSynced(2);
+    fixture().clock.advance(2 * week);
     purge();
-    QCOMPARE(w().operations(id), QStringLiteral("C:superseded U:superseded C:done"));
-    must(w().edit(id, fieldsWith(5)));
-    must(w().store->discardChange(id));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:superseded U:superseded C:done"));
+    unwrap(fixture().edit(id, fieldsWith(5)));
+    unwrap(fixture().store->discardChange(id));
 
-    w().clock.advance(2 * week);
+    fixture().clock.advance(2 * week);
     purge();
-    QCOMPARE(w().operations(id), QString());
+    QCOMPARE(fixture().operations(id), QString());
 }
 
 /// A year ahead for a minute: what is over goes early, and what is not goes on.
-void TestRetention::wrongClockTakesNothingThatIsNeeded()
+void TestRetention::clockJumpKeepsUnfinishedOperations()
 {
-    const ClientEntryId over = w().synced(1);
-    const ClientEntryId open = w().synced(2);
-    play(w(), open, QStringLiteral("edit lease no-answer"));
-    const ClientEntryId last = w().synced(3);
-    w().clock.setNow(w().clock.now() + 52 * week);
+    const ClientEntryId finished = fixture().addSynced(1);
+    const ClientEntryId unfinished = fixture().addSynced(2);
+    play(fixture(), unfinished, QStringLiteral("edit lease no-answer"));
+    const ClientEntryId last = fixture().addSynced(3);
+    fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
-    w().clock.setNow(w().clock.now() - 52 * week);
-    QCOMPARE(w().operations(over), QString());
-    QCOMPARE(w().operations(open), QStringLiteral("C:done U:retry_waiting"));
-    QCOMPARE(w().operations(last), QStringLiteral("C:done"));
+    fixture().clock.setNow(fixture().clock.now() - 52 * week);
+    QCOMPARE(fixture().operations(finished), QString());
+    QCOMPARE(fixture().operations(unfinished), QStringLiteral("C:done U:retry_waiting"));
+    QCOMPARE(fixture().operations(last), QStringLiteral("C:done"));
 
     // A year back: nothing is older than now.
-    w().clock.setNow(w().clock.now() - 52 * week);
-    w().synced(4);
+    fixture().clock.setNow(fixture().clock.now() - 52 * week);
+    fixture().addSynced(4);
     purge();
-    QCOMPARE(w().operations(last), QStringLiteral("C:done"));
+    QCOMPARE(fixture().operations(last), QStringLiteral("C:done"));
 }
 
-void TestRetention::reconcilesALateProofOfWhatIsForgotten_data()
+void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation_data()
 {
     QTest::addColumn<qint64>("version");
     QTest::addColumn<QString>("operations");
@@ -248,156 +251,161 @@ void TestRetention::reconcilesALateProofOfWhatIsForgotten_data()
 }
 
 /// An edit of which its sender hears only when a clock gone wrong has made the others forget it.
-void TestRetention::reconcilesALateProofOfWhatIsForgotten()
+void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
 {
     QFETCH(qint64, version);
     QFETCH(QString, operations);
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
-    const Lease lost = w().openJournal("two")->lease(1, AttemptTrigger::Start)->leases.first();
-    w().clock.advance(leaseLength + 1s);
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Refused)));
-    must(w().edit(id, fieldsWith(3)));
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
-    w().confirm(w().lease(), serverHas(3, fieldsWith(3)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:superseded U:superseded U:done"));
-    w().synced(4);
-    w().clock.setNow(w().clock.now() + 52 * week);
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    const Lease lost = fixture().openSyncStore("two")->lease(1, AttemptTrigger::Start)->leases.first();
+    fixture().clock.advance(leaseDuration + 1s);
+    unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
+    unwrap(fixture().edit(id, fieldsWith(3)));
+    unwrap(
+        fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
+    fixture().acknowledge(fixture().lease(), makeServerState(3, fieldsWith(3)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded U:superseded U:done"));
+    fixture().addSynced(4);
+    fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
-    QCOMPARE(w().operations(id), QString());
+    QCOMPARE(fixture().operations(id), QString());
 
-    must(w().openJournal("two")->recordConfirmed(
-        {{lost, attemptEnd(AttemptResult::Confirmed), serverHas(version, fieldsWith(2))}}));
-    QCOMPARE(w().operations(id), operations);
-    QCOMPARE(must(w().store->entry(id)).fields, fieldsWith(3));
+    unwrap(fixture().openSyncStore("two")->recordAcknowledged(
+        {{lost, attemptOutcome(AttemptResult::Acknowledged), makeServerState(version, fieldsWith(2))}}));
+    QCOMPARE(fixture().operations(id), operations);
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(3));
 }
 
 /// A deletion is not taken back with an id of which the server may hold the tombstone.
-void TestRetention::undoKnowsWhatIsForgotten()
+void TestRetention::undoOfPurgedDeletionUsesNewId()
 {
-    const ClientEntryId id = w().add(1);
-    play(w(), id, QStringLiteral("lease ok delete lease ok"));
-    w().clock.advance(1h);
-    w().synced(2); // whose confirmation is the latest, and stays
-    w().clock.advance(week);
+    const ClientEntryId id = fixture().add(1);
+    play(fixture(), id, QStringLiteral("lease ok delete lease ok"));
+    fixture().clock.advance(1h);
+    fixture().addSynced(2); // whose confirmation is the latest, and stays
+    fixture().clock.advance(week);
     purge();
-    QCOMPARE(w().operations(id), QString());
-    must(w().store->undo()); // the add of the second entry
-    must(w().store->undo());
-    QCOMPARE(shown(w(), id), QStringLiteral("gone"));
-    QCOMPARE(must(w().store->entriesAfter({}, {}, 10)).size(), 1);
+    QCOMPARE(fixture().operations(id), QString());
+    unwrap(fixture().store->undo()); // the add of the second entry
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
+    QCOMPARE(unwrap(fixture().store->entriesAfter({}, {}, 10)).size(), 1);
 }
 
-void TestRetention::leavesOtherAccountsAlone()
+void TestRetention::ignoresOtherAccounts()
 {
-    const ClientEntryId mine = w().synced(1);
-    const ClientEntryId latest = w().synced(2);
-    const Account mineAccount = w().account;
-    w().account = w().signIn(QStringLiteral("a-2"));
-    w().store = must(AccountStore::open(w().path, w().account.id, w().clock, w().random));
-    w().journal = w().openJournal("theirs");
-    const ClientEntryId theirs = w().synced(3);
-    w().synced(4);
-    w().clock.advance(week);
+    const ClientEntryId first = fixture().addSynced(1);
+    const ClientEntryId latest = fixture().addSynced(2);
+    const Account firstAccount = fixture().account;
+    fixture().account = fixture().signIn(QStringLiteral("a-2"));
+    fixture().store =
+        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    fixture().syncStore = fixture().openSyncStore("theirs");
+    const ClientEntryId otherEntry = fixture().addSynced(3);
+    fixture().addSynced(4);
+    fixture().clock.advance(week);
     purge();
-    QCOMPARE(w().operations(theirs), QString());
-    const auto others = must(AccountStore::open(w().path, mineAccount.id, w().clock, w().random));
-    QCOMPARE(must(others->operations(mine)).size(), 1);
-    QCOMPARE(must(others->operations(latest)).size(), 1);
+    QCOMPARE(fixture().operations(otherEntry), QString());
+    const auto firstStore =
+        unwrap(EntryStore::open(fixture().path, firstAccount.id, fixture().clock, fixture().random));
+    QCOMPARE(unwrap(firstStore->operations(first)).size(), 1);
+    QCOMPARE(unwrap(firstStore->operations(latest)).size(), 1);
 }
 
-void TestRetention::goesInSmallSteps()
+void TestRetention::purgesInSmallSteps()
 {
     for (int i = 0; i < 20; ++i)
-        w().synced(i);
-    const ClientEntryId tried = w().add(1);
-    play(w(), tried, QStringLiteral("lease busy lease busy lease busy lease busy lease busy lease ok"));
-    w().synced(2);
-    w().clock.advance(week);
-    QList<qint64> gone;
-    for (qint64 before = w().number(countOperations); must(w().journal->purge(4));) {
-        const qint64 after = w().number(countOperations);
-        gone.append(std::exchange(before, after) - after);
-        QCOMPARE(w().audited(), QString());
+        fixture().addSynced(i);
+    const ClientEntryId retried = fixture().add(1);
+    play(fixture(), retried,
+         QStringLiteral("lease busy lease busy lease busy lease busy lease busy lease ok"));
+    fixture().addSynced(2);
+    fixture().clock.advance(week);
+    QList<qint64> purgedPerStep;
+    for (qint64 before = fixture().queryNumber(countOperations); unwrap(fixture().syncStore->purge(4));) {
+        const qint64 after = fixture().queryNumber(countOperations);
+        purgedPerStep.append(std::exchange(before, after) - after);
+        QCOMPARE(fixture().integrityViolations(), QString());
     }
     // Two operations with an attempt each, and one with six; the latest confirmation stays.
-    QCOMPARE(gone, (QList<qint64>{2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1, 0}));
+    QCOMPARE(purgedPerStep, (QList<qint64>{2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1, 0}));
 }
 
-void TestRetention::goesOnAfterAnInterruption()
+void TestRetention::resumesAfterInterruption()
 {
     for (int i = 0; i < 10; ++i)
-        w().synced(i);
-    w().clock.advance(week);
-    QVERIFY(must(w().journal->purge(8)));
-    QCOMPARE(w().number(countOperations), 6);
-    QCOMPARE(w().audited(), QString());
-    w().journal = w().openJournal("after a kill");
+        fixture().addSynced(i);
+    fixture().clock.advance(week);
+    QVERIFY(unwrap(fixture().syncStore->purge(8)));
+    QCOMPARE(fixture().queryNumber(countOperations), 6);
+    QCOMPARE(fixture().integrityViolations(), QString());
+    fixture().syncStore = fixture().openSyncStore("after a kill");
     purge();
-    QCOMPARE(w().number(countOperations), 1);
+    QCOMPARE(fixture().queryNumber(countOperations), 1);
 }
 
-void TestRetention::findsByIndexesOnly()
+void TestRetention::statementsUseIndexes()
 {
-    w().synced(1);
-    w().synced(2);
-    w().clock.advance(week);
-    const auto tables = must(AccountTables::open(w().path, w().account.id, w().clock, w().random));
-    Retention retention(*tables);
-    while (must(retention.step(10))) {
+    fixture().addSynced(1);
+    fixture().addSynced(2);
+    fixture().clock.advance(week);
+    const auto context =
+        unwrap(StoreContext::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    Retention retention(*context);
+    while (unwrap(retention.step(10))) {
     }
-    int looks = 0;
-    for (const QString &sql : tables->connection->statements()) {
+    int queries = 0;
+    for (const QString &sql : context->connection->preparedStatements()) {
         if (!sql.contains(QLatin1String(" offline_operations ")))
             continue;
-        ++looks;
-        const QString plan = queryPlan(*tables->connection, sql).join(QLatin1Char('\n'));
+        ++queries;
+        const QString plan = queryPlan(*context->connection, sql).join(QLatin1Char('\n'));
         QVERIFY2(!plan.contains(QLatin1String("SCAN")) && !plan.contains(QLatin1String("TEMP B-TREE")),
                  qPrintable(sql + QLatin1Char('\n') + plan));
     }
-    QCOMPARE(looks, 2);
+    QCOMPARE(queries, 2);
 }
 
-void TestRetention::givesSpaceBack()
+void TestRetention::shrinksDatabaseFile()
 {
     fill(8'000);
     const qint64 before = fileSize();
-    w().clock.advance(week);
+    fixture().clock.advance(week);
     purge();
-    QCOMPARE(w().number(countOperations), 1);
+    QCOMPARE(fixture().queryNumber(countOperations), 1);
     const qint64 after = fileSize();
     QVERIFY2(after < before * 6 / 10, qPrintable(QStringLiteral("%1 of %2").arg(after).arg(before)));
-    QVERIFY(w().number(QStringLiteral("PRAGMA freelist_count")) <= 256);
+    QVERIFY(fixture().queryNumber(QStringLiteral("PRAGMA freelist_count")) <= 256);
 }
 
-void TestRetention::endsInAFileThatCannotShrink()
+void TestRetention::terminatesWithoutAutoVacuum()
 {
-    must(execute(*w().connection, QStringLiteral("PRAGMA auto_vacuum = NONE")));
-    must(execute(*w().connection, QStringLiteral("VACUUM")));
+    unwrap(execute(*fixture().connection, QStringLiteral("PRAGMA auto_vacuum = NONE")));
+    unwrap(execute(*fixture().connection, QStringLiteral("VACUUM")));
     fill(4'000);
     const qint64 before = fileSize();
-    w().clock.advance(week);
+    fixture().clock.advance(week);
     purge();
-    QCOMPARE(w().number(countOperations), 1);
-    QVERIFY(w().number(QStringLiteral("PRAGMA freelist_count")) > 256);
+    QCOMPARE(fixture().queryNumber(countOperations), 1);
+    QVERIFY(fixture().queryNumber(QStringLiteral("PRAGMA freelist_count")) > 256);
     QCOMPARE(fileSize(), before);
 }
 
-void TestRetention::saveGoesInBetween()
+void TestRetention::doesNotBlockSaves()
 {
     const int operations = testSize(500, 3'000);
     constexpr int rowsPerStep = 50;
     fill(operations);
-    w().clock.advance(week);
+    fixture().clock.advance(week);
     // Each step races with one save. The save fails if the purge keeps the write lock between steps.
     QSemaphore stepRequested;
     QSemaphore stepFinished;
     std::atomic<bool> hasMore = true;
     const std::unique_ptr<QThread> purging(QThread::create([&] {
-        const auto journal = w().openJournal("purging");
+        const auto syncStore = fixture().openSyncStore("purging");
         while (hasMore) {
             stepRequested.acquire();
-            hasMore = must(journal->purge(rowsPerStep));
+            hasMore = unwrap(syncStore->purge(rowsPerStep));
             stepFinished.release();
         }
     }));
@@ -405,12 +413,12 @@ void TestRetention::saveGoesInBetween()
     int saves = 0;
     for (; hasMore; ++saves) {
         stepRequested.release();
-        w().add(saves);
+        fixture().add(saves);
         stepFinished.acquire();
     }
     purging->wait();
     QVERIFY(saves > operations / rowsPerStep);
-    QCOMPARE(w().number(countOperations), saves + 1);
+    QCOMPARE(fixture().queryNumber(countOperations), saves + 1);
 }
 
 DAYBOOK_TEST(TestRetention)

@@ -7,7 +7,7 @@ namespace {
 
 EntryFields fields(qint64 thousandths, const char *category, const char *note, int minute = 0)
 {
-    const auto value = DecimalValue::fromThousandths(thousandths);
+    const auto value = Decimal::fromThousandths(thousandths);
     return {*value,
             {fromEpochMilliseconds(minute * 60000LL), {}},
             QString::fromLatin1(category),
@@ -23,13 +23,13 @@ class TestMerge : public QObject
 private Q_SLOTS:
     void mergesFieldByField_data();
     void mergesFieldByField();
-    void anotherOffsetIsNoChange();
+    void ignoresUtcOffsetChange();
 };
 
 void TestMerge::mergesFieldByField_data()
 {
-    QTest::addColumn<EntryFields>("mine");
-    QTest::addColumn<EntryFields>("theirs");
+    QTest::addColumn<EntryFields>("local");
+    QTest::addColumn<EntryFields>("remote");
     QTest::addColumn<EntryFields>("merged");
     QTest::addColumn<QList<EntryField>>("conflicts");
     const EntryFields base = fields(70000, "Weight", "");
@@ -53,26 +53,26 @@ void TestMerge::mergesFieldByField_data()
 
 void TestMerge::mergesFieldByField()
 {
-    QFETCH(EntryFields, mine);
-    QFETCH(EntryFields, theirs);
+    QFETCH(EntryFields, local);
+    QFETCH(EntryFields, remote);
     QFETCH(EntryFields, merged);
     QFETCH(QList<EntryField>, conflicts);
-    const MergeOutcome outcome = mergeFields(fields(70000, "Weight", ""), mine, theirs);
-    QCOMPARE(outcome.fields, merged);
-    QCOMPARE(outcome.conflicts, conflicts);
-    QCOMPARE(outcome.isClean(), conflicts.isEmpty());
+    const MergeResult result = mergeFields(fields(70000, "Weight", ""), local, remote);
+    QCOMPARE(result.fields, merged);
+    QCOMPARE(result.conflicts, conflicts);
+    QCOMPARE(result.isConflictFree(), conflicts.isEmpty());
 }
 
-void TestMerge::anotherOffsetIsNoChange()
+void TestMerge::ignoresUtcOffsetChange()
 {
     const EntryFields base = fields(70000, "", "");
-    EntryFields mine = base;
-    mine.recordedAt.utcOffset = std::chrono::minutes(540);
-    EntryFields theirs = base;
-    theirs.recordedAt.utcOffset = std::chrono::minutes(-60);
-    const MergeOutcome outcome = mergeFields(base, mine, theirs);
-    QVERIFY(outcome.isClean());
-    QCOMPARE(outcome.fields, mine);
+    EntryFields local = base;
+    local.recordedAt.utcOffset = std::chrono::minutes(540);
+    EntryFields remote = base;
+    remote.recordedAt.utcOffset = std::chrono::minutes(-60);
+    const MergeResult result = mergeFields(base, local, remote);
+    QVERIFY(result.isConflictFree());
+    QCOMPARE(result.fields, local);
 }
 
 DAYBOOK_TEST(TestMerge)

@@ -13,13 +13,13 @@ class TestOperation : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void knowsEveryTransition_data();
-    void knowsEveryTransition();
-    void tellsUnfinishedFromFinished();
+    void transitionsMatchTable_data();
+    void transitionsMatchTable();
+    void classifiesUnfinishedStates();
     void namesAreUnique();
 };
 
-void TestOperation::knowsEveryTransition_data()
+void TestOperation::transitionsMatchTable_data()
 {
     // The whole table, written out a second time: every pair that is not here must be refused.
     static const std::map<OperationState, std::set<OperationState>> allowed = {
@@ -44,15 +44,15 @@ void TestOperation::knowsEveryTransition_data()
     }
 }
 
-void TestOperation::knowsEveryTransition()
+void TestOperation::transitionsMatchTable()
 {
     QFETCH(OperationState, from);
     QFETCH(OperationState, to);
     QFETCH(bool, expected);
-    QCOMPARE(mayBecome(from, to), expected);
+    QCOMPARE(canTransition(from, to), expected);
 }
 
-void TestOperation::tellsUnfinishedFromFinished()
+void TestOperation::classifiesUnfinishedStates()
 {
     for (const OperationState state :
          {Pending, Sending, RetryWaiting, PermanentFailed, Conflict, Quarantined})

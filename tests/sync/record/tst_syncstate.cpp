@@ -11,24 +11,25 @@ class TestSyncState : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void derivesTheBadge_data();
-    void derivesTheBadge();
-    void theFirstOperationDecides();
-    void nothingUnfinishedIsSynced();
-    void aLocalEntryIsLocal();
+    void derivesSyncStatus_data();
+    void derivesSyncStatus();
+    void firstOperationDeterminesStatus();
+    void noOperationsMeansSynced();
+    void localAccountEntryIsLocalOnly();
 };
 
-void TestSyncState::derivesTheBadge_data()
+void TestSyncState::derivesSyncStatus_data()
 {
     QTest::addColumn<OperationState>("state");
     QTest::addColumn<QString>("errorCode");
-    QTest::addColumn<SyncState>("badge");
-    const auto row = [](const char *label, OperationState state, QLatin1StringView code, SyncState badge) {
-        QTest::newRow(label) << state << QString(code) << badge;
+    QTest::addColumn<SyncState>("expectedState");
+    const auto row = [](const char *label, OperationState state, QLatin1StringView code,
+                        SyncState expectedState) {
+        QTest::newRow(label) << state << QString(code) << expectedState;
     };
     using enum OperationState;
-    row("never left", Pending, {}, SyncState::Waiting);
-    row("server not reachable", Pending, clientcode::notReachable, SyncState::Waiting);
+    row("never left", Pending, {}, SyncState::Pending);
+    row("server not reachable", Pending, clientcode::notReachable, SyncState::Pending);
     row("after Sync now, still unanswered", Pending, clientcode::noReply, SyncState::AwaitingReply);
     row("ended by us under way", Pending, clientcode::aborted, SyncState::AwaitingReply);
     row("on its way", Sending, {}, SyncState::Sending);
@@ -41,26 +42,26 @@ void TestSyncState::derivesTheBadge_data()
     row("conflict", Conflict, QLatin1StringView("VERSION_CONFLICT"), SyncState::Conflict);
 }
 
-void TestSyncState::derivesTheBadge()
+void TestSyncState::derivesSyncStatus()
 {
     QFETCH(OperationState, state);
     QFETCH(QString, errorCode);
-    QFETCH(SyncState, badge);
+    QFETCH(SyncState, expectedState);
     Operation operation;
     operation.state = state;
     operation.lastErrorCode = errorCode;
-    operation.waitStartedAt = fromEpochMilliseconds(1000);
-    operation.waitLength = std::chrono::seconds(5);
+    operation.backoffStartedAt = fromEpochMilliseconds(1000);
+    operation.backoffDuration = std::chrono::seconds(5);
     const SyncStatus status = deriveSyncStatus(std::span(&operation, 1), false);
-    QCOMPARE(status.state, badge);
+    QCOMPARE(status.state, expectedState);
     QCOMPARE(status.errorCode, errorCode);
-    const bool waits = state == OperationState::RetryWaiting;
-    QCOMPARE(status.nextAttemptAt.has_value(), waits);
-    if (waits)
+    const bool isBackingOff = state == OperationState::RetryWaiting;
+    QCOMPARE(status.nextAttemptAt.has_value(), isBackingOff);
+    if (isBackingOff)
         QCOMPARE(toEpochMilliseconds(*status.nextAttemptAt), 6000);
 }
 
-void TestSyncState::theFirstOperationDecides()
+void TestSyncState::firstOperationDeterminesStatus()
 {
     std::vector<Operation> operations(2);
     operations[0].state = OperationState::PermanentFailed;
@@ -68,7 +69,7 @@ void TestSyncState::theFirstOperationDecides()
     QCOMPARE(deriveSyncStatus(operations, false).state, SyncState::NeedsAttention);
 }
 
-void TestSyncState::nothingUnfinishedIsSynced()
+void TestSyncState::noOperationsMeansSynced()
 {
     QCOMPARE(deriveSyncStatus({}, false).state, SyncState::Synced);
     QVERIFY(!isUnsynced(SyncState::Synced));
@@ -76,7 +77,10 @@ void TestSyncState::nothingUnfinishedIsSynced()
     QVERIFY(isUnsynced(SyncState::AwaitingReply));
 }
 
-void TestSyncState::aLocalEntryIsLocal() { QCOMPARE(deriveSyncStatus({}, true).state, SyncState::LocalOnly); }
+void TestSyncState::localAccountEntryIsLocalOnly()
+{
+    QCOMPARE(deriveSyncStatus({}, true).state, SyncState::LocalOnly);
+}
 
 DAYBOOK_TEST(TestSyncState)
 

@@ -8,7 +8,7 @@
 #include <mutex>
 #include <thread>
 
-namespace daybook {
+namespace daybook::server {
 
 /// A server whose handler notes what it is given and answers from another thread.
 class EchoServer
@@ -17,8 +17,8 @@ public:
     explicit EchoServer(const HttpLimits &limits = {}) : EchoServer(HttpOptions{.limits = limits}) {}
     explicit EchoServer(const HttpOptions &options)
     {
-        auto result = HttpServer::listen(options, [this](ServerRequest request, ReplyHandler done) {
-            handle(std::move(request), std::move(done));
+        auto result = HttpServer::listen(options, [this](ServerRequest request, ResponseCallback respond) {
+            handle(std::move(request), std::move(respond));
         });
         if (!result)
             qFatal("%s", qUtf8Printable(result.error().detail));
@@ -28,30 +28,30 @@ public:
     {
         release();
         const std::lock_guard lock(m_mutex);
-        m_replyThread = {};
+        m_responseThread = {};
     }
 
-    HttpServer &http() { return *m_http; }
+    HttpServer &httpServer() { return *m_http; }
     QUrl url() const { return QUrl(m_http->url()); }
-    void end() { m_http.reset(); }
+    void destroyServer() { m_http.reset(); }
 
     /// Method, target and body of each request, one a line.
-    QList<QByteArray> seen() const
+    QList<QByteArray> receivedRequests() const
     {
         const std::lock_guard lock(m_mutex);
-        return m_seen;
+        return m_receivedRequests;
     }
     ServerRequest lastRequest() const
     {
         const std::lock_guard lock(m_mutex);
         return m_lastRequest;
     }
-    int mostAtOnce() const { return m_mostAtOnce; }
+    int maxConcurrentRequests() const { return m_maxConcurrentRequests; }
 
-    void answerWith(ServerReply reply)
+    void setResponse(ServerResponse response)
     {
         const std::lock_guard lock(m_mutex);
-        m_reply = std::move(reply);
+        m_response = std::move(response);
     }
     /// Keeps replies back until release().
     void hold() { m_holding = true; }
@@ -63,42 +63,43 @@ public:
             m_holding = false;
             held.swap(m_held);
         }
-        for (const auto &answer : held)
-            answer();
+        for (const auto &sendResponse : held)
+            sendResponse();
     }
 
 private:
-    void handle(ServerRequest request, ReplyHandler done)
+    void handle(ServerRequest request, ResponseCallback respond)
     {
         const std::lock_guard lock(m_mutex);
-        m_mostAtOnce = std::max(m_mostAtOnce.load(), ++m_atOnce);
-        m_seen.append((request.method + ' ' + request.target + ' ' + request.body).trimmed());
+        m_maxConcurrentRequests = std::max(m_maxConcurrentRequests.load(), ++m_concurrentRequests);
+        m_receivedRequests.append((request.method + ' ' + request.target + ' ' + request.body).trimmed());
         m_lastRequest = request;
-        m_kept.append(done);
-        ServerReply reply = m_reply;
-        if (reply.body.isNull() && reply.status == 200)
-            reply.body = request.target;
-        const auto answer = [this, reply, done = std::move(done)] {
-            --m_atOnce;
-            done(reply);
+        m_retainedCallbacks.append(respond);
+        ServerResponse response = m_response;
+        if (response.body.isNull() && response.status == 200)
+            response.body = request.target;
+        const auto sendResponse = [this, response, respond = std::move(respond)] {
+            --m_concurrentRequests;
+            respond(response);
         };
         if (m_holding)
-            m_held.append(answer);
+            m_held.append(sendResponse);
         else
-            m_replyThread = std::jthread(answer); // Joins the thread of the previous reply.
+            m_responseThread = std::jthread(sendResponse); // Joins the thread of the previous reply.
     }
 
     mutable std::mutex m_mutex;
-    QList<QByteArray> m_seen;
+    QList<QByteArray> m_receivedRequests;
     QList<std::function<void()>> m_held;
     ServerRequest m_lastRequest;
-    QList<ReplyHandler> m_kept; // a handler may forget to forget them; no connection may depend on it
-    ServerReply m_reply;
+    QList<ResponseCallback>
+        m_retainedCallbacks; // a handler may forget to forget them; no connection may depend on it
+    ServerResponse m_response;
     std::atomic<bool> m_holding = false;
-    std::atomic<int> m_atOnce = 0;
-    std::atomic<int> m_mostAtOnce = 0;
-    std::jthread m_replyThread; // ThreadSanitizer cannot follow QThreadPool.
+    std::atomic<int> m_concurrentRequests = 0;
+    std::atomic<int> m_maxConcurrentRequests = 0;
+    std::jthread m_responseThread; // ThreadSanitizer cannot follow QThreadPool.
     std::unique_ptr<HttpServer> m_http;
 };
 
-} // namespace daybook
+} // namespace daybook::server

@@ -8,9 +8,9 @@
 
 #include <memory>
 
-namespace daybook {
+namespace daybook::server {
 
-struct Reply
+struct RawResponse
 {
     int status = 0;
     QByteArray head;
@@ -32,24 +32,24 @@ class RawClient
 {
 public:
     /// Gives up on a server that is silent for so many milliseconds; only a failing test waits so long.
-    explicit RawClient(const QUrl &url, int patience = 30'000)
+    explicit RawClient(const QUrl &url, int timeoutMs = 30'000)
         : m_socket(std::make_unique<QTcpSocket>()),
-          m_patience(patience)
+          m_timeoutMs(timeoutMs)
     {
         // Without a limit, the socket reads a whole response whenever the test runs the event loop.
         m_socket->setReadBufferSize(64 * 1024);
         m_socket->connectToHost(url.host(), static_cast<quint16>(url.port()));
-        m_connected = m_socket->waitForConnected(patience);
+        m_connected = m_socket->waitForConnected(timeoutMs);
     }
     /// Speaks TLS, and trusts nothing but the certificate in \p trusted.
-    RawClient(const QUrl &url, const QString &trusted)
+    RawClient(const QUrl &url, const QString &caCertificatePath)
     {
         auto socket = std::make_unique<QSslSocket>();
         auto configuration = socket->sslConfiguration();
-        configuration.setCaCertificates(QSslCertificate::fromPath(trusted));
+        configuration.setCaCertificates(QSslCertificate::fromPath(caCertificatePath));
         socket->setSslConfiguration(configuration);
         socket->connectToHostEncrypted(url.host(), static_cast<quint16>(url.port()));
-        m_connected = socket->waitForEncrypted(m_patience);
+        m_connected = socket->waitForEncrypted(m_timeoutMs);
         m_socket = std::move(socket);
     }
 
@@ -58,33 +58,33 @@ public:
     void send(const QByteArray &bytes)
     {
         m_socket->write(bytes);
-        while (m_socket->bytesToWrite() > 0 && m_socket->waitForBytesWritten(m_patience)) {
+        while (m_socket->bytesToWrite() > 0 && m_socket->waitForBytesWritten(m_timeoutMs)) {
         }
     }
 
     /// The next reply; its status is 0 when the connection ends instead.
-    Reply receive(bool hasBody = true)
+    RawResponse receive(bool hasBody = true)
     {
-        Reply reply;
-        while (!m_input.contains("\r\n\r\n") && more()) {
+        RawResponse response;
+        while (!m_input.contains("\r\n\r\n") && readMore()) {
         }
         const qsizetype end = m_input.indexOf("\r\n\r\n");
         if (end < 0)
-            return reply;
-        reply.head = m_input.left(end);
-        reply.status = reply.head.mid(9, 3).toInt();
+            return response;
+        response.head = m_input.left(end);
+        response.status = response.head.mid(9, 3).toInt();
         m_input.remove(0, end + 4);
-        const qsizetype length = hasBody ? reply.header("Content-Length").toInt() : 0;
-        while (m_input.size() < length && more()) {
+        const qsizetype length = hasBody ? response.header("Content-Length").toInt() : 0;
+        while (m_input.size() < length && readMore()) {
         }
-        reply.body = m_input.left(length);
+        response.body = m_input.left(length);
         m_input.remove(0, length);
-        return reply;
+        return response;
     }
 
     bool isClosedByServer()
     {
-        while (more()) {
+        while (readMore()) {
         }
         return m_socket->state() == QAbstractSocket::UnconnectedState && m_input.isEmpty();
     }
@@ -96,15 +96,15 @@ public:
     void close() { m_socket->abort(); }
 
 private:
-    bool more()
+    bool readMore()
     {
-        const bool came = m_socket->bytesAvailable() > 0 || m_socket->waitForReadyRead(m_patience);
+        const bool hasData = m_socket->bytesAvailable() > 0 || m_socket->waitForReadyRead(m_timeoutMs);
         m_input += m_socket->readAll();
-        return came;
+        return hasData;
     }
 
     std::unique_ptr<QTcpSocket> m_socket;
-    int m_patience = 30'000;
+    int m_timeoutMs = 30'000;
     QByteArray m_input;
     bool m_connected = false;
 };
@@ -119,10 +119,10 @@ inline QByteArray post(const QByteArray &headers, const QByteArray &rest = {})
     return "POST /p HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n" + rest;
 }
 
-inline QByteArray code(const Reply &reply)
+inline QByteArray problemCode(const RawResponse &response)
 {
-    const qsizetype begin = reply.body.indexOf("\"code\":\"") + 8;
-    return reply.body.mid(begin, reply.body.indexOf('"', begin) - begin);
+    const qsizetype begin = response.body.indexOf("\"code\":\"") + 8;
+    return response.body.mid(begin, response.body.indexOf('"', begin) - begin);
 }
 
-} // namespace daybook
+} // namespace daybook::server

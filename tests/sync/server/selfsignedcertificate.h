@@ -5,16 +5,17 @@
 #include <QProcess>
 #include <QTemporaryDir>
 
-namespace daybook {
+namespace daybook::server {
 
 /// A key and a certificate for an address of this computer that it signed itself, made anew in a folder of
 /// its own. It is good for two days.
-class Certificate
+class SelfSignedCertificate
 {
 public:
     /// \p environment of what makes it, which may have another day.
-    explicit Certificate(const QString &address = QStringLiteral("127.0.0.1"),
-                         const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
+    explicit SelfSignedCertificate(
+        const QString &address = QStringLiteral("127.0.0.1"),
+        const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
     {
         ChildProcess openssl;
         openssl.setProcessEnvironment(environment);
@@ -22,17 +23,17 @@ public:
                       QStringLiteral("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 "
                                      "-nodes -days 2 -subj /CN=%1 "
                                      "-addext subjectAltName=IP:%1 -keyout %2 -out %3")
-                          .arg(address, key(), certificate())
+                          .arg(address, keyPath(), certificatePath())
                           .split(QLatin1Char(' ')));
         if (!openssl.waitForFinished() || openssl.exitCode() != 0)
             qFatal("%s", openssl.readAllStandardError().constData());
     }
 
-    QString key() const { return m_folder.filePath(QStringLiteral("key.pem")); }
-    QString certificate() const { return m_folder.filePath(QStringLiteral("certificate.pem")); }
+    QString keyPath() const { return m_folder.filePath(QStringLiteral("key.pem")); }
+    QString certificatePath() const { return m_folder.filePath(QStringLiteral("certificate.pem")); }
 
 private:
     QTemporaryDir m_folder;
 };
 
-} // namespace daybook
+} // namespace daybook::server

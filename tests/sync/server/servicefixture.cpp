@@ -6,7 +6,7 @@
 #include <QFile>
 #include <QSqlRecord>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 /// Where all databases of this test are; null where each is an SQLite file.
@@ -18,12 +18,12 @@ PostgresqlServer *postgresql()
 }
 
 /// Runs \p sql on a connection of its own.
-QString run(const QString &where, const QString &sql)
+QString runSql(const QString &location, const QString &sql)
 {
-    const auto database = Database::open(where);
+    const auto database = Database::open(location);
     if (!database)
         qFatal("%s", qUtf8Printable(database.error().detail));
-    if (!(*database)->isShared())
+    if (!(*database)->hasConcurrentWriters())
         (*database)->run("PRAGMA foreign_keys = OFF"); // a test may damage what it likes
     const QByteArray bytes = sql.toUtf8();
     QSqlError error;
@@ -44,10 +44,10 @@ QString run(const QString &where, const QString &sql)
 
 ServiceFixture::ServiceFixture(const QByteArray &database)
 {
-    options.databasePath = databasePath();
+    options.databaseLocation = databasePath();
     options.registrationOpen = true;
     if (postgresql() != nullptr) {
-        options.databasePath = postgresql()->newDatabase(QString::fromLatin1(database));
+        options.databaseLocation = postgresql()->createDatabase(QString::fromLatin1(database));
         return;
     }
     QFile file(databasePath());
@@ -70,29 +70,29 @@ void ServiceFixture::stop() { m_service.reset(); }
 QByteArray ServiceFixture::databaseBytes() const
 {
     if (postgresql() != nullptr)
-        return options.databasePath.toLatin1();
+        return options.databaseLocation.toLatin1();
     QFile file(databasePath());
     if (!file.open(QIODevice::ReadOnly))
         qFatal("%s", qUtf8Printable(file.errorString()));
     return file.readAll();
 }
 
-ServerReply ServiceFixture::ask(const ServerRequest &request) { return askAtOnce(request).get(); }
+ServerResponse ServiceFixture::send(const ServerRequest &request) { return sendAsync(request).get(); }
 
-std::future<ServerReply> ServiceFixture::askAtOnce(const ServerRequest &request)
+std::future<ServerResponse> ServiceFixture::sendAsync(const ServerRequest &request)
 {
-    return daybook::askAtOnce(*m_service, request);
+    return server::sendAsync(*m_service, request);
 }
 
-QString ServiceFixture::read(const QString &sql) const { return run(options.databasePath, sql); }
+QString ServiceFixture::querySql(const QString &sql) const { return runSql(options.databaseLocation, sql); }
 
-void ServiceFixture::write(const QString &sql) const { run(options.databasePath, sql); }
+void ServiceFixture::executeSql(const QString &sql) const { runSql(options.databaseLocation, sql); }
 
-std::future<ServerReply> askAtOnce(Service &service, const ServerRequest &request)
+std::future<ServerResponse> sendAsync(Service &service, const ServerRequest &request)
 {
-    const auto answer = std::make_shared<std::promise<ServerReply>>();
-    service.handle(request, [answer](ServerReply reply) { answer->set_value(std::move(reply)); });
-    return answer->get_future();
+    const auto promise = std::make_shared<std::promise<ServerResponse>>();
+    service.handle(request, [promise](ServerResponse response) { promise->set_value(std::move(response)); });
+    return promise->get_future();
 }
 
 ServerRequest jsonRequest(const QByteArray &method, const QByteArray &target, const QByteArray &body)
@@ -103,41 +103,42 @@ ServerRequest jsonRequest(const QByteArray &method, const QByteArray &target, co
     return request;
 }
 
-ServerRequest asked(ServerRequest request, const Person &person)
+ServerRequest authenticated(ServerRequest request, const TestAccount &account)
 {
-    request.headers.emplaceBack("Authorization", "Bearer " + person.accessToken);
-    request.headers.emplaceBack("Daybook-Account", person.accountId);
+    request.headers.emplaceBack("Authorization", "Bearer " + account.accessToken);
+    request.headers.emplaceBack("Daybook-Account", account.accountId);
     return request;
 }
 
-QByteArray headerOf(const ServerReply &reply, const char *name)
+QByteArray headerValue(const ServerResponse &response, const char *name)
 {
-    for (const auto &[lineName, value] : reply.headers) {
+    for (const auto &[lineName, value] : response.headers) {
         if (lineName == name)
             return value;
     }
     return {};
 }
 
-QString codeOf(const ServerReply &reply)
+QString problemCode(const ServerResponse &response)
 {
-    const auto problem = decodeProblem(reply.body, reply.status);
-    return problem ? QString(info(problem->code).name) : QString();
+    const auto problem = decodeProblem(response.body, response.status);
+    return problem ? QString(problemInfo(problem->code).name) : QString();
 }
 
-Person signIn(ServiceFixture &fixture, const QString &username, const QString &password)
+TestAccount signIn(ServiceFixture &fixture, const QString &username, const QString &password)
 {
-    return personOf(fixture.ask(jsonRequest("POST", "/v1/sessions", encodeSignIn({username, password, {}}))));
+    return accountFromSession(
+        fixture.send(jsonRequest("POST", "/v1/sessions", encodeSignIn({username, password, {}}))));
 }
 
-Person signUp(ServiceFixture &fixture, const QString &username)
+TestAccount signUp(ServiceFixture &fixture, const QString &username)
 {
     const QString password = QStringLiteral("a long secret");
-    fixture.ask(jsonRequest("POST", "/v1/accounts", encodeSignUp({username, password, username})));
+    fixture.send(jsonRequest("POST", "/v1/accounts", encodeSignUp({username, password, username})));
     return signIn(fixture, username, password);
 }
 
-Person personOf(const ServerReply &session)
+TestAccount accountFromSession(const ServerResponse &session)
 {
     const auto resource = decodeSession(session.body);
     if (!resource)
@@ -146,4 +147,4 @@ Person personOf(const ServerReply &session)
             resource->refreshToken.toLatin1()};
 }
 
-} // namespace daybook
+} // namespace daybook::server

@@ -8,7 +8,7 @@
 
 #include <future>
 
-namespace daybook {
+namespace daybook::server {
 
 /// A service on a database of its own, asked without sockets. The database is an SQLite file in a temporary
 /// folder; with DAYBOOK_TEST_POSTGRESQL in the environment it is one of a PostgreSQL that the test starts.
@@ -27,11 +27,11 @@ public:
     QByteArray databaseBytes() const;
 
     /// Asks and waits for the answer.
-    ServerReply ask(const ServerRequest &request);
-    std::future<ServerReply> askAtOnce(const ServerRequest &request);
+    ServerResponse send(const ServerRequest &request);
+    std::future<ServerResponse> sendAsync(const ServerRequest &request);
     /// The rows of the query as text: columns separated by blanks, rows by `; `.
-    QString read(const QString &sql) const;
-    void write(const QString &sql) const;
+    QString querySql(const QString &sql) const;
+    void executeSql(const QString &sql) const;
 
     Service &service() { return *m_service; }
     QString databasePath() const { return m_folder.filePath(QStringLiteral("server.sqlite")); }
@@ -45,10 +45,10 @@ private:
 };
 
 /// Asks without waiting for the answer.
-std::future<ServerReply> askAtOnce(Service &service, const ServerRequest &request);
+std::future<ServerResponse> sendAsync(Service &service, const ServerRequest &request);
 
 /// Somebody with an account and a session.
-struct Person
+struct TestAccount
 {
     QByteArray accountId;
     QByteArray accessToken;
@@ -57,13 +57,13 @@ struct Person
 
 ServerRequest jsonRequest(const QByteArray &method, const QByteArray &target, const QByteArray &body);
 /// With the person's Authorization and Daybook-Account.
-ServerRequest asked(ServerRequest request, const Person &person);
-QByteArray headerOf(const ServerReply &reply, const char *name);
+ServerRequest authenticated(ServerRequest request, const TestAccount &account);
+QByteArray headerValue(const ServerResponse &response, const char *name);
 /// The code of a problem; empty for any other reply.
-QString codeOf(const ServerReply &reply);
-Person signIn(ServiceFixture &fixture, const QString &username, const QString &password);
+QString problemCode(const ServerResponse &response);
+TestAccount signIn(ServiceFixture &fixture, const QString &username, const QString &password);
 /// Makes the account `username` with the password `a long secret` and signs in.
-Person signUp(ServiceFixture &fixture, const QString &username);
-Person personOf(const ServerReply &session);
+TestAccount signUp(ServiceFixture &fixture, const QString &username);
+TestAccount accountFromSession(const ServerResponse &session);
 
-} // namespace daybook
+} // namespace daybook::server

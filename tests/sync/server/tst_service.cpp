@@ -7,7 +7,7 @@
 
 #include <sys/stat.h>
 
-namespace daybook::tst_service {
+namespace daybook::server::tst_service {
 
 using namespace std::chrono_literals;
 
@@ -22,193 +22,196 @@ ServerRequest signInRequest()
 } // namespace
 
 /// The service as a whole: its state, its paths, its database.
-class TestService : public ConversationTest
+class TestService : public TwoUserServiceTest
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void cleanup() { m_service.reset(); } // some have stopped it
 
-    void aLockedDatabaseIsToldAndNothingIsRemembered();
-    void aFullDiskIsToldAndNothingIsRemembered();
-    void tooManyPasswordsAtOnceAreTurnedAway();
-    void theEndDoesNotCheckPasswordsThatWait();
-    void aCopyDoesNotWaitForEver();
-    void anAccountThatAsksTooOftenHasToWait();
-    void stateOfTheServer();
-    void configuration();
-    void noPaths_data();
-    void noPaths();
-    void theDatabaseIsPrivate();
-    void tokensAndPasswordsAreNotStored();
+    void lockedDatabaseReturns503WithoutRecord();
+    void fullDiskReturns503WithoutRecord();
+    void rejectsSignInWhenQueueIsFull();
+    void shutdownRejectsQueuedSignIns();
+    void duplicateTimesOutAsInProgress();
+    void rateLimitsRequestsPerAccount();
+    void reportsLivenessAndReadiness();
+    void reportsConfiguration();
+    void routesByMethodAndPath_data();
+    void routesByMethodAndPath();
+    void databaseFilesAreOwnerOnly();
+    void storesOnlyHashesOfSecrets();
 
 private:
     /// Keeps the thread that checks passwords busy until the promise is kept.
-    void holdPasswords(std::promise<void> &release);
+    void blockPasswordWorker(std::promise<void> &release);
 };
 
-void TestService::aLockedDatabaseIsToldAndNothingIsRemembered()
+void TestService::lockedDatabaseReturns503WithoutRecord()
 {
-    m_service->play({read(entryTwo).gets(404, "ENTRY_NOT_FOUND")});
+    m_service->runSteps({read(entryTwo).expect(404, "ENTRY_NOT_FOUND")});
     const QString name = QStringLiteral("locker");
     {
         QSqlDatabase locker = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
         locker.setDatabaseName(m_service->databasePath());
         QVERIFY(locker.open());
         QVERIFY(QSqlQuery(locker).exec(QStringLiteral("BEGIN IMMEDIATE")));
-        const ServerReply reply = m_service->ask(m_service->request(create("k1", "1.5")));
-        QCOMPARE(reply.status, 503);
-        QCOMPARE(codeOf(reply), QStringLiteral("STORAGE_UNAVAILABLE"));
-        QVERIFY(headerOf(reply, "Retry-After").toInt() > 0);
-        QCOMPARE(m_service->ask({"GET", "/readyz", {}, {}, {}}).status, 503);
+        const ServerResponse response = m_service->send(m_service->request(create("k1", "1.5")));
+        QCOMPARE(response.status, 503);
+        QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
+        QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
+        QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503);
         QVERIFY(QSqlQuery(locker).exec(QStringLiteral("ROLLBACK")));
     }
     QSqlDatabase::removeDatabase(name);
-    QCOMPARE(m_service->ask({"GET", "/readyz", {}, {}, {}}).status, 200);
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false")});
+    QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 200);
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
 }
 
-void TestService::aFullDiskIsToldAndNothingIsRemembered()
+void TestService::fullDiskReturns503WithoutRecord()
 {
     const QList<Step> steps = {create("k1", "1.5"), create("k2", "2.5", entryTwo)};
-    m_service->play({read().gets(404, "ENTRY_NOT_FOUND")}); // notes the first use of the session
-    QList<ServerReply> replies;
+    m_service->runSteps({read().expect(404, "ENTRY_NOT_FOUND")}); // notes the first use of the session
+    QList<ServerResponse> responses;
     {
         const FullDisk full;
-        std::vector<std::future<ServerReply>> answers;
+        std::vector<std::future<ServerResponse>> futures;
         for (const Step &step : steps)
-            answers.push_back(m_service->askAtOnce(m_service->request(step)));
-        for (auto &answer : answers)
-            replies.append(answer.get());
+            futures.push_back(m_service->sendAsync(m_service->request(step)));
+        for (auto &future : futures)
+            responses.append(future.get());
     }
-    for (const ServerReply &reply : replies) {
-        QCOMPARE(reply.status, 503);
-        QCOMPARE(codeOf(reply), QStringLiteral("STORAGE_UNAVAILABLE"));
-        QVERIFY(headerOf(reply, "Retry-After").toInt() > 0);
+    for (const ServerResponse &response : responses) {
+        QCOMPARE(response.status, 503);
+        QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
+        QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
     }
-    m_service->play({receipt("k1").gets(404, "OPERATION_UNKNOWN"),
-                     receipt("k2").gets(404, "OPERATION_UNKNOWN"), read().gets(404, "ENTRY_NOT_FOUND")});
+    m_service->runSteps({receipt("k1").expect(404, "OPERATION_UNKNOWN"),
+                         receipt("k2").expect(404, "OPERATION_UNKNOWN"),
+                         read().expect(404, "ENTRY_NOT_FOUND")});
     for (const Step &step : steps)
-        m_service->play({step.gets(201, "\"1\"", "false"), step.gets(201, "\"1\"", "true")});
+        m_service->runSteps({step.expect(201, "\"1\"", "false"), step.expect(201, "\"1\"", "true")});
 }
 
-void TestService::holdPasswords(std::promise<void> &release)
+void TestService::blockPasswordWorker(std::promise<void> &release)
 {
-    std::promise<void> begun;
-    m_service->service().handle(signInRequest(), [&begun, held = release.get_future().share()](ServerReply) {
-        begun.set_value();
-        held.wait();
-    });
-    begun.get_future().wait();
+    std::promise<void> started;
+    m_service->service().handle(signInRequest(),
+                                [&started, held = release.get_future().share()](ServerResponse) {
+                                    started.set_value();
+                                    held.wait();
+                                });
+    started.get_future().wait();
 }
 
-void TestService::tooManyPasswordsAtOnceAreTurnedAway()
+void TestService::rejectsSignInWhenQueueIsFull()
 {
     std::promise<void> release;
-    holdPasswords(release);
-    std::vector<std::future<ServerReply>> waiting;
+    blockPasswordWorker(release);
+    std::vector<std::future<ServerResponse>> waiting;
     for (int i = 0; i < 64; ++i)
-        waiting.push_back(m_service->askAtOnce(signInRequest()));
-    auto tooMuch = m_service->askAtOnce(signInRequest());
-    const bool answeredAtOnce = tooMuch.wait_for(0s) == std::future_status::ready;
+        waiting.push_back(m_service->sendAsync(signInRequest()));
+    auto excess = m_service->sendAsync(signInRequest());
+    const bool respondedImmediately = excess.wait_for(0s) == std::future_status::ready;
     release.set_value();
-    QVERIFY(answeredAtOnce);
-    const ServerReply reply = tooMuch.get();
-    QCOMPARE(reply.status, 429);
-    QCOMPARE(codeOf(reply), QStringLiteral("RATE_LIMITED"));
-    QVERIFY(headerOf(reply, "Retry-After").toInt() > 0);
+    QVERIFY(respondedImmediately);
+    const ServerResponse response = excess.get();
+    QCOMPARE(response.status, 429);
+    QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
+    QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
     QCOMPARE(waiting.front().get().status, 401);
 }
 
-void TestService::theEndDoesNotCheckPasswordsThatWait()
+void TestService::shutdownRejectsQueuedSignIns()
 {
     std::promise<void> release;
-    holdPasswords(release);
-    auto waiting = m_service->askAtOnce(signInRequest());
+    blockPasswordWorker(release);
+    auto waiting = m_service->sendAsync(signInRequest());
     auto ended = std::async(std::launch::async, [this] { m_service->stop(); });
-    const bool answeredAtOnce = waiting.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
+    const bool respondedImmediately =
+        waiting.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
     release.set_value();
-    QVERIFY(answeredAtOnce);
-    const ServerReply reply = waiting.get();
-    QCOMPARE(reply.status, 503);
-    QCOMPARE(codeOf(reply), QStringLiteral("STORAGE_UNAVAILABLE"));
-    QVERIFY(headerOf(reply, "Retry-After").toInt() > 0);
+    QVERIFY(respondedImmediately);
+    const ServerResponse response = waiting.get();
+    QCOMPARE(response.status, 503);
+    QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
+    QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
 }
 
 /// The writer is busy for longer than two seconds; the first copy waits for it, the others are told to come
 /// again.
-void TestService::aCopyDoesNotWaitForEver()
+void TestService::duplicateTimesOutAsInProgress()
 {
-    std::promise<void> begun;
+    std::promise<void> started;
     std::promise<void> release;
     m_service->service().handle(m_service->request(create("k0", "9", entryTwo)),
-                                [&begun, held = release.get_future().share()](ServerReply) {
-                                    begun.set_value();
+                                [&started, held = release.get_future().share()](ServerResponse) {
+                                    started.set_value();
                                     held.wait();
                                 });
-    begun.get_future().wait();
+    started.get_future().wait();
     const Step step = create("k1", "1.5");
     const Step other = create("k2", "2", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
-    const Person &ann = m_known.people[Ann];
-    auto first = m_service->askAtOnce(m_service->request(step));
-    auto mixed = m_service->askAtOnce(batchOf({step, other}, ann));
-    auto copy = m_service->askAtOnce(m_service->request(step));
-    auto stranger = m_service->askAtOnce(requestOf(step, {ann.accountId, "nonsense", {}}));
-    auto batch = m_service->askAtOnce(batchOf({step}, ann));
+    const TestAccount &ann = m_seed.accounts[Ann];
+    auto first = m_service->sendAsync(m_service->request(step));
+    auto mixed = m_service->sendAsync(makeBatchRequest({step, other}, ann));
+    auto duplicate = m_service->sendAsync(m_service->request(step));
+    auto unauthenticated = m_service->sendAsync(makeRequest(step, {ann.accountId, "nonsense", {}}));
+    auto batch = m_service->sendAsync(makeBatchRequest({step}, ann));
 
-    QCOMPARE(copy.wait_for(100ms), std::future_status::timeout); // the duplicate waits for the original
-    const ServerReply late = copy.get();
-    QCOMPARE(codeOf(late), QStringLiteral("OPERATION_IN_PROGRESS"));
-    QVERIFY(headerOf(late, "Retry-After").toInt() > 0);
-    QVERIFY(headerOf(late, "Idempotent-Replayed").isEmpty());
-    QCOMPARE(stranger.get().status, 401);
-    QCOMPARE(codeOf(repliesIn(batch.get()).at(0)), QStringLiteral("OPERATION_IN_PROGRESS"));
+    QCOMPARE(duplicate.wait_for(100ms), std::future_status::timeout); // the duplicate waits for the original
+    const ServerResponse timedOut = duplicate.get();
+    QCOMPARE(problemCode(timedOut), QStringLiteral("OPERATION_IN_PROGRESS"));
+    QVERIFY(headerValue(timedOut, "Retry-After").toInt() > 0);
+    QVERIFY(headerValue(timedOut, "Idempotent-Replayed").isEmpty());
+    QCOMPARE(unauthenticated.get().status, 401);
+    QCOMPARE(problemCode(batchResponses(batch.get()).at(0)), QStringLiteral("OPERATION_IN_PROGRESS"));
     QVERIFY(first.wait_for(0s) != std::future_status::ready);
 
     release.set_value();
-    QCOMPARE(headerOf(first.get(), "Idempotent-Replayed"), QByteArray("false"));
-    const auto replies = repliesIn(mixed.get());
-    QCOMPARE(headerOf(replies.at(0), "Idempotent-Replayed"), QByteArray("true"));
-    QCOMPARE(headerOf(replies.at(1), "Idempotent-Replayed"), QByteArray("false"));
-    m_service->play({step.gets(201, "\"1\"", "true")});
+    QCOMPARE(headerValue(first.get(), "Idempotent-Replayed"), QByteArray("false"));
+    const auto responses = batchResponses(mixed.get());
+    QCOMPARE(headerValue(responses.at(0), "Idempotent-Replayed"), QByteArray("true"));
+    QCOMPARE(headerValue(responses.at(1), "Idempotent-Replayed"), QByteArray("false"));
+    m_service->runSteps({step.expect(201, "\"1\"", "true")});
 }
 
-void TestService::anAccountThatAsksTooOftenHasToWait()
+void TestService::rateLimitsRequestsPerAccount()
 {
     m_service->stop();
     m_service->options.requestsPerMinute = 6;
     m_service->start();
     const QString limited = QStringLiteral("RATE_LIMITED");
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false"), read().gets(200, "\"1\""),
-                     create("k 1", "1.5").gets(400, "IDEMPOTENCY_KEY_INVALID")});
-    m_service->playTogether({create("k2", "2", entryTwo).gets(201, "\"1\"", "false"),
-                             update("k3", "\"1\"", "3").gets(200, "\"2\"", "false"),
-                             update("k4", "\"2\"", "4").gets(200, "\"3\"", "false"),
-                             update("k5", "\"3\"", "5").gets(429, "RATE_LIMITED")});
-    const ServerReply reply = m_service->ask(m_service->request(create("k 1", "nonsense")));
-    QCOMPARE(codeOf(reply), limited);
-    QCOMPARE(headerOf(reply, "Retry-After"), QByteArray("10"));
-    m_service->play(
-        {read().by(Bob).gets(404, "ENTRY_NOT_FOUND"), update("k4", "\"2\"", "4").gets(429, "RATE_LIMITED")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"), read().expect(200, "\"1\""),
+                         create("k 1", "1.5").expect(400, "IDEMPOTENCY_KEY_INVALID")});
+    m_service->runBatch({create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
+                         update("k3", "\"1\"", "3").expect(200, "\"2\"", "false"),
+                         update("k4", "\"2\"", "4").expect(200, "\"3\"", "false"),
+                         update("k5", "\"3\"", "5").expect(429, "RATE_LIMITED")});
+    const ServerResponse response = m_service->send(m_service->request(create("k 1", "nonsense")));
+    QCOMPARE(problemCode(response), limited);
+    QCOMPARE(headerValue(response, "Retry-After"), QByteArray("10"));
+    m_service->runSteps({read().by(Bob).expect(404, "ENTRY_NOT_FOUND"),
+                         update("k4", "\"2\"", "4").expect(429, "RATE_LIMITED")});
     m_service->clock.advance(10s);
-    m_service->play(
-        {update("k4", "\"2\"", "4").gets(200, "\"3\"", "true"), read().gets(429, "RATE_LIMITED")});
+    m_service->runSteps(
+        {update("k4", "\"2\"", "4").expect(200, "\"3\"", "true"), read().expect(429, "RATE_LIMITED")});
 }
 
-void TestService::stateOfTheServer()
+void TestService::reportsLivenessAndReadiness()
 {
-    QCOMPARE(m_service->ask({"GET", "/livez", {}, {}, {}}).status, 200);
-    QCOMPARE(m_service->ask({"GET", "/readyz", {}, {}, {}}).status, 200);
-    m_service->service().setNotReady();
-    QCOMPARE(m_service->ask({"GET", "/livez", {}, {}, {}}).status, 200);
-    QCOMPARE(m_service->ask({"GET", "/readyz", {}, {}, {}}).status, 503);
-    m_service->play(
-        {create("k1", "1.5").gets(201, "\"1\"", "false")}); // what comes while it drains is served
+    QCOMPARE(m_service->send({"GET", "/livez", {}, {}, {}}).status, 200);
+    QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 200);
+    m_service->service().beginShutdown();
+    QCOMPARE(m_service->send({"GET", "/livez", {}, {}, {}}).status, 200);
+    QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503);
+    m_service->runSteps(
+        {create("k1", "1.5").expect(201, "\"1\"", "false")}); // what comes while it drains is served
 }
 
-void TestService::configuration()
+void TestService::reportsConfiguration()
 {
-    const auto config = decodeConfig(m_service->ask({"GET", "/v1/config", {}, {}, {}}).body);
+    const auto config = decodeConfig(m_service->send({"GET", "/v1/config", {}, {}, {}}).body);
     QVERIFY(config);
     QCOMPARE(config->responseRetention, m_service->options.responseRetention);
     QCOMPARE(config->tombstoneRetention, m_service->options.tombstoneRetention);
@@ -219,7 +222,7 @@ void TestService::configuration()
     QVERIFY(config->registrationOpen);
 }
 
-void TestService::noPaths_data()
+void TestService::routesByMethodAndPath_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("target");
@@ -241,23 +244,23 @@ void TestService::noPaths_data()
     QTest::newRow("with a query") << QByteArray("GET") << QByteArray("/livez?x=1") << 200 << QByteArray();
 }
 
-void TestService::noPaths()
+void TestService::routesByMethodAndPath()
 {
     QFETCH(const QByteArray, method);
     QFETCH(const QByteArray, target);
     QFETCH(const int, status);
     QFETCH(const QByteArray, allow);
 
-    const ServerReply reply = m_service->ask({method, target, {}, {}, {}});
-    QCOMPARE(reply.status, status);
-    QCOMPARE(headerOf(reply, "Allow"), allow);
+    const ServerResponse response = m_service->send({method, target, {}, {}, {}});
+    QCOMPARE(response.status, status);
+    QCOMPARE(headerValue(response, "Allow"), allow);
     const QString code = status == 404   ? QStringLiteral("NOT_FOUND")
                          : status == 405 ? QStringLiteral("METHOD_NOT_ALLOWED")
                                          : QString();
-    QCOMPARE(codeOf(reply), code);
+    QCOMPARE(problemCode(response), code);
 }
 
-void TestService::theDatabaseIsPrivate()
+void TestService::databaseFilesAreOwnerOnly()
 {
     ServiceFixture fresh;
     fresh.start();
@@ -269,16 +272,16 @@ void TestService::theDatabaseIsPrivate()
     }
 }
 
-void TestService::tokensAndPasswordsAreNotStored()
+void TestService::storesOnlyHashesOfSecrets()
 {
-    QVERIFY(m_known.database.contains("$argon2id$"));
+    QVERIFY(m_seed.database.contains("$argon2id$"));
     for (const QByteArray &hidden :
-         {QByteArray("a long secret"), m_known.people[Ann].accessToken, m_known.people[Ann].refreshToken})
-        QVERIFY(!m_known.database.contains(hidden));
+         {QByteArray("a long secret"), m_seed.accounts[Ann].accessToken, m_seed.accounts[Ann].refreshToken})
+        QVERIFY(!m_seed.database.contains(hidden));
 }
 
 DAYBOOK_TEST(TestService)
 
-} // namespace daybook::tst_service
+} // namespace daybook::server::tst_service
 
 #include "tst_service.moc"

@@ -2,7 +2,7 @@
 
 #include <QTest>
 
-namespace daybook {
+namespace daybook::server {
 namespace {
 
 QByteArray fieldsJson(const QByteArray &value, const QByteArray &note)
@@ -11,29 +11,31 @@ QByteArray fieldsJson(const QByteArray &value, const QByteArray &note)
            ",\"recordedAt\":\"2026-01-13T09:10:00+09:00\",\"category\":\"\",\"note\":\"" + note + "\"}";
 }
 
-void check(const Step &step, const ServerReply &reply, const QByteArray &where)
+void verifyResponse(const Step &step, const ServerResponse &response, const QByteArray &context)
 {
-    const QByteArray said = reply.status < 300 ? headerOf(reply, "ETag") : codeOf(reply).toLatin1();
-    QVERIFY2(reply.status == step.status, where + reply.body);
-    QVERIFY2(said == step.says, where + reply.body);
-    QVERIFY2(headerOf(reply, "Idempotent-Replayed") == step.replayed, where + reply.body);
-    QCOMPARE(headerOf(reply, "Idempotency-Expires").isEmpty(), step.replayed.isEmpty());
+    const QByteArray actual =
+        response.status < 300 ? headerValue(response, "ETag") : problemCode(response).toLatin1();
+    QVERIFY2(response.status == step.status, context + response.body);
+    QVERIFY2(actual == step.tagOrCode, context + response.body);
+    QVERIFY2(headerValue(response, "Idempotent-Replayed") == step.replayed, context + response.body);
+    QCOMPARE(headerValue(response, "Idempotency-Expires").isEmpty(), step.replayed.isEmpty());
 }
 
 } // namespace
 
-Step Step::by(Who other) const
+Step Step::by(UserIndex otherUser) const
 {
     Step step = *this;
-    step.who = other;
+    step.user = otherUser;
     return step;
 }
 
-Step Step::gets(int expectedStatus, const QByteArray &tagOrCode, const QByteArray &expectedReplayed) const
+Step Step::expect(int expectedStatus, const QByteArray &expectedTagOrCode,
+                  const QByteArray &expectedReplayed) const
 {
     Step step = *this;
     step.status = expectedStatus;
-    step.says = tagOrCode;
+    step.tagOrCode = expectedTagOrCode;
     step.replayed = expectedReplayed;
     return step;
 }
@@ -68,9 +70,9 @@ Step receipt(const QByteArray &key) { return {.method = "GET", .target = "/v1/re
 
 Step withdraw(const QByteArray &key) { return {.method = "DELETE", .target = "/v1/receipts", .key = key}; }
 
-ServerRequest requestOf(const Step &step, const Person &person)
+ServerRequest makeRequest(const Step &step, const TestAccount &account)
 {
-    ServerRequest request = asked(jsonRequest(step.method, step.target, step.body), person);
+    ServerRequest request = authenticated(jsonRequest(step.method, step.target, step.body), account);
     if (!step.key.isEmpty())
         request.headers.emplaceBack("Idempotency-Key", step.key);
     if (!step.ifMatch.isEmpty())
@@ -78,77 +80,80 @@ ServerRequest requestOf(const Step &step, const Person &person)
     return request;
 }
 
-ServerRequest batchOf(const QList<Step> &steps, const Person &person)
+ServerRequest makeBatchRequest(const QList<Step> &steps, const TestAccount &account)
 {
     std::vector<BatchOperation> operations;
     for (const Step &step : steps)
         operations.push_back({QString::fromLatin1(step.key), step.method, step.target,
                               step.ifMatch.isEmpty() ? QByteArray() : step.ifMatch, step.body});
-    return asked(jsonRequest("POST", "/v1/batch", encodeBatch(operations)), person);
+    return authenticated(jsonRequest("POST", "/v1/batch", encodeBatch(operations)), account);
 }
 
-std::vector<ServerReply> repliesIn(const ServerReply &batch)
+std::vector<ServerResponse> batchResponses(const ServerResponse &batch)
 {
-    std::vector<ServerReply> replies;
+    std::vector<ServerResponse> responses;
     for (const BatchResult &result : decodeBatchResults(batch.body).value_or(std::vector<BatchResult>()))
-        replies.push_back({result.status, {}, result.headers, result.body});
-    return replies;
+        responses.push_back({result.status, {}, result.headers, result.body});
+    return responses;
 }
 
-TwoPeople TwoPeople::signedUp()
+SeedDatabase SeedDatabase::build()
 {
     ServiceFixture fixture;
     fixture.start();
-    const Person ann = signUp(fixture, QStringLiteral("ann"));
-    const Person bob = signUp(fixture, QStringLiteral("bob"));
+    const TestAccount ann = signUp(fixture, QStringLiteral("ann"));
+    const TestAccount bob = signUp(fixture, QStringLiteral("bob"));
     fixture.stop();
     return {fixture.databaseBytes(), {ann, bob}};
 }
 
-Conversation::Conversation(const TwoPeople &known) : ServiceFixture(known.database), m_people(known.people)
+TwoUserService::TwoUserService(const SeedDatabase &seed)
+    : ServiceFixture(seed.database),
+      m_accounts(seed.accounts)
 {
     start();
 }
 
-void Conversation::play(const QList<Step> &steps)
+void TwoUserService::runSteps(const QList<Step> &steps)
 {
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        check(steps[i], ask(request(steps[i])), "step " + QByteArray::number(i) + ": ");
+        verifyResponse(steps[i], send(request(steps[i])), "step " + QByteArray::number(i) + ": ");
         if (QTest::currentTestFailed())
             return;
     }
 }
 
-void Conversation::playTogether(const QList<Step> &steps)
+void TwoUserService::runBatch(const QList<Step> &steps)
 {
-    const ServerReply batch = ask(batchOf(steps, m_people[Ann]));
-    const std::vector<ServerReply> replies = repliesIn(batch);
+    const ServerResponse batch = send(makeBatchRequest(steps, m_accounts[Ann]));
+    const std::vector<ServerResponse> responses = batchResponses(batch);
     QCOMPARE(batch.status, 200);
-    QCOMPARE(static_cast<qsizetype>(replies.size()), steps.size());
+    QCOMPARE(static_cast<qsizetype>(responses.size()), steps.size());
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        check(steps[i], replies[static_cast<size_t>(i)], "result " + QByteArray::number(i) + ": ");
+        verifyResponse(steps[i], responses[static_cast<size_t>(i)], "result " + QByteArray::number(i) + ": ");
         if (QTest::currentTestFailed())
             return;
     }
 }
 
-void Conversation::forgetRecords()
+void TwoUserService::purgeAllRecords()
 {
-    write(QStringLiteral("UPDATE idempotency_records SET response_expires_at = 0, tombstone_expires_at = 0"));
+    executeSql(
+        QStringLiteral("UPDATE idempotency_records SET response_expires_at = 0, tombstone_expires_at = 0"));
     QVERIFY(service().purge());
 }
 
-QString Conversation::entries() const
+QString TwoUserService::entries() const
 {
-    return read(QStringLiteral(
+    return querySql(QStringLiteral(
         "SELECT username || ' ' || version || ' ' || value || CASE deleted WHEN 1 THEN ' deleted'"
         " ELSE '' END FROM entries JOIN accounts USING (actor_id) ORDER BY username, client_entry_id"));
 }
 
-void ConversationTest::cleanup()
+void TwoUserServiceTest::cleanup()
 {
     QCOMPARE(m_service->service().check().value(), QStringList());
     m_service.reset();
 }
 
-} // namespace daybook
+} // namespace daybook::server

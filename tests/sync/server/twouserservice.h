@@ -3,28 +3,29 @@
 #include "sync/protocol/batchmessages.h"
 #include "tests/sync/server/servicefixture.h"
 
-namespace daybook {
+namespace daybook::server {
 
 inline const QByteArray entryOne = "11111111-1111-4111-8111-111111111111";
 inline const QByteArray entryTwo = "22222222-2222-4222-8222-222222222222";
 
-enum Who { Ann, Bob };
+enum UserIndex { Ann, Bob };
 
 /// One request and what must come back.
 struct Step
 {
-    Who who = Ann;
+    UserIndex user = Ann;
     QByteArray method = {};
     QByteArray target = {};
     QByteArray key = {};
     QByteArray ifMatch = {};
     QByteArray body = {};
     int status = 0;
-    QByteArray says = {};     ///< the entity tag of a success, the code of a problem
-    QByteArray replayed = {}; ///< Idempotent-Replayed; empty where the reply is not stored
+    QByteArray tagOrCode = {}; ///< the entity tag of a success, the code of a problem
+    QByteArray replayed = {};  ///< Idempotent-Replayed; empty where the reply is not stored
 
-    Step by(Who other) const;
-    Step gets(int expectedStatus, const QByteArray &tagOrCode, const QByteArray &expectedReplayed = {}) const;
+    Step by(UserIndex otherUser) const;
+    Step expect(int expectedStatus, const QByteArray &expectedTagOrCode,
+                const QByteArray &expectedReplayed = {}) const;
 };
 
 Step create(const QByteArray &key, const QByteArray &value, const QByteArray &id = entryOne);
@@ -36,56 +37,56 @@ Step receipt(const QByteArray &key);
 Step withdraw(const QByteArray &key);
 
 QByteArray createJson(const QByteArray &id, const QByteArray &value, const QByteArray &note = {});
-ServerRequest requestOf(const Step &step, const Person &person);
+ServerRequest makeRequest(const Step &step, const TestAccount &account);
 /// All of them in one `POST /v1/batch`.
-ServerRequest batchOf(const QList<Step> &steps, const Person &person);
+ServerRequest makeBatchRequest(const QList<Step> &steps, const TestAccount &account);
 /// The replies in that of a batch.
-std::vector<ServerReply> repliesIn(const ServerReply &batch);
+std::vector<ServerResponse> batchResponses(const ServerResponse &batch);
 
 /// Two people who have signed in, and the database that knows them: made once, used for many tests.
-struct TwoPeople
+struct SeedDatabase
 {
     QByteArray database;
-    QList<Person> people; ///< by Who
+    QList<TestAccount> accounts; ///< by Who
 
-    static TwoPeople signedUp();
+    static SeedDatabase build();
 };
 
 /// A running service that two people talk to.
-class Conversation : public ServiceFixture
+class TwoUserService : public ServiceFixture
 {
 public:
-    explicit Conversation(const TwoPeople &known);
+    explicit TwoUserService(const SeedDatabase &seed);
 
-    ServerRequest request(const Step &step) const { return requestOf(step, m_people[step.who]); }
+    ServerRequest request(const Step &step) const { return makeRequest(step, m_accounts[step.user]); }
     /// Asks step by step and checks each answer.
-    void play(const QList<Step> &steps);
+    void runSteps(const QList<Step> &steps);
     /// Ann asks all at once, in one batch.
-    void playTogether(const QList<Step> &steps);
+    void runBatch(const QList<Step> &steps);
     /// Lets the time of all records pass and runs the purge.
-    void forgetRecords();
+    void purgeAllRecords();
     /// `username version value` of each entry, with `deleted` behind a tombstone.
     QString entries() const;
 
 private:
-    const QList<Person> m_people;
+    const QList<TestAccount> m_accounts;
 };
 
 /// A test that talks to a new service in each of its functions, behind which the database is sound.
-class ConversationTest : public QObject
+class TwoUserServiceTest : public QObject
 {
     Q_OBJECT
 
 protected Q_SLOTS:
-    void initTestCase() { m_known = TwoPeople::signedUp(); }
-    void init() { m_service = std::make_unique<Conversation>(m_known); }
+    void initTestCase() { m_seed = SeedDatabase::build(); }
+    void init() { m_service = std::make_unique<TwoUserService>(m_seed); }
     void cleanup();
 
 protected:
-    TwoPeople m_known;
-    std::unique_ptr<Conversation> m_service;
+    SeedDatabase m_seed;
+    std::unique_ptr<TwoUserService> m_service;
 };
 
-} // namespace daybook
+} // namespace daybook::server
 
-Q_DECLARE_METATYPE(daybook::Step)
+Q_DECLARE_METATYPE(daybook::server::Step)

@@ -21,8 +21,8 @@ constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUse
 
 QString pragma(Connection &connection, const char *name)
 {
-    const auto found = selectFirst(connection, QStringLiteral("PRAGMA ") + QLatin1String(name), readText);
-    return found.ok() ? found->value_or(QString()) : found.error().detail;
+    const auto value = selectFirst(connection, QStringLiteral("PRAGMA ") + QLatin1String(name), readText);
+    return value.has_value() ? value->value_or(QString()) : value.error().detail;
 }
 
 } // namespace
@@ -38,24 +38,26 @@ private Q_SLOTS:
         m_path = m_folder->filePath(QStringLiteral("data/daybook.sqlite"));
     }
 
-    void settings()
+    void appliesPragmas()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY2(connection.ok(), qPrintable(connection.ok() ? QString() : connection.error().detail));
+        QVERIFY2(connection.has_value(),
+                 qPrintable(connection.has_value() ? QString() : connection.error().detail));
         QCOMPARE(pragma(**connection, "journal_mode"), QStringLiteral("wal"));
         QCOMPARE(pragma(**connection, "synchronous"), QStringLiteral("2"));
         QCOMPARE(pragma(**connection, "foreign_keys"), QStringLiteral("1"));
-        QCOMPARE((*connection)->patience(), std::chrono::seconds(5));
+        QCOMPARE((*connection)->busyTimeout(), std::chrono::seconds(5));
         QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion()));
         QCOMPARE(pragma(**connection, "application_id"), QString::number(storeApplicationId));
         QCOMPARE(pragma(**connection, "integrity_check"), QStringLiteral("ok"));
     }
 
-    void isPrivateToTheUser()
+    void restrictsPermissionsToOwner()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
-        QVERIFY(change(**connection, QStringLiteral("INSERT INTO meta VALUES ('a', 'b')")).ok());
+        QVERIFY(connection.has_value());
+        QVERIFY(
+            executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('a', 'b')")).has_value());
         QCOMPARE(QFileInfo(m_folder->filePath(QStringLiteral("data"))).permissions(),
                  ownerOnly | QFile::ExeOwner | QFile::ExeUser);
         for (const auto *suffix : {"", "-wal", "-shm"}) {
@@ -64,124 +66,125 @@ private Q_SLOTS:
         }
     }
 
-    void makesAnOpenFilePrivate()
+    void restrictsPermissionsOfExistingFile()
     {
-        QVERIFY(Connection::open(m_path).ok());
+        QVERIFY(Connection::open(m_path).has_value());
         QVERIFY(QFile::setPermissions(m_path, ownerOnly | QFile::ReadGroup | QFile::ReadOther));
-        QVERIFY(Connection::open(m_path).ok());
+        QVERIFY(Connection::open(m_path).has_value());
         QCOMPARE(QFile::permissions(m_path), ownerOnly);
     }
 
-    void leavesTheModeOfASharedFolder()
+    void keepsPermissionsOfExistingFolder()
     {
         const auto before = QFileInfo(m_folder->path()).permissions() | QFile::ExeOther | QFile::ReadOther;
         QVERIFY(QFile::setPermissions(m_folder->path(), before));
-        QVERIFY(Connection::open(m_folder->filePath(QStringLiteral("here.sqlite"))).ok());
+        QVERIFY(Connection::open(m_folder->filePath(QStringLiteral("here.sqlite"))).has_value());
         QCOMPARE(QFileInfo(m_folder->path()).permissions(), before);
     }
 
-    void leavesNothingElseBehind()
+    void leavesNoTemporaryFiles()
     {
-        QVERIFY(Connection::open(m_path).ok());
+        QVERIFY(Connection::open(m_path).has_value());
         QCOMPARE(QDir(m_folder->filePath(QStringLiteral("data"))).entryList(QDir::Files),
                  QStringList(QStringLiteral("daybook.sqlite")));
     }
 
     /// Where a process was killed while it made or rescued a store: its copies hold all entries.
-    void removesWhatAKilledProcessLeft()
+    void removesStaleTemporaryFiles()
     {
-        QVERIFY(Connection::open(m_path).ok());
+        QVERIFY(Connection::open(m_path).has_value());
         const QDir data(m_folder->filePath(QStringLiteral("data")));
         QVERIFY(data.mkpath(QStringLiteral("daybook.sqlite.new-Ab12Cd")));
-        for (const auto *left : {"daybook.sqlite.new-Ab12Cd/first", "daybook.sqlite.new-Ef34Gh",
-                                 "daybook.sqlite.new-Ef34Gh-wal", "other.sqlite.new-Ij56Kl"})
-            QVERIFY(overwrite(data.filePath(QLatin1String(left)), "entries"));
-        QVERIFY(Connection::open(m_path).ok());
+        for (const auto *leftover : {"daybook.sqlite.new-Ab12Cd/first", "daybook.sqlite.new-Ef34Gh",
+                                     "daybook.sqlite.new-Ef34Gh-wal", "other.sqlite.new-Ij56Kl"})
+            QVERIFY(overwriteFile(data.filePath(QLatin1String(leftover)), "entries"));
+        QVERIFY(Connection::open(m_path).has_value());
         QCOMPARE(data.entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList({QStringLiteral("daybook.sqlite"), QStringLiteral("other.sqlite.new-Ij56Kl")}));
     }
 
-    void refusesWhatIsNoStore_data()
+    void rejectsInvalidFile_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("emptied") << QByteArray();
         QTest::newRow("text") << QByteArray("dear diary, today was fine\n").repeated(100);
         QTest::newRow("zeros") << QByteArray(8192, '\0');
     }
-    void refusesWhatIsNoStore()
+    void rejectsInvalidFile()
     {
         QFETCH(QByteArray, bytes);
         const QString path = m_folder->filePath(QStringLiteral("other.sqlite"));
-        QVERIFY(overwrite(path, bytes));
+        QVERIFY(overwriteFile(path, bytes));
         const auto connection = Connection::open(path);
-        QVERIFY(!connection.ok());
+        QVERIFY(!connection.has_value());
         QCOMPARE(connection.error().kind, ErrorKind::StoreCorrupt);
-        QCOMPARE(contents(path), bytes);
+        QCOMPARE(fileContents(path), bytes);
     }
 
-    void refusesWhatAnotherProgramMade_data()
+    void rejectsForeignOrNewerDatabase_data()
     {
         QTest::addColumn<QString>("pragma");
         QTest::addColumn<ErrorKind>("kind");
         QTest::newRow("newer schema") << QStringLiteral("user_version = 99") << ErrorKind::StoreTooNew;
         QTest::newRow("foreign") << QStringLiteral("application_id = 7") << ErrorKind::StoreCorrupt;
     }
-    void refusesWhatAnotherProgramMade()
+    void rejectsForeignOrNewerDatabase()
     {
         QFETCH(QString, pragma);
         QFETCH(ErrorKind, kind);
         {
             const auto connection = Connection::open(m_path);
-            QVERIFY(connection.ok());
-            QVERIFY(change(**connection, QStringLiteral("PRAGMA ") + pragma).ok());
+            QVERIFY(connection.has_value());
+            QVERIFY(executeUpdate(**connection, QStringLiteral("PRAGMA ") + pragma).has_value());
         }
-        const QByteArray before = contents(m_path);
-        const auto refused = Connection::open(m_path);
-        QVERIFY(!refused.ok());
-        QCOMPARE(refused.error().kind, kind);
-        QCOMPARE(contents(m_path), before);
+        const QByteArray before = fileContents(m_path);
+        const auto rejected = Connection::open(m_path);
+        QVERIFY(!rejected.has_value());
+        QCOMPARE(rejected.error().kind, kind);
+        QCOMPARE(fileContents(m_path), before);
     }
 
-    void tellsWhenNothingCanBeMade()
+    void reportsUnusablePath()
     {
         const QString file = m_folder->filePath(QStringLiteral("file"));
-        QVERIFY(overwrite(file, "x"));
+        QVERIFY(overwriteFile(file, "x"));
         const auto below = Connection::open(file + QStringLiteral("/data/daybook.sqlite"));
-        QVERIFY(!below.ok());
+        QVERIFY(!below.has_value());
         QCOMPARE(below.error().kind, ErrorKind::StoreUnavailable);
         const auto folder = Connection::open(m_folder->path());
-        QVERIFY(!folder.ok());
+        QVERIFY(!folder.has_value());
         QCOMPARE(folder.error().kind, ErrorKind::StoreUnavailable);
     }
 
-    void transactionIsUndoneUnlessCommitted()
+    void rollsBackUncommittedTransaction()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
+        QVERIFY(connection.has_value());
         for (const bool commit : {false, true}) {
             auto transaction = Transaction::begin(**connection);
-            QVERIFY(transaction.ok());
-            QVERIFY(change(**connection, QStringLiteral("INSERT INTO meta VALUES ('a', 'b')")).ok());
+            QVERIFY(transaction.has_value());
+            QVERIFY(executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('a', 'b')"))
+                        .has_value());
             if (commit)
-                QVERIFY(transaction->commit().ok());
+                QVERIFY(transaction->commit().has_value());
         }
-        const auto kept =
+        const auto values =
             selectAll(**connection, QStringLiteral("SELECT value FROM meta WHERE key = 'a'"), readText);
-        QVERIFY(kept.ok());
-        QCOMPARE(*kept, QList<QString>{QStringLiteral("b")});
+        QVERIFY(values.has_value());
+        QCOMPARE(*values, QList<QString>{QStringLiteral("b")});
     }
 
-    void secondWriterIsToldThatTheStoreIsBusy()
+    void secondWriterGetsStoreBusy()
     {
         const auto first = Connection::open(m_path);
         const auto second = Connection::open(m_path);
-        QVERIFY(first.ok() && second.ok());
-        (*second)->setPatience(std::chrono::milliseconds(20));
+        QVERIFY(first.has_value() && second.has_value());
+        (*second)->setBusyTimeout(std::chrono::milliseconds(20));
         const auto holder = Transaction::begin(**first);
-        QVERIFY(holder.ok());
-        const auto late = Transaction::begin(**second);
-        QVERIFY(!late.ok());
-        QCOMPARE(late.error().kind, ErrorKind::StoreBusy);
+        QVERIFY(holder.has_value());
+        const auto blocked = Transaction::begin(**second);
+        QVERIFY(!blocked.has_value());
+        QCOMPARE(blocked.error().kind, ErrorKind::StoreBusy);
     }
 
     /// With a longer busy timeout, SQLite backs off, and a save misses the short gaps between the
@@ -190,9 +193,9 @@ private Q_SLOTS:
     void blockedWriterRetriesWithoutBackoff()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
+        QVERIFY(connection.has_value());
         QCOMPARE(pragma(**connection, "busy_timeout"), QStringLiteral("1"));
-        (*connection)->setPatience(Milliseconds(testTimeoutMs));
+        (*connection)->setBusyTimeout(Milliseconds(testTimeoutMs));
 
         std::promise<bool> locked;
         std::future<bool> isLocked = locked.get_future();
@@ -204,38 +207,39 @@ private Q_SLOTS:
                 return;
             }
             const auto transaction = Transaction::begin(**other);
-            locked.set_value(transaction.ok());
+            locked.set_value(transaction.has_value());
             QThread::msleep(100); // outlasts many busy timeouts
             isReleasing = true;
         });
         QVERIFY(isLocked.get());
-        QVERIFY(Transaction::begin(**connection).ok());
+        QVERIFY(Transaction::begin(**connection).has_value());
         QVERIFY(isReleasing);
     }
 
-    void fullDiskIsTold()
+    void reportsDiskFull()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
+        QVERIFY(connection.has_value());
         const qint64 pages = pragma(**connection, "page_count").toLongLong();
         QVERIFY(selectFirst(**connection, QStringLiteral("PRAGMA max_page_count = %1").arg(pages), readNumber)
-                    .ok());
-        const auto full = change(**connection, QStringLiteral("INSERT INTO meta VALUES ('big', ?)"),
-                                 QString(100'000, QLatin1Char('x')));
-        QVERIFY(!full.ok());
+                    .has_value());
+        const auto full = executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('big', ?)"),
+                                        QString(100'000, QLatin1Char('x')));
+        QVERIFY(!full.has_value());
         QCOMPARE(full.error().kind, ErrorKind::DiskFull);
     }
 
-    void brokenRuleIsAFaultOfTheProgram()
+    void constraintViolationIsInternalError()
     {
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
-        const auto twice = change(**connection, QStringLiteral("INSERT INTO meta VALUES ('install_id', '')"));
-        QVERIFY(!twice.ok());
+        QVERIFY(connection.has_value());
+        const auto twice =
+            executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('install_id', '')"));
+        QVERIFY(!twice.has_value());
         QCOMPARE(twice.error().kind, ErrorKind::Internal);
     }
 
-    void manyMayOpenANewStoreAtOnce()
+    void createsDatabaseConcurrently()
     {
         std::array<std::optional<ErrorKind>, 8> errors;
         std::vector<std::thread> threads;
@@ -249,7 +253,7 @@ private Q_SLOTS:
         for (const auto &error : errors)
             QVERIFY(!error);
         const auto connection = Connection::open(m_path);
-        QVERIFY(connection.ok());
+        QVERIFY(connection.has_value());
         QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion()));
     }
 

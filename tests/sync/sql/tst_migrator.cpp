@@ -12,9 +12,9 @@ namespace daybook::tst_migrator {
 namespace {
 
 /// The store of a program that knew schema \p version.
-std::unique_ptr<Connection> openOld(const QString &path, int version)
+std::unique_ptr<Connection> openWithSchemaVersion(const QString &path, int version)
 {
-    auto connection = must(Connection::open(path));
+    auto connection = unwrap(Connection::open(path));
     StoreBuilder store(*connection);
     for (const auto &[kind, name] :
          std::initializer_list<std::pair<const char *, const char *>>{{"TABLE", "entries_search"},
@@ -27,7 +27,7 @@ std::unique_ptr<Connection> openOld(const QString &path, int version)
                                                                       {"TABLE", "meta"}})
         store.run(QStringLiteral("DROP %1 %2").arg(QLatin1String(kind), QLatin1String(name)));
     store.run(QStringLiteral("PRAGMA user_version = 0"));
-    must(migrate(*connection, version));
+    unwrap(migrate(*connection, version));
     return connection;
 }
 
@@ -38,16 +38,16 @@ const QString insertEntry = QStringLiteral(
 /// What SQLite says a store is made of.
 QStringList schema(Connection &connection)
 {
-    return must(selectAll(connection,
-                          QStringLiteral("SELECT type || ' ' || name || ': ' || ifnull(sql, '') "
-                                         "FROM sqlite_master ORDER BY type, name"),
-                          readText));
+    return unwrap(selectAll(connection,
+                            QStringLiteral("SELECT type || ' ' || name || ': ' || ifnull(sql, '') "
+                                           "FROM sqlite_master ORDER BY type, name"),
+                            readText));
 }
 
 /// All of an entry but its place.
 QStringList rows(Connection &connection)
 {
-    return must(selectAll(
+    return unwrap(selectAll(
         connection,
         QStringLiteral(R"(SELECT json_array(account_id, hex(local_id), value, recorded_at, recorded_offset,
     category, note, deleted, server_id, version, server_value, server_recorded_at, server_recorded_offset,
@@ -58,7 +58,7 @@ FROM entries ORDER BY recorded_at DESC, local_id)"),
 
 } // namespace
 
-class TestMigrations : public QObject
+class TestMigrator : public QObject
 {
     Q_OBJECT
 
@@ -69,20 +69,20 @@ private Q_SLOTS:
         m_path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
     }
 
-    void entriesKeepTheirOrderAndAreFound()
+    void preservesEntryOrderAndBuildsSearchIndex()
     {
         QStringList before;
         {
-            const auto connection = openOld(m_path, 1);
+            const auto connection = openWithSchemaVersion(m_path, 1);
             StoreBuilder store(*connection);
             store.run(QStringLiteral("INSERT INTO accounts (account_id, server_origin, server_account_id, "
                                      "username, display_name, signed_in) VALUES (2, 'o', 'a', '', '', 1), "
                                      "(3, 'o', 'b', '', '', 1)"));
             // Ties within an account and across them, before 1970, deleted ones.
             for (int i = 0; i < 60; ++i)
-                must(execute(*connection, insertEntry, 2 + i % 2, idNumber<ClientEntryId>(i * 7 % 60 + 1), i,
-                             (i % 5 - 2) * 1000, QStringLiteral("Category %1").arg(i % 3),
-                             QStringLiteral("note%1").arg(i), i % 10 == 0));
+                unwrap(execute(*connection, insertEntry, 2 + i % 2, numberedId<ClientEntryId>(i * 7 % 60 + 1),
+                               i, (i % 5 - 2) * 1000, QStringLiteral("Category %1").arg(i % 3),
+                               QStringLiteral("note%1").arg(i), i % 10 == 0));
             store.run(QStringLiteral("UPDATE entries SET server_id = 's', version = value, "
                                      "server_value = value, server_recorded_at = recorded_at, "
                                      "server_recorded_offset = 1, server_category = 'c', server_note = 'n', "
@@ -90,39 +90,39 @@ private Q_SLOTS:
                                      "WHERE value > 30"));
             before = rows(*connection);
         }
-        const auto connection = must(Connection::open(m_path));
+        const auto connection = unwrap(Connection::open(m_path));
         QCOMPARE(before.size(), 60);
         QCOMPARE(rows(*connection), before);
         const auto inOldOrder = [&](int account) {
-            return must(selectAll(*connection,
-                                  QStringLiteral("SELECT value FROM entries WHERE account_id = ? "
-                                                 "AND deleted = 0 ORDER BY recorded_at DESC, local_id"),
-                                  readNumber, account));
+            return unwrap(selectAll(*connection,
+                                    QStringLiteral("SELECT value FROM entries WHERE account_id = ? "
+                                                   "AND deleted = 0 ORDER BY recorded_at DESC, local_id"),
+                                    readNumber, account));
         };
         for (const int account : {2, 3}) {
-            const EntryList list(*connection, AccountId(account));
+            const EntryQuery query(*connection, AccountId(account));
             QList<qint64> values;
-            for (const Entry &entry : must(list.entriesAfter({}, {}, 100)))
+            for (const Entry &entry : unwrap(query.entriesAfter({}, {}, 100)))
                 values.append(entry.fields.value.thousandths());
             QVERIFY(!values.isEmpty());
             QCOMPARE(values, inOldOrder(account));
             EntryFilter filter;
             filter.search = QStringLiteral("note");
-            QCOMPARE(must(list.measure(filter, {}, 100)).count, values.size());
+            QCOMPARE(unwrap(query.countRange(filter, {}, 100)).count, values.size());
         }
-        const AuditReport report = must(audit(*connection));
-        for (const Finding &finding : report.findings) // the rest of the store is made up
-            QVERIFY2(!finding.detail.contains(QLatin1String("place")) &&
-                         !finding.detail.contains(QLatin1String("search")),
-                     qPrintable(finding.detail));
-        QVERIFY(report.found.at(0) == 0);
+        const IntegrityReport report = unwrap(checkIntegrity(*connection));
+        for (const Violation &violation : report.violations) // the rest of the store is made up
+            QVERIFY2(!violation.detail.contains(QLatin1String("place")) &&
+                         !violation.detail.contains(QLatin1String("search")),
+                     qPrintable(violation.detail));
+        QVERIFY(report.violationCounts.at(0) == 0);
     }
 
-    void moreEntriesThanAMillisecondHoldsSpill()
+    void migratesOverflowedMillisecond()
     {
         constexpr int entries = 40'000;
         {
-            const auto connection = openOld(m_path, 1);
+            const auto connection = openWithSchemaVersion(m_path, 1);
             StoreBuilder(*connection)
                 .run(QStringLiteral(R"(WITH RECURSIVE n (i) AS (
     SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %1)
@@ -130,52 +130,53 @@ INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_offset, 
     sync_state, sync_error) SELECT 1, randomblob(16), i, 1000 + i / 39999, 0, '', '', 0, 7, '' FROM n)")
                          .arg(entries));
         }
-        const auto connection = must(Connection::open(m_path));
-        const AuditReport report = must(audit(*connection));
-        QVERIFY(report.clean());
+        const auto connection = unwrap(Connection::open(m_path));
+        const IntegrityReport report = unwrap(checkIntegrity(*connection));
+        QVERIFY(report.isClean());
         QCOMPARE(report.entries, entries);
-        const EntryList list(*connection, AccountId(1));
-        const QList<Entry> newest = must(list.entriesAfter({}, {}, 3));
+        const EntryQuery query(*connection, AccountId(1));
+        const QList<Entry> newest = unwrap(query.entriesAfter({}, {}, 3));
         QCOMPARE(newest[0].fields.recordedAt.instant, fromEpochMilliseconds(1001));
         QCOMPARE(newest[1].fields.recordedAt.instant, fromEpochMilliseconds(1001));
         QCOMPARE(newest[2].fields.recordedAt.instant, fromEpochMilliseconds(1000));
     }
 
-    void everyVersionBecomesTheLatest()
+    void migratesEveryVersionToLatestSchema()
     {
         const QString latest = m_folder->filePath(QStringLiteral("latest.sqlite"));
-        const QStringList expected = schema(*must(Connection::open(latest)));
+        const QStringList expected = schema(*unwrap(Connection::open(latest)));
         QVERIFY(expected.size() > 10);
         for (int version = 1; version < latestSchemaVersion(); ++version) {
             const QString path = m_folder->filePath(QStringLiteral("version%1.sqlite").arg(version));
-            QVERIFY(schema(*openOld(path, version)) != expected);
-            QCOMPARE(schema(*must(Connection::open(path))), expected);
+            QVERIFY(schema(*openWithSchemaVersion(path, version)) != expected);
+            QCOMPARE(schema(*unwrap(Connection::open(path))), expected);
         }
     }
 
-    void operationsStayAndAreWantedStill()
+    void preservesOperationsWithoutCancelFlag()
     {
         {
-            const auto connection = openOld(m_path, 2);
+            const auto connection = openWithSchemaVersion(m_path, 2);
             StoreBuilder store(*connection);
             buildAccounts(store);
             buildQueue(store);
         }
-        const auto connection = must(Connection::open(m_path));
-        const AuditReport report = must(audit(*connection));
-        QVERIFY2(report.clean(), qPrintable(report.clean() ? QString() : report.findings.first().detail));
+        const auto connection = unwrap(Connection::open(m_path));
+        const IntegrityReport report = unwrap(checkIntegrity(*connection));
+        QVERIFY2(report.isClean(),
+                 qPrintable(report.isClean() ? QString() : report.violations.first().detail));
         QCOMPARE(report.operations, 12);
         OperationQueue queue(*connection, AccountId(2));
-        const OperationId id = idNumber<OperationId>(9);
-        const Operation kept = *must(queue.find(id));
-        QVERIFY(!kept.discardWanted);
-        Operation wish = kept;
-        wish.state = OperationState::Sending;
-        wish.discardWanted = true;
-        QVERIFY(must(inTransaction(*connection, [&](Transaction &transaction) {
-            return queue.transition(transaction, kept, wish);
+        const OperationId id = numberedId<OperationId>(9);
+        const Operation migrated = *unwrap(queue.find(id));
+        QVERIFY(!migrated.cancelRequested);
+        Operation canceled = migrated;
+        canceled.state = OperationState::Sending;
+        canceled.cancelRequested = true;
+        QVERIFY(unwrap(runInTransaction(*connection, [&](Transaction &transaction) {
+            return queue.transition(transaction, migrated, canceled);
         })));
-        QVERIFY(must(queue.find(id))->discardWanted);
+        QVERIFY(unwrap(queue.find(id))->cancelRequested);
     }
 
 private:
@@ -183,7 +184,7 @@ private:
     QString m_path;
 };
 
-DAYBOOK_TEST(TestMigrations)
+DAYBOOK_TEST(TestMigrator)
 
 } // namespace daybook::tst_migrator
 

@@ -11,151 +11,151 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        m_connection = must(Connection::open(m_folder->filePath(QStringLiteral("daybook.sqlite"))));
+        m_connection = unwrap(Connection::open(m_folder->filePath(QStringLiteral("daybook.sqlite"))));
         m_accounts = std::make_unique<AccountRepository>(*m_connection);
     }
 
-    void newStoreHasTheLocalOnlyAccount()
+    void newDatabaseHasLocalOnlyAccount()
     {
-        const Account local = must(m_accounts->localOnly());
+        const Account local = unwrap(m_accounts->localOnly());
         QVERIFY(local.isLocalOnly());
         QVERIFY(!local.signedIn);
         QCOMPARE(count(), 1);
-        QCOMPARE(must(m_accounts->current()), local);
+        QCOMPARE(unwrap(m_accounts->current()), local);
     }
 
-    void currentIsTheOneSignedInLast()
+    void currentAccountIsLastSignedIn()
     {
         const Account ada = signIn(account(QStringLiteral("a-1")));
         const Account bob = signIn(account(QStringLiteral("b-2")));
-        QCOMPARE(must(m_accounts->current()), bob);
+        QCOMPARE(unwrap(m_accounts->current()), bob);
         signIn(ada);
-        QCOMPARE(must(m_accounts->current()), ada);
-        QVERIFY(!must(m_accounts->byId(bob.id)).signedIn);
+        QCOMPARE(unwrap(m_accounts->current()), ada);
+        QVERIFY(!unwrap(m_accounts->byId(bob.id)).signedIn);
         signOut(ada.id);
-        QVERIFY(must(m_accounts->current()).isLocalOnly());
+        QVERIFY(unwrap(m_accounts->current()).isLocalOnly());
         QCOMPARE(count(), 3);
     }
 
-    void signingInAgainBringsTheNameUpToDate()
+    void signInUpdatesDisplayName()
     {
         Account ada = signIn(account(QStringLiteral("a-1")));
         QVERIFY(ada.signedIn);
         signOut(ada.id);
-        QVERIFY(!must(m_accounts->byId(ada.id)).signedIn);
+        QVERIFY(!unwrap(m_accounts->byId(ada.id)).signedIn);
         ada.displayName = QStringLiteral("Ada L.");
         QCOMPARE(signIn(ada), ada);
         QCOMPARE(count(), 2);
     }
 
-    void sameIdOnAnotherServerIsAnotherAccount()
+    void accountIdIsScopedToServer()
     {
-        const Account here = signIn(account(QStringLiteral("a-1")));
-        Account elsewhere = account(QStringLiteral("a-1"));
-        elsewhere.serverOrigin = QStringLiteral("https://other.example");
-        QVERIFY(signIn(elsewhere).id != here.id);
+        const Account first = signIn(account(QStringLiteral("a-1")));
+        Account onOtherServer = account(QStringLiteral("a-1"));
+        onOtherServer.serverOrigin = QStringLiteral("https://other.example");
+        QVERIFY(signIn(onOtherServer).id != first.id);
     }
 
     /// Whoever was to end it may have been killed before.
-    void aSessionThatWasLeftIsKnownUntilItEnded()
+    void tracksPendingRevocations()
     {
         Account ada = signIn(account(QStringLiteral("a-1")));
-        QVERIFY(must(m_accounts->withSessionToEnd()).isEmpty());
+        QVERIFY(unwrap(m_accounts->pendingRevocations()).isEmpty());
         const Account bob = signIn(account(QStringLiteral("b-2")));
         ada.signedIn = false;
-        QCOMPARE(must(m_accounts->withSessionToEnd()), QList<Account>{ada});
+        QCOMPARE(unwrap(m_accounts->pendingRevocations()), QList<Account>{ada});
         signOut(bob.id);
-        QCOMPARE(must(m_accounts->withSessionToEnd()).size(), 2);
+        QCOMPARE(unwrap(m_accounts->pendingRevocations()).size(), 2);
         signIn(ada); // with a session of its own
-        QCOMPARE(must(m_accounts->withSessionToEnd()).size(), 1);
-        auto transaction = must(Transaction::begin(*m_connection));
-        must(m_accounts->sessionEnded(transaction, bob.id));
-        QVERIFY(must(m_accounts->withSessionToEnd()).isEmpty());
+        QCOMPARE(unwrap(m_accounts->pendingRevocations()).size(), 1);
+        auto transaction = unwrap(Transaction::begin(*m_connection));
+        unwrap(m_accounts->clearPendingRevocation(transaction, bob.id));
+        QVERIFY(unwrap(m_accounts->pendingRevocations()).isEmpty());
     }
 
-    void theLatestAccountStaysKnown()
+    void remembersLastAccountAfterSignOut()
     {
-        QVERIFY(must(m_accounts->latest()).isLocalOnly());
+        QVERIFY(unwrap(m_accounts->lastSignedIn()).isLocalOnly());
         signIn(account(QStringLiteral("a-1")));
         const Account bob = signIn(account(QStringLiteral("b-2")));
-        QCOMPARE(must(m_accounts->latest()), bob);
+        QCOMPARE(unwrap(m_accounts->lastSignedIn()), bob);
         signOut(bob.id);
-        QCOMPARE(must(m_accounts->latest()).id, bob.id);
+        QCOMPARE(unwrap(m_accounts->lastSignedIn()).id, bob.id);
     }
 
-    void whatWasKeptIsToldWithItsAccount()
+    void summarizesUnsyncedChangesPerAccount()
     {
         const Account ada = signIn(account(QStringLiteral("a-1")));
         FakeClock clock;
         SeededRandom random{1};
         const QString path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
-        const auto store = must(AccountStore::open(path, ada.id, clock, random));
-        const ClientEntryId id = must(store->addEntry(fieldsWith(1)));
-        must(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
-        must(store->addEntry(fieldsWith(3)));
-        QVERIFY(must(m_accounts->kept()).isEmpty()); // signed in
+        const auto store = unwrap(EntryStore::open(path, ada.id, clock, random));
+        const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
+        unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
+        unwrap(store->addEntry(fieldsWith(3)));
+        QVERIFY(unwrap(m_accounts->unsyncedSummaries()).isEmpty()); // signed in
         signIn(account(QStringLiteral("b-2")));
-        QList<KeptWork> expected = {{must(m_accounts->byId(ada.id)), 2}};
-        QCOMPARE(must(m_accounts->kept()), expected);
-        QCOMPARE(must(m_accounts->known()).size(), 2);
-        Account elsewhere = account(QStringLiteral("a-1"));
-        elsewhere.serverOrigin += QStringLiteral(".org");
-        signIn(elsewhere);
-        QCOMPARE(must(m_accounts->kept()), expected);
-        Account anew = account(QStringLiteral("a-2"));
-        anew.username = ada.username.toUpper(); // the same for servers
-        signIn(anew);
+        QList<UnsyncedAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2}};
+        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
+        QCOMPARE(unwrap(m_accounts->serverAccounts()).size(), 2);
+        Account onOtherServer = account(QStringLiteral("a-1"));
+        onOtherServer.serverOrigin += QStringLiteral(".org");
+        signIn(onOtherServer);
+        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
+        Account recreated = account(QStringLiteral("a-2"));
+        recreated.username = ada.username.toUpper(); // the same for servers
+        signIn(recreated);
         expected.first().isReplaced = true;
-        QCOMPARE(must(m_accounts->kept()), expected);
+        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
     }
 
-    void refusesWhatMakesNoSense()
+    void rejectsInvalidArguments()
     {
-        auto transaction = must(Transaction::begin(*m_connection));
+        auto transaction = unwrap(Transaction::begin(*m_connection));
         QCOMPARE(m_accounts->signIn(transaction, Account()).error().kind, ErrorKind::InvalidArgument);
         QCOMPARE(m_accounts->byId(AccountId(77)).error().kind, ErrorKind::NotFound);
         QCOMPARE(m_accounts->signOut(transaction, AccountId(77)).error().kind, ErrorKind::NotFound);
-        QCOMPARE(m_accounts->waits(AccountId(77)).error().kind, ErrorKind::NotFound);
+        QCOMPARE(m_accounts->backoffState(AccountId(77)).error().kind, ErrorKind::NotFound);
     }
 
-    void storesKeepTheirInstallId()
+    void installIdIsStableAndUnique()
     {
-        const QString id = must(m_accounts->installId());
+        const QString id = unwrap(m_accounts->installId());
         QCOMPARE(id.size(), 32);
-        QCOMPARE(must(m_accounts->installId()), id);
-        const auto other = must(Connection::open(m_folder->filePath(QStringLiteral("other.sqlite"))));
-        QVERIFY(must(AccountRepository(*other).installId()) != id);
+        QCOMPARE(unwrap(m_accounts->installId()), id);
+        const auto other = unwrap(Connection::open(m_folder->filePath(QStringLiteral("other.sqlite"))));
+        QVERIFY(unwrap(AccountRepository(*other).installId()) != id);
     }
 
 private:
     static Account account(const QString &serverAccountId)
     {
-        Account made;
-        made.serverOrigin = QStringLiteral("https://sync.example");
-        made.serverAccountId = serverAccountId;
-        made.username = serverAccountId;
-        return made;
+        Account result;
+        result.serverOrigin = QStringLiteral("https://sync.example");
+        result.serverAccountId = serverAccountId;
+        result.username = serverAccountId;
+        return result;
     }
 
     Account signIn(const Account &account)
     {
-        auto transaction = must(Transaction::begin(*m_connection));
-        const Account known = must(m_accounts->signIn(transaction, account));
-        must(transaction.commit());
-        return known;
+        auto transaction = unwrap(Transaction::begin(*m_connection));
+        const Account stored = unwrap(m_accounts->signIn(transaction, account));
+        unwrap(transaction.commit());
+        return stored;
     }
 
     void signOut(AccountId id)
     {
-        auto transaction = must(Transaction::begin(*m_connection));
-        must(m_accounts->signOut(transaction, id));
-        must(transaction.commit());
+        auto transaction = unwrap(Transaction::begin(*m_connection));
+        unwrap(m_accounts->signOut(transaction, id));
+        unwrap(transaction.commit());
     }
 
     qint64 count()
     {
         const QString sql = QStringLiteral("SELECT count(*) FROM accounts");
-        return must(selectFirst(*m_connection, sql, readNumber)).value_or(0);
+        return unwrap(selectFirst(*m_connection, sql, readNumber)).value_or(0);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

@@ -9,234 +9,238 @@
 
 namespace daybook::tst_accounttransfer {
 
-class TestHandover : public QObject
+class TestAccountTransfer : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m_world = std::make_unique<StoreWorld>();
-        m_local = must(AccountStore::open(m_world->path, must(accounts().localOnly()).id, m_world->clock,
-                                          m_world->random));
-        m_handover =
-            must(Handover::open(m_world->path, m_world->account.id, m_world->clock, m_world->random));
+        m_fixture = std::make_unique<StoreFixture>();
+        m_local = unwrap(EntryStore::open(m_fixture->path, unwrap(accounts().localOnly()).id,
+                                          m_fixture->clock, m_fixture->random));
+        m_transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->account.id, m_fixture->clock,
+                                                  m_fixture->random));
     }
 
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void whatWasRecordedBeforeGoesIntoTheAccount()
+    void transfersLocalEntries()
     {
-        const ClientEntryId first = must(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
-        must(m_local->editEntry({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
-        const ClientEntryId second = must(m_local->addEntry(fieldsWith(3)));
-        QCOMPARE(must(accounts().localEntryCount()), 2);
-        QCOMPARE(must(m_handover->adoptSome()), 2);
-        QCOMPARE(must(m_handover->adoptSome()), 0);
-        QCOMPARE(must(accounts().localEntryCount()), 0);
+        const ClientEntryId first = unwrap(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
+        unwrap(m_local->editEntry({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
+        const ClientEntryId second = unwrap(m_local->addEntry(fieldsWith(3)));
+        QCOMPARE(unwrap(accounts().localEntryCount()), 2);
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 2);
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
+        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
         QCOMPARE(m_local->entry(first).error().kind, ErrorKind::NotFound);
-        QCOMPARE(shown(*m_world, first), QStringLiteral("2 waiting"));
-        QCOMPARE(m_world->history(first).size(), 1);
+        QCOMPARE(describeEntry(*m_fixture, first), QStringLiteral("2 waiting"));
+        QCOMPARE(m_fixture->history(first).size(), 1);
         for (const ClientEntryId &id : {first, second}) {
-            QCOMPARE(m_world->operations(id), QStringLiteral("C:pending"));
-            play(*m_world, id, QStringLiteral("lease ok"));
+            QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending"));
+            play(*m_fixture, id, QStringLiteral("lease ok"));
         }
     }
 
-    void manyGoPieceByPiece()
+    void transfersInBatches()
     {
         constexpr int count = 120;
         for (int i = 0; i < count; ++i)
-            must(m_local->addEntry(fieldsWith(i)));
+            unwrap(m_local->addEntry(fieldsWith(i)));
         qint64 moved = 0;
-        while (const qint64 some = must(m_handover->adoptSome())) {
-            moved += some;
-            QVERIFY(some <= entriesPerTransaction);
-            QCOMPARE(must(accounts().localEntryCount()), count - moved); // each is somewhere, and once
-            QCOMPARE(must(m_world->store->entryCounts()).notSynced, moved);
+        while (const qint64 batchSize = unwrap(m_transfer->transferBatch())) {
+            moved += batchSize;
+            QVERIFY(batchSize <= entriesPerTransaction);
+            QCOMPARE(unwrap(accounts().localEntryCount()), count - moved); // each is somewhere, and once
+            QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, moved);
         }
         QCOMPARE(moved, count);
     }
 
-    void whatIsRecordedAfterSigningOutStays()
+    void transfersNothingAfterSignOut()
     {
-        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
-        auto transaction = must(Transaction::begin(*m_world->connection));
-        must(accounts().signOut(transaction, m_world->account.id));
-        must(transaction.commit());
-        QCOMPARE(must(m_handover->adoptSome()), 0);
-        QVERIFY(m_local->entry(id).ok());
+        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
+        unwrap(accounts().signOut(transaction, m_fixture->account.id));
+        unwrap(transaction.commit());
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
+        QVERIFY(m_local->entry(id).has_value());
     }
 
     /// In a copy of the folder they may have been moved before.
-    void adoptionKeepsPendingChangeWithSameId()
+    void transferKeepsPendingChangeWithSameId()
     {
-        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
-        must(m_handover->adoptSome());
-        auto transaction = must(Transaction::begin(*m_world->connection));
-        const AccountId local = must(accounts().localOnly()).id;
-        must(EntryRepository(*m_world->connection, local)
-                 .insert(transaction, {id, fieldsWith(2), false, {}, {SyncState::LocalOnly, {}, {}}}));
-        must(transaction.commit());
-        QCOMPARE(must(m_handover->adoptSome()), 1);
-        const QList<Entry> all = must(m_world->store->entriesAfter({}, {}, 10));
+        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_transfer->transferBatch());
+        auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
+        const AccountId local = unwrap(accounts().localOnly()).id;
+        unwrap(RecordTable(*m_fixture->connection, local)
+                   .insert(transaction, {id, fieldsWith(2), false, {}, {SyncState::LocalOnly, {}, {}}}));
+        unwrap(transaction.commit());
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        const QList<Entry> all = unwrap(m_fixture->store->entriesAfter({}, {}, 10));
         QCOMPARE(all.size(), 1);
-        QCOMPARE(shown(*m_world, id), QStringLiteral("1 waiting"));
-        QCOMPARE(m_world->history(id).size(), 1);
-        QVERIFY(m_world->history(id).first().fields == fieldsWith(2));
+        QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 waiting"));
+        QCOMPARE(m_fixture->history(id).size(), 1);
+        QVERIFY(m_fixture->history(id).first().fields == fieldsWith(2));
     }
 
-    void adoptionConflictsWithSyncedEntryWithSameId()
+    void transferConflictsWithSyncedEntryWithSameId()
     {
-        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
-        must(m_world->journal->takeChanges(must(m_world->journal->pullPlace()),
-                                           {{id, serverHas(5, fieldsWith(7))}}, QStringLiteral("next"),
-                                           true));
-        QCOMPARE(must(m_handover->adoptSome()), 1);
-        QCOMPARE(must(m_world->store->entriesAfter({}, {}, 10)).size(), 1);
-        play(*m_world, id, QStringLiteral("lease conflict"));
-        QCOMPARE(shown(*m_world, id), QStringLiteral("1 conflict"));
-        play(*m_world, id, QStringLiteral("theirs"));
-        QCOMPARE(shown(*m_world, id), QStringLiteral("7 synced"));
+        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
+                                                  {{id, makeServerState(5, fieldsWith(7))}},
+                                                  QStringLiteral("next"), true));
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_fixture->store->entriesAfter({}, {}, 10)).size(), 1);
+        play(*m_fixture, id, QStringLiteral("lease conflict"));
+        QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 conflict"));
+        play(*m_fixture, id, QStringLiteral("theirs"));
+        QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("7 synced"));
     }
 
-    void deletionOfAdoptedEntryIsQueued()
+    void deletionOfTransferredEntryIsQueued()
     {
-        const ClientEntryId id = must(m_local->addEntry(fieldsWith(1)));
-        must(m_handover->adoptSome());
-        play(*m_world, id, QStringLiteral("delete"));
-        QCOMPARE(m_world->operations(id), QStringLiteral("C:pending D:pending"));
+        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_transfer->transferBatch());
+        play(*m_fixture, id, QStringLiteral("delete"));
+        QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending D:pending"));
     }
 
     /// The folder was restored, and the account's entry came from the server.
-    void whatHasMovedBeforeIsNotThereTwice()
+    void repeatedTransferCreatesNoDuplicate()
     {
-        const ClientEntryId id = must(m_local->addEntry(fieldsWith(2)));
-        must(m_local->editEntry({id, fieldsWith(2), {}, fieldsWith(1)}));
-        must(m_world->journal->takeChanges(must(m_world->journal->pullPlace()),
-                                           {{id, serverHas(1, fieldsWith(1))}}, QStringLiteral("next"),
-                                           true));
-        QCOMPARE(must(m_handover->adoptSome()), 1);
-        QCOMPARE(must(accounts().localEntryCount()), 0);
-        QCOMPARE(must(m_world->store->entriesAfter({}, {}, 10)).size(), 1);
-        QCOMPARE(shown(*m_world, id), QStringLiteral("1 synced"));
-        QCOMPARE(m_world->history(id).size(), 1);
+        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(2)));
+        unwrap(m_local->editEntry({id, fieldsWith(2), {}, fieldsWith(1)}));
+        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
+                                                  {{id, makeServerState(1, fieldsWith(1))}},
+                                                  QStringLiteral("next"), true));
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
+        QCOMPARE(unwrap(m_fixture->store->entriesAfter({}, {}, 10)).size(), 1);
+        QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 synced"));
+        QCOMPARE(m_fixture->history(id).size(), 1);
     }
 
     /// The account was removed on the server, or lost with its database, and made anew.
-    void whoseAccountIsNoMoreTakesTheirEntriesAlong()
+    void transfersEntriesOfReplacedAccount()
     {
-        const ClientEntryId synced = m_world->synced(1);
-        const ClientEntryId edited = m_world->synced(2);
-        must(m_world->edit(edited, fieldsWith(3)));
-        const ClientEntryId unanswered = m_world->add(4);
-        play(*m_world, unanswered, QStringLiteral("lease no-answer"));
-        const AccountId anew = m_world->signIn(QStringLiteral("a-2")).id;
-        QVERIFY(must(accounts().kept()).isEmpty()); // nobody will come for them
-        QCOMPARE(must(accounts().localEntryCount()), 3);
+        const ClientEntryId synced = m_fixture->addSynced(1);
+        const ClientEntryId edited = m_fixture->addSynced(2);
+        unwrap(m_fixture->edit(edited, fieldsWith(3)));
+        const ClientEntryId inFlight = m_fixture->add(4);
+        play(*m_fixture, inFlight, QStringLiteral("lease no-answer"));
+        const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
+        QVERIFY(unwrap(accounts().unsyncedSummaries()).isEmpty()); // nobody will come for them
+        QCOMPARE(unwrap(accounts().localEntryCount()), 3);
 
-        const auto handover = must(Handover::open(m_world->path, anew, m_world->clock, m_world->random));
-        QCOMPARE(must(handover->adoptSome()), 3);
-        QCOMPARE(must(handover->adoptSome()), 0);
-        const auto store = must(AccountStore::open(m_world->path, anew, m_world->clock, m_world->random));
-        for (const auto &[id, value] : {std::pair(synced, 1), {edited, 3}, {unanswered, 4}}) {
-            QVERIFY(must(store->entry(id)).fields == fieldsWith(value));
-            const QList<Operation> operations = must(store->operations(id));
+        const auto transfer =
+            unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock, m_fixture->random));
+        QCOMPARE(unwrap(transfer->transferBatch()), 3);
+        QCOMPARE(unwrap(transfer->transferBatch()), 0);
+        const auto store =
+            unwrap(EntryStore::open(m_fixture->path, recreated, m_fixture->clock, m_fixture->random));
+        for (const auto &[id, value] : {std::pair(synced, 1), {edited, 3}, {inFlight, 4}}) {
+            QVERIFY(unwrap(store->entry(id)).fields == fieldsWith(value));
+            const QList<Operation> operations = unwrap(store->operations(id));
             QCOMPARE(operations.size(), 1);
             QCOMPARE(operations.first().type, OperationType::CreateEntry);
         }
     }
 
     /// Once somebody has signed out, nobody can tell whose name it is by now.
-    void whoOnlyHasTheNameTakesNothing()
+    void sameUsernameAfterSignOutTransfersNothing()
     {
-        m_world->add(1);
-        auto transaction = must(Transaction::begin(*m_world->connection));
-        must(accounts().signOut(transaction, m_world->account.id));
-        must(transaction.commit());
-        const AccountId anew = m_world->signIn(QStringLiteral("a-2")).id;
-        QCOMPARE(must(accounts().localEntryCount()), 0);
-        QCOMPARE(
-            must(must(Handover::open(m_world->path, anew, m_world->clock, m_world->random))->adoptSome()), 0);
-        QCOMPARE(must(accounts().kept()).size(), 1);
+        m_fixture->add(1);
+        auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
+        unwrap(accounts().signOut(transaction, m_fixture->account.id));
+        unwrap(transaction.commit());
+        const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
+        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
+        QCOMPARE(unwrap(unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock,
+                                                     m_fixture->random))
+                            ->transferBatch()),
+                 0);
+        QCOMPARE(unwrap(accounts().unsyncedSummaries()).size(), 1);
     }
 
-    void nobodyTakesThemWithoutAnAccount()
+    void transferRequiresSignedInAccount()
     {
-        const auto none = must(
-            Handover::open(m_world->path, must(accounts().localOnly()).id, m_world->clock, m_world->random));
-        QCOMPARE(none->adoptSome().error().kind, ErrorKind::Credentials);
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, unwrap(accounts().localOnly()).id,
+                                                           m_fixture->clock, m_fixture->random));
+        QCOMPARE(transfer->transferBatch().error().kind, ErrorKind::Credentials);
     }
 
-    void whatIsUnsyncedIsListedAndGivenUp()
+    void listsAndDiscardsUnsyncedEntries()
     {
-        const ClientEntryId synced = m_world->synced(1);
-        const ClientEntryId deleted = m_world->synced(2);
-        const ClientEntryId edited = m_world->synced(7);
-        const ClientEntryId refused = m_world->add(3);
-        play(*m_world, refused, QStringLiteral("lease refuse"));
-        const ClientEntryId unanswered = m_world->add(4);
-        play(*m_world, unanswered, QStringLiteral("lease no-answer"));
-        must(m_world->store->deleteEntries({deleted}));
-        must(m_world->edit(edited, fieldsWith(8)));
-        must(m_world->edit(edited, fieldsWith(9)));
-        const ClientEntryId changed = m_world->add(5);
+        const ClientEntryId synced = m_fixture->addSynced(1);
+        const ClientEntryId deleted = m_fixture->addSynced(2);
+        const ClientEntryId edited = m_fixture->addSynced(7);
+        const ClientEntryId rejected = m_fixture->add(3);
+        play(*m_fixture, rejected, QStringLiteral("lease refuse"));
+        const ClientEntryId inFlight = m_fixture->add(4);
+        play(*m_fixture, inFlight, QStringLiteral("lease no-answer"));
+        unwrap(m_fixture->store->deleteEntries({deleted}));
+        unwrap(m_fixture->edit(edited, fieldsWith(8)));
+        unwrap(m_fixture->edit(edited, fieldsWith(9)));
+        const ClientEntryId changed = m_fixture->add(5);
 
-        const QList<Entry> unsynced = must(m_handover->unsynced());
+        const QList<Entry> unsynced = unwrap(m_transfer->unsyncedEntries());
         QSet<ClientEntryId> ids;
         for (const Entry &entry : unsynced)
             ids.insert(entry.id);
-        QCOMPARE(ids, QSet<ClientEntryId>({deleted, refused, unanswered, edited, changed}));
-        QCOMPARE(must(m_world->store->unansweredCount()), 1);
+        QCOMPARE(ids, QSet<ClientEntryId>({deleted, rejected, inFlight, edited, changed}));
+        QCOMPARE(unwrap(m_fixture->store->awaitingResponseCount()), 1);
 
-        must(m_world->edit(changed, fieldsWith(6))); // after the list was written down
-        QCOMPARE(must(m_handover->discard(unsynced)), 4);
-        QCOMPARE(shown(*m_world, synced), QStringLiteral("1 synced"));
-        QCOMPARE(shown(*m_world, deleted), QStringLiteral("2 synced"));
-        QCOMPARE(shown(*m_world, refused), QStringLiteral("gone"));
-        QCOMPARE(shown(*m_world, changed), QStringLiteral("6 waiting"));
+        unwrap(m_fixture->edit(changed, fieldsWith(6))); // after the list was written down
+        QCOMPARE(unwrap(m_transfer->discard(unsynced)), 4);
+        QCOMPARE(describeEntry(*m_fixture, synced), QStringLiteral("1 synced"));
+        QCOMPARE(describeEntry(*m_fixture, deleted), QStringLiteral("2 synced"));
+        QCOMPARE(describeEntry(*m_fixture, rejected), QStringLiteral("gone"));
+        QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("6 waiting"));
         // Who uses the computer next finds nothing of it.
-        QCOMPARE(m_world->operations(refused) + m_world->operations(edited), QStringLiteral("C:done"));
-        QVERIFY(m_world->history(refused).isEmpty());
-        for (const PastEntry &past : m_world->history(edited))
-            QCOMPARE(past.fields, fieldsWith(7));
+        QCOMPARE(m_fixture->operations(rejected) + m_fixture->operations(edited), QStringLiteral("C:done"));
+        QVERIFY(m_fixture->history(rejected).isEmpty());
+        for (const Revision &revision : m_fixture->history(edited))
+            QCOMPARE(revision.fields, fieldsWith(7));
         // The server may have it: it is asked after the next sign-in, and nobody sees it until then.
-        QVERIFY(m_world->lastOperation(unanswered).discardWanted);
-        QCOMPARE(must(m_handover->unsynced()).size(), 1);
+        QVERIFY(m_fixture->lastOperation(inFlight).cancelRequested);
+        QCOMPARE(unwrap(m_transfer->unsyncedEntries()).size(), 1);
     }
 
     /// Nobody who has it in a file wants it deleted on the server with the next sign-in.
-    void whatWasExportedIsNotTakenBack()
+    void keepPolicyPreservesInFlightChange()
     {
-        const ClientEntryId unanswered = m_world->add(1);
-        play(*m_world, unanswered, QStringLiteral("lease no-answer"));
-        m_world->add(2);
-        const QList<Entry> exported = must(m_handover->unsynced());
-        QCOMPARE(must(m_handover->discard(exported, Handover::Unanswered::Kept)), 1);
-        QCOMPARE(shown(*m_world, unanswered), QStringLiteral("1 unanswered"));
-        QVERIFY(!m_world->lastOperation(unanswered).discardWanted);
-        QCOMPARE(must(m_handover->unsynced()).size(), 1);
+        const ClientEntryId inFlight = m_fixture->add(1);
+        play(*m_fixture, inFlight, QStringLiteral("lease no-answer"));
+        m_fixture->add(2);
+        const QList<Entry> exported = unwrap(m_transfer->unsyncedEntries());
+        QCOMPARE(unwrap(m_transfer->discard(exported, AccountTransfer::InFlightPolicy::Keep)), 1);
+        QCOMPARE(describeEntry(*m_fixture, inFlight), QStringLiteral("1 unanswered"));
+        QVERIFY(!m_fixture->lastOperation(inFlight).cancelRequested);
+        QCOMPARE(unwrap(m_transfer->unsyncedEntries()).size(), 1);
     }
 
     /// Else 10,000 of them take minutes.
-    void noEntryIsLookedForAmongAllOperations()
+    void deletionsUseIndex()
     {
-        must(m_local->addEntry(fieldsWith(1)));
-        QCOMPARE(must(m_handover->adoptSome()), 1);
-        QCOMPARE(must(m_handover->discard(must(m_handover->unsynced()))), 1);
+        unwrap(m_local->addEntry(fieldsWith(1)));
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->discard(unwrap(m_transfer->unsyncedEntries()))), 1);
         int deletions = 0;
-        for (const QString &sql : m_handover->statements()) {
+        for (const QString &sql : m_transfer->preparedStatements()) {
             if (!sql.startsWith(QLatin1String("DELETE FROM offline_operations")))
                 continue;
             ++deletions;
-            const QString plan = queryPlan(*m_world->connection, sql).join(QLatin1Char('\n'));
+            const QString plan = queryPlan(*m_fixture->connection, sql).join(QLatin1Char('\n'));
             QVERIFY2(!plan.contains(QLatin1String("SCAN")), qPrintable(sql + QLatin1Char('\n') + plan));
         }
         QCOMPARE(deletions, 2);
     }
 
     /// Neither in the search index, nor in what is free by now: whoever reads the file finds none of it.
-    void whatWasGivenUpLeavesTheFile()
+    void erasesDiscardedTextFromFile()
     {
         QRandomGenerator letters(1);
         const auto text = [&letters] {
@@ -252,62 +256,62 @@ private Q_SLOTS:
             while (isSynced && note.size() < 100) // what stays needs more than one piece
                 note += text();
             const EntryFields fields = fieldsWith(i, note.join(QLatin1Char(' ')));
-            must(m_world->store->addEntry(fields));
+            unwrap(m_fixture->store->addEntry(fields));
             if (isSynced)
-                m_world->confirm(m_world->lease(), serverHas(1, fields));
+                m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fields));
             else
                 words += note.first().toLatin1().last(8); // the index leaves out how its neighbour begins
         }
-        QCOMPARE(m_world->audited(), QString());
-        QVERIFY(!found(words).isEmpty());
-        QCOMPARE(must(m_handover->discard(must(m_handover->unsynced()))), words.size());
-        QVERIFY(!found(words).isEmpty());
-        int pieces = 0;
-        for (; must(m_handover->forgetWords()); ++pieces) {
+        QCOMPARE(m_fixture->integrityViolations(), QString());
+        QVERIFY(!textsInFile(words).isEmpty());
+        QCOMPARE(unwrap(m_transfer->discard(unwrap(m_transfer->unsyncedEntries()))), words.size());
+        QVERIFY(!textsInFile(words).isEmpty());
+        int steps = 0;
+        for (; unwrap(m_transfer->purgeSearchIndex()); ++steps) {
         }
-        QVERIFY2(pieces > 1, qPrintable(QString::number(pieces)));
-        QCOMPARE(found(words), QByteArrayList());
-        QVERIFY(!must(m_handover->forgetWords()));
+        QVERIFY2(steps > 1, qPrintable(QString::number(steps)));
+        QCOMPARE(textsInFile(words), QByteArrayList());
+        QVERIFY(!unwrap(m_transfer->purgeSearchIndex()));
     }
 
     /// Whoever reads keeps it in the journal, and a program that is ended meanwhile has not forgotten it.
-    void whatWasGivenUpLeavesTheFileOnceNobodyReads()
+    void erasesDiscardedTextAfterReaderFinishes()
     {
-        must(m_world->store->addEntry(fieldsWith(1, QStringLiteral("confidential"))));
-        const auto reader = must(Connection::open(m_world->path));
-        must(execute(*reader, QStringLiteral("BEGIN")));
-        must(selectFirst(*reader, QStringLiteral("SELECT count(*) FROM entries"), readNumber));
-        QCOMPARE(must(m_handover->discard(must(m_handover->unsynced()))), 1);
+        unwrap(m_fixture->store->addEntry(fieldsWith(1, QStringLiteral("confidential"))));
+        const auto reader = unwrap(Connection::open(m_fixture->path));
+        unwrap(execute(*reader, QStringLiteral("BEGIN")));
+        unwrap(selectFirst(*reader, QStringLiteral("SELECT count(*) FROM entries"), readNumber));
+        QCOMPARE(unwrap(m_transfer->discard(unwrap(m_transfer->unsyncedEntries()))), 1);
         for (int i = 0; i < 10; ++i)
-            QVERIFY(must(m_handover->forgetWords()));
-        must(execute(*reader, QStringLiteral("COMMIT")));
-        QCOMPARE(found({"confidential"}).size(), 1);
-        m_handover =
-            must(Handover::open(m_world->path, m_world->account.id, m_world->clock, m_world->random));
-        while (must(m_handover->forgetWords())) {
+            QVERIFY(unwrap(m_transfer->purgeSearchIndex()));
+        unwrap(execute(*reader, QStringLiteral("COMMIT")));
+        QCOMPARE(textsInFile({"confidential"}).size(), 1);
+        m_transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->account.id, m_fixture->clock,
+                                                  m_fixture->random));
+        while (unwrap(m_transfer->purgeSearchIndex())) {
         }
-        QCOMPARE(found({"confidential"}), QByteArrayList());
+        QCOMPARE(textsInFile({"confidential"}), QByteArrayList());
     }
 
 private:
-    QByteArrayList found(QByteArrayList texts) const
+    QByteArrayList textsInFile(QByteArrayList texts) const
     {
         QByteArray bytes;
         for (const char *suffix : {"", "-wal"})
-            if (QFile file(m_world->path + QLatin1StringView(suffix)); file.open(QIODevice::ReadOnly))
+            if (QFile file(m_fixture->path + QLatin1StringView(suffix)); file.open(QIODevice::ReadOnly))
                 bytes += file.readAll();
         texts.removeIf([&bytes](const QByteArray &text) { return !bytes.contains(text); });
         return texts;
     }
 
-    AccountRepository accounts() const { return AccountRepository(*m_world->connection); }
+    AccountRepository accounts() const { return AccountRepository(*m_fixture->connection); }
 
-    std::unique_ptr<StoreWorld> m_world;
-    std::unique_ptr<AccountStore> m_local;
-    std::unique_ptr<Handover> m_handover;
+    std::unique_ptr<StoreFixture> m_fixture;
+    std::unique_ptr<EntryStore> m_local;
+    std::unique_ptr<AccountTransfer> m_transfer;
 };
 
-DAYBOOK_TEST(TestHandover)
+DAYBOOK_TEST(TestAccountTransfer)
 
 } // namespace daybook::tst_accounttransfer
 

@@ -15,227 +15,234 @@ Result<ClientEntryId> readEntryId(const Statement &row) { return row.id<ClientEn
 
 /// Sends at full speed from two journals, with every end an attempt can have. Leases run out meanwhile, and
 /// what became of the attempt is written down all the same.
-class Sender
+class RandomSender
 {
 public:
-    Sender(StoreWorld &world, PlainServer &server) : m_world(world), m_clock(world.clock), m_server(server) {}
+    RandomSender(StoreFixture &fixture, InMemoryServer &server)
+        : m_fixture(fixture),
+          m_clock(fixture.clock),
+          m_server(server)
+    {
+    }
 
     /// **Thread:** any one.
     void run(int rounds)
     {
-        const std::array journals = {open("two"), open("three")};
+        const std::array syncStores = {open("two"), open("three")};
         for (; rounds > 0; --rounds) {
-            m_asked.acquire();
-            begin(*journals[dice(journals.size())]);
-            if (!m_flights.isEmpty())
-                end(m_flights.takeAt(qsizetype(dice(size_t(m_flights.size())))));
-            m_clock.advance(std::chrono::seconds(dice(20)));
-            m_done.release();
+            m_roundRequested.acquire();
+            startAttempts(*syncStores[randomBelow(syncStores.size())]);
+            if (!m_inFlight.isEmpty())
+                finishAttempt(m_inFlight.takeAt(qsizetype(randomBelow(size_t(m_inFlight.size())))));
+            m_clock.advance(std::chrono::seconds(randomBelow(20)));
+            m_roundFinished.release();
         }
     }
 
     /// Another round. Both go on at the same time, but neither gets more than two steps ahead: whoever has
     /// the store gets it again before the other one.
-    void goOn()
+    void nextRound()
     {
-        m_asked.release();
-        m_done.acquire();
+        m_roundRequested.release();
+        m_roundFinished.acquire();
     }
 
 private:
-    struct Flight
+    struct InFlightAttempt
     {
         Lease lease;
-        SyncJournal *journal;
+        SyncStore *syncStore;
         bool arrived;
     };
 
-    std::unique_ptr<SyncJournal> open(const char *owner)
+    std::unique_ptr<SyncStore> open(const char *owner)
     {
-        return must(
-            SyncJournal::open(m_world.path, m_world.account.id, QLatin1String(owner), m_clock, m_random));
+        return unwrap(
+            SyncStore::open(m_fixture.path, m_fixture.account.id, QLatin1String(owner), m_clock, m_random));
     }
 
-    size_t dice(size_t sides) { return size_t(m_random.bits() % sides); }
+    size_t randomBelow(size_t bound) { return size_t(m_random.next64() % bound); }
 
     /// What is sent arrives at once or never; its answer may come at any time.
-    void begin(SyncJournal &journal)
+    void startAttempts(SyncStore &syncStore)
     {
-        for (const Lease &lease : must(journal.lease(6, AttemptTrigger::NewOperation)).leases) {
-            if (dice(4) == 0)
-                m_server.annotate(lease.operation.entryId);
-            const bool arrives = dice(3) != 0;
+        for (const Lease &lease : unwrap(syncStore.lease(6, AttemptTrigger::NewOperation)).leases) {
+            if (randomBelow(4) == 0)
+                m_server.editRemotely(lease.operation.entryId);
+            const bool arrives = randomBelow(3) != 0;
             if (arrives)
                 m_server.receive(lease.operation);
-            m_flights.append({lease, &journal, arrives});
+            m_inFlight.append({lease, &syncStore, arrives});
         }
     }
 
-    void end(const Flight &flight)
+    void finishAttempt(const InFlightAttempt &attempt)
     {
-        const auto &[lease, journal, arrived] = flight;
-        const bool isRefusable = !arrived && !m_server.executed(lease.operation);
-        switch (dice(10)) {
-        case 0: must(journal->releaseLeases()); break;
+        const auto &[lease, syncStore, arrived] = attempt;
+        const bool canReject = !arrived && !m_server.hasExecuted(lease.operation);
+        switch (randomBelow(10)) {
+        case 0: unwrap(syncStore->releaseLeases()); break;
         case 1: break; // nobody hears of it any more
         case 2:
-            must(journal->recordRetry(lease, attemptEnd(AttemptResult::Unknown, clientcode::noReply), wait));
+            unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
+                                          retryDelay));
             break;
         default:
             if (arrived)
-                answer(m_server, *journal, lease);
-            else if (dice(2) == 0)
-                must(journal->recordUncharged(lease, attemptEnd(AttemptResult::NotReachable)));
-            else if (isRefusable && !lease.operation.discardWanted)
-                must(journal->recordRefused(lease, attemptEnd(AttemptResult::Refused)));
+                completeAttempt(m_server, *syncStore, lease);
+            else if (randomBelow(2) == 0)
+                unwrap(syncStore->recordImmediateRetry(lease, attemptOutcome(AttemptResult::NotReachable)));
+            else if (canReject && !lease.operation.cancelRequested)
+                unwrap(syncStore->recordRejected(lease, attemptOutcome(AttemptResult::Rejected)));
             else
-                must(journal->recordRetry(lease, attemptEnd(AttemptResult::NotNow), wait));
+                unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
         }
     }
 
-    static constexpr std::chrono::seconds wait{10};
+    static constexpr std::chrono::seconds retryDelay{10};
 
-    const StoreWorld &m_world;
+    const StoreFixture &m_fixture;
     SeededRandom m_random{2};
     FakeClock &m_clock;
-    PlainServer &m_server;
-    QList<Flight> m_flights;
-    std::counting_semaphore<> m_asked{2};
-    std::counting_semaphore<> m_done{2};
+    InMemoryServer &m_server;
+    QList<InFlightAttempt> m_inFlight;
+    std::counting_semaphore<> m_roundRequested{2};
+    std::counting_semaphore<> m_roundFinished{2};
 };
 
 } // namespace
 
 /// A person who changes their mind while a sender in another thread takes, sends and settles the same
 /// entries.
-class TestRace : public QObject
+class TestConcurrentMutations : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theLastIntentWins();
+    void lastMutationWins();
 
 private:
-    using Step = Result<void> (AccountStore::*)();
-    using Decision = Result<void> (AccountStore::*)(const ClientEntryId &);
+    using Step = Result<void> (EntryStore::*)();
+    using Decision = Result<void> (EntryStore::*)(const ClientEntryId &);
 
-    void intend();
+    void mutateRandomly();
     void edit(const ClientEntryId &id);
-    void takeBack(Step step);
-    void settle();
-    std::optional<DecimalValue> shownValue(const ClientEntryId &id) const;
+    void revert(Step step);
+    void drainQueue();
+    std::optional<Decimal> localValue(const ClientEntryId &id) const;
 
-    StoreWorld w;
-    PlainServer m_server;
+    StoreFixture m_fixture;
+    InMemoryServer m_server;
     SeededRandom m_random{1};
     qint64 m_value = 0;
     /// What the person wants of each entry; nothing: that it is not there.
-    std::map<ClientEntryId, std::optional<DecimalValue>> m_wanted;
+    std::map<ClientEntryId, std::optional<Decimal>> m_expected;
 };
 
-void TestRace::theLastIntentWins()
+void TestConcurrentMutations::lastMutationWins()
 {
-    Sender sender(w, m_server);
+    RandomSender sender(m_fixture, m_server);
     const int rounds = testSize(200, 800);
     std::thread thread([&] { sender.run(rounds); });
     for (int i = 0; i < rounds; ++i) {
-        intend();
-        sender.goOn();
+        mutateRandomly();
+        sender.nextRound();
     }
     thread.join();
-    QCOMPARE(w.audited(), QString());
+    QCOMPARE(m_fixture.integrityViolations(), QString());
 
-    settle();
-    QCOMPARE(w.audited(), QString());
-    QCOMPARE(must(w.store->queueSummary()).unfinished(), 0);
-    for (const auto &[id, value] : m_wanted)
-        QCOMPARE(shownValue(id), value);
-    Values shown;
-    for (const Entry &entry : must(w.store->entriesAfter({}, {}, 10'000)))
-        shown.push_back(entry.fields.value.thousandths());
-    std::sort(shown.begin(), shown.end());
-    QCOMPARE(m_server.live(), shown);
+    drainQueue();
+    QCOMPARE(m_fixture.integrityViolations(), QString());
+    QCOMPARE(unwrap(m_fixture.store->queueSummary()).unfinished(), 0);
+    for (const auto &[id, value] : m_expected)
+        QCOMPARE(localValue(id), value);
+    SortedValues localValues;
+    for (const Entry &entry : unwrap(m_fixture.store->entriesAfter({}, {}, 10'000)))
+        localValues.push_back(entry.fields.value.thousandths());
+    std::sort(localValues.begin(), localValues.end());
+    QCOMPARE(m_server.liveValues(), localValues);
 }
 
 /// Whatever the sender does, an add, an edit and a deletion are always taken.
-void TestRace::intend()
+void TestConcurrentMutations::mutateRandomly()
 {
-    std::vector<ClientEntryId> there;
-    for (const auto &[id, value] : m_wanted)
+    std::vector<ClientEntryId> existing;
+    for (const auto &[id, value] : m_expected)
         if (value)
-            there.push_back(id);
-    const auto what = there.size() < 4 ? 0 : m_random.bits() % 16;
-    if (what == 0) {
-        const ClientEntryId id = w.add(++m_value);
-        m_wanted[id] = fieldsWith(m_value).value;
+            existing.push_back(id);
+    const auto action = existing.size() < 4 ? 0 : m_random.next64() % 16;
+    if (action == 0) {
+        const ClientEntryId id = m_fixture.add(++m_value);
+        m_expected[id] = fieldsWith(m_value).value;
         return;
     }
-    const ClientEntryId id = there[m_random.bits() % there.size()];
-    switch (what) {
+    const ClientEntryId id = existing[m_random.next64() % existing.size()];
+    switch (action) {
     case 1:
-        must(w.store->deleteEntries({id}));
-        m_wanted[id].reset();
+        unwrap(m_fixture.store->deleteEntries({id}));
+        m_expected[id].reset();
         break;
     case 2:
-    case 3: takeBack(&AccountStore::undo); break;
-    case 4: takeBack(&AccountStore::redo); break;
+    case 3: revert(&EntryStore::undo); break;
+    case 4: revert(&EntryStore::redo); break;
     case 5:
-        if (w.store->discardChange(id))
-            m_wanted.erase(id); // what the server has, or will turn out to have
+        if (m_fixture.store->discardChange(id))
+            m_expected.erase(id); // what the server has, or will turn out to have
         break;
-    case 6: (void)w.store->sendAsNew(id); break;
-    case 7: (void)w.store->retryChange(id); break;
+    case 6: (void)m_fixture.store->sendAsNew(id); break;
+    case 7: (void)m_fixture.store->retryChange(id); break;
     default: edit(id);
     }
 }
 
 /// Only the value, since the other side writes notes.
-void TestRace::edit(const ClientEntryId &id)
+void TestConcurrentMutations::edit(const ClientEntryId &id)
 {
-    const Entry shown = must(w.store->entry(id));
-    EntryFields fields = shown.fields;
+    const Entry entry = unwrap(m_fixture.store->entry(id));
+    EntryFields fields = entry.fields;
     fields.value = fieldsWith(++m_value).value;
-    must(w.edit(id, fields));
-    m_wanted[id] = fields.value;
+    unwrap(m_fixture.edit(id, fields));
+    m_expected[id] = fields.value;
 }
 
-void TestRace::takeBack(Step step)
+void TestConcurrentMutations::revert(Step step)
 {
     QList<ClientEntryId> changed;
-    const auto connection = connect(w.store.get(), &AccountStore::entriesChanged, this,
+    const auto connection = connect(m_fixture.store.get(), &EntryStore::entriesChanged, this,
                                     [&changed](const QList<ClientEntryId> &ids) { changed = ids; });
-    const auto done = (w.store.get()->*step)();
+    const auto done = (m_fixture.store.get()->*step)();
     disconnect(connection);
     if (!done)
         QCOMPARE(done.error().kind, ErrorKind::Stale);
     for (const ClientEntryId &id : std::as_const(changed))
-        m_wanted[id] = shownValue(id);
+        m_expected[id] = localValue(id);
 }
 
 /// The faults are over; the person decides for their own side.
-void TestRace::settle()
+void TestConcurrentMutations::drainQueue()
 {
     for (;;) {
-        w.clock.advance(leaseLength);
-        must(w.journal->clearWaits());
-        for (const ClientEntryId &id : must(selectAll(*w.connection, unfinishedEntries, readEntryId)))
-            if (!w.store->sendAsNew(id))
-                (void)w.store->retryChange(id);
-        const auto leases = must(w.journal->lease(100, AttemptTrigger::Manual)).leases;
+        m_fixture.clock.advance(leaseDuration);
+        unwrap(m_fixture.syncStore->clearBackoff());
+        for (const ClientEntryId &id :
+             unwrap(selectAll(*m_fixture.connection, unfinishedEntries, readEntryId)))
+            if (!m_fixture.store->sendAsNew(id))
+                (void)m_fixture.store->retryChange(id);
+        const auto leases = unwrap(m_fixture.syncStore->lease(100, AttemptTrigger::Manual)).leases;
         if (leases.isEmpty())
             return;
         for (const Lease &lease : leases)
-            answer(m_server, *w.journal, lease);
+            completeAttempt(m_server, *m_fixture.syncStore, lease);
     }
 }
 
-std::optional<DecimalValue> TestRace::shownValue(const ClientEntryId &id) const
+std::optional<Decimal> TestConcurrentMutations::localValue(const ClientEntryId &id) const
 {
-    const auto entry = w.store->entry(id);
+    const auto entry = m_fixture.store->entry(id);
     return entry && !entry->deleted ? std::optional(entry->fields.value) : std::nullopt;
 }
 
-DAYBOOK_TEST(TestRace)
+DAYBOOK_TEST(TestConcurrentMutations)
 
 } // namespace daybook::tst_concurrentmutations
 

@@ -4,64 +4,65 @@
 namespace daybook::tst_revisionlog {
 
 /// What an entry was before, as people look back at it.
-class TestEntryHistory : public QObject
+class TestRevisionLog : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void tellsTheLatestFirst()
+    void returnsNewestRevisionFirst()
     {
-        const ClientEntryId id = w().synced(100);
-        w().add(1);
-        w().clock.advance(std::chrono::minutes(5));
-        play(w(), id, QStringLiteral("edit edit discard"));
-        const EntryHistory history(*w().connection, w().account.id);
-        const QList<PastEntry> past = must(history.of(id, 2));
-        QCOMPARE(past.size(), 2);
-        QCOMPARE(past[0], (PastEntry{HistoryReason::Discarded, w().clock.now(), 1, fieldsWith(102)}));
-        QCOMPARE(past[1], (PastEntry{HistoryReason::Edited, w().clock.now(), 1, fieldsWith(101)}));
-        QCOMPARE(must(w().store->details(id)).past, must(history.of(id, 10)));
+        const ClientEntryId id = fixture().addSynced(100);
+        fixture().add(1);
+        fixture().clock.advance(std::chrono::minutes(5));
+        play(fixture(), id, QStringLiteral("edit edit discard"));
+        const RevisionLog history(*fixture().connection, fixture().account.id);
+        const QList<Revision> revisions = unwrap(history.revisionsOf(id, 2));
+        QCOMPARE(revisions.size(), 2);
+        QCOMPARE(revisions[0],
+                 (Revision{RevisionReason::Discarded, fixture().clock.now(), 1, fieldsWith(102)}));
+        QCOMPARE(revisions[1], (Revision{RevisionReason::Edited, fixture().clock.now(), 1, fieldsWith(101)}));
+        QCOMPARE(unwrap(fixture().store->details(id)).revisions, unwrap(history.revisionsOf(id, 10)));
     }
 
     /// An edit as any other, so that it can be undone.
-    void whatWasCanBePutBack()
+    void restoresRevision()
     {
-        const ClientEntryId id = w().add(100);
-        play(w(), id, QStringLiteral("lease ok edit lease ok"));
-        const EntryDetails details = must(w().store->details(id));
-        must(w().store->editEntry(
-            {id, details.entry.fields, details.entry.server->version, details.past.first().fields}));
-        QCOMPARE(shown(w(), id), QStringLiteral("100 waiting"));
-        play(w(), id, QStringLiteral("undo"));
-        QCOMPARE(shown(w(), id), QStringLiteral("101 synced"));
+        const ClientEntryId id = fixture().add(100);
+        play(fixture(), id, QStringLiteral("lease ok edit lease ok"));
+        const EntryDetails details = unwrap(fixture().store->details(id));
+        unwrap(fixture().store->editEntry(
+            {id, details.entry.fields, details.entry.server->version, details.revisions.first().fields}));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 waiting"));
+        play(fixture(), id, QStringLiteral("undo"));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 synced"));
     }
 
     /// However long the past is: details are read again with each change.
-    void aLongPastCostsNoMoreThanAShortOne()
+    void limitsRevisionsAndUsesIndex()
     {
-        const QStringList plan =
-            queryPlan(*w().connection, QStringLiteral("SELECT note FROM entry_history WHERE account_id = ? "
-                                                      "AND local_id = ? ORDER BY history_id DESC LIMIT ?"));
+        const QStringList plan = queryPlan(
+            *fixture().connection, QStringLiteral("SELECT note FROM entry_history WHERE account_id = ? "
+                                                  "AND local_id = ? ORDER BY history_id DESC LIMIT ?"));
         QCOMPARE(plan.size(), 1); // no sorting
         QVERIFY2(plan.first().contains(QStringLiteral("history_of_entry")), qPrintable(plan.first()));
-        const ClientEntryId id = w().synced(0);
+        const ClientEntryId id = fixture().addSynced(0);
         for (int i = 1; i <= 150; ++i)
-            must(w().edit(id, fieldsWith(i)));
-        const QList<PastEntry> past = must(w().store->details(id)).past;
-        QCOMPARE(past.size(), 100);
-        QCOMPARE(past.first().fields, fieldsWith(149));
+            unwrap(fixture().edit(id, fieldsWith(i)));
+        const QList<Revision> revisions = unwrap(fixture().store->details(id)).revisions;
+        QCOMPARE(revisions.size(), 100);
+        QCOMPARE(revisions.first().fields, fieldsWith(149));
     }
 
 private:
-    StoreWorld &w() { return *m_world; }
+    StoreFixture &fixture() { return *m_fixture; }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-DAYBOOK_TEST(TestEntryHistory)
+DAYBOOK_TEST(TestRevisionLog)
 
 } // namespace daybook::tst_revisionlog
 

@@ -12,33 +12,33 @@ namespace daybook::tst_storecrash {
 
 namespace {
 
-constexpr int everyPassage = 0;
+constexpr int neverCrash = 0;
 
 /// What a child process that ended by itself, and one that was ended at a point, give back.
-constexpr int playedToTheEnd = 1;
-constexpr int firstPoint = 2;
+constexpr int exitCodeCompleted = 1;
+constexpr int exitCodeFirstFailpoint = 2;
 
 /// Where all that a step does is on the disk.
-constexpr std::array committed = {CrashPoint::SaveCommitted, CrashPoint::LeaseCommitted,
-                                  CrashPoint::ReconcileCommitted};
+constexpr std::array failpointsAfterCommit = {Failpoint::SaveCommitted, Failpoint::LeaseCommitted,
+                                              Failpoint::ReconcileCommitted};
 
 /// Every row of every table but those that the search derives.
 QStringList contents(Connection &connection)
 {
-    const auto tables = must(selectAll(
+    const auto tables = unwrap(selectAll(
         connection,
         QStringLiteral("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE '%search%'"),
         readText));
     QStringList rows;
     for (const QString &table : tables) {
         const QString columns =
-            must(selectFirst(connection,
-                             QStringLiteral("SELECT group_concat('quote(' || name || ')', ' || '' '' || ') "
-                                            "FROM pragma_table_info(?)"),
-                             readText, table))
+            unwrap(selectFirst(connection,
+                               QStringLiteral("SELECT group_concat('quote(' || name || ')', ' || '' '' || ') "
+                                              "FROM pragma_table_info(?)"),
+                               readText, table))
                 .value();
         for (const QString &row :
-             must(selectAll(connection, QStringLiteral("SELECT %1 FROM %2").arg(columns, table), readText)))
+             unwrap(selectAll(connection, QStringLiteral("SELECT %1 FROM %2").arg(columns, table), readText)))
             rows.append(table + QLatin1String(": ") + row);
     }
     return rows;
@@ -54,47 +54,48 @@ class TestStoreCrash : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void everyStepIsWholeOrNotAtAll_data();
-    void everyStepIsWholeOrNotAtAll();
+    void everyStepIsAtomic_data();
+    void everyStepIsAtomic();
 
 private:
     /// Plays \p before and then \p step in a process of its own, which ends at the \p passage of the step;
     /// gives how it ended and what it left.
-    std::pair<int, QStringList> play(const QString &before, const QString &step, int passage);
+    std::pair<int, QStringList> runInChildProcess(const QString &before, const QString &step, int crashAtHit);
 
     QTemporaryDir m_folder;
-    QString m_new = m_folder.filePath(QStringLiteral("new.sqlite"));
+    QString m_templatePath = m_folder.filePath(QStringLiteral("new.sqlite"));
     QString m_path = m_folder.filePath(QStringLiteral("daybook.sqlite"));
 };
 
-void TestStoreCrash::initTestCase() { const StoreWorld world(m_new); }
+void TestStoreCrash::initTestCase() { const StoreFixture fixture(m_templatePath); }
 
-std::pair<int, QStringList> TestStoreCrash::play(const QString &before, const QString &step, int passage)
+std::pair<int, QStringList> TestStoreCrash::runInChildProcess(const QString &before, const QString &step,
+                                                              int crashAtHit)
 {
     for (const char *suffix : {"", "-wal", "-shm"})
         QFile::remove(m_path + QLatin1String(suffix));
-    QFile::copy(m_new, m_path);
+    QFile::copy(m_templatePath, m_path);
     const pid_t child = fork();
     if (child == 0) {
-        StoreWorld world(m_path);
-        Steps steps(world, world.add(100));
+        StoreFixture fixture(m_path);
+        StoreScenario steps(fixture, fixture.add(100));
         steps.play(before);
-        setCrashHandler([left = passage](CrashPoint point) mutable {
-            if (--left == 0)
-                _exit(firstPoint + static_cast<int>(point));
+        setFailpointHandler([remaining = crashAtHit](Failpoint point) mutable {
+            if (--remaining == 0)
+                _exit(exitCodeFirstFailpoint + static_cast<int>(point));
         });
         steps.play(step);
-        _exit(playedToTheEnd);
+        _exit(exitCodeCompleted);
     }
     int status = 0;
     if (waitpid(child, &status, 0) != child || !WIFEXITED(status))
         return {};
-    const auto connection = must(Connection::open(m_path));
-    const AuditReport audited = must(audit(*connection));
-    return {audited.findings.isEmpty() ? WEXITSTATUS(status) : 0, contents(*connection)};
+    const auto connection = unwrap(Connection::open(m_path));
+    const IntegrityReport report = unwrap(checkIntegrity(*connection));
+    return {report.violations.isEmpty() ? WEXITSTATUS(status) : 0, contents(*connection)};
 }
 
-void TestStoreCrash::everyStepIsWholeOrNotAtAll_data()
+void TestStoreCrash::everyStepIsAtomic_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("step");
@@ -117,25 +118,26 @@ void TestStoreCrash::everyStepIsWholeOrNotAtAll_data()
     rows("lease ok delete lease ok", "undo");
 }
 
-void TestStoreCrash::everyStepIsWholeOrNotAtAll()
+void TestStoreCrash::everyStepIsAtomic()
 {
     QFETCH(QString, before);
     QFETCH(QString, step);
-    const auto [beforeEnd, untouched] = play(before, {}, everyPassage);
-    const auto [stepEnd, done] = play(before, step, everyPassage);
-    QCOMPARE(beforeEnd, playedToTheEnd);
-    QCOMPARE(stepEnd, playedToTheEnd);
-    QVERIFY(untouched != done);
-    for (int passage = 1;; ++passage) {
-        const auto [end, found] = play(before, step, passage);
-        if (end == playedToTheEnd) {
-            QVERIFY(passage > 2);
+    const auto [beforeExitCode, rowsBefore] = runInChildProcess(before, {}, neverCrash);
+    const auto [stepExitCode, rowsAfter] = runInChildProcess(before, step, neverCrash);
+    QCOMPARE(beforeExitCode, exitCodeCompleted);
+    QCOMPARE(stepExitCode, exitCodeCompleted);
+    QVERIFY(rowsBefore != rowsAfter);
+    for (int crashAtHit = 1;; ++crashAtHit) {
+        const auto [exitCode, actualRows] = runInChildProcess(before, step, crashAtHit);
+        if (exitCode == exitCodeCompleted) {
+            QVERIFY(crashAtHit > 2);
             return;
         }
-        QVERIFY2(end >= firstPoint, "the store is damaged");
-        const auto point = static_cast<CrashPoint>(end - firstPoint);
-        const bool isCommitted = std::find(committed.begin(), committed.end(), point) != committed.end();
-        QVERIFY2(found == (isCommitted ? done : untouched), crashPointName(point));
+        QVERIFY2(exitCode >= exitCodeFirstFailpoint, "the store is damaged");
+        const auto point = static_cast<Failpoint>(exitCode - exitCodeFirstFailpoint);
+        const bool isCommitted = std::find(failpointsAfterCommit.begin(), failpointsAfterCommit.end(),
+                                           point) != failpointsAfterCommit.end();
+        QVERIFY2(actualRows == (isCommitted ? rowsAfter : rowsBefore), failpointName(point));
     }
 }
 

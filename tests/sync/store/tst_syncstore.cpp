@@ -11,84 +11,87 @@ namespace {
 
 constexpr std::chrono::seconds tenSeconds(10);
 
-AttemptEnd noAnswer() { return attemptEnd(AttemptResult::Unknown, clientcode::noReply); }
+AttemptOutcome noResponse() { return attemptOutcome(AttemptResult::Unknown, clientcode::noReply); }
 
 } // namespace
 
 /// Each test ends with what `verify` says about the store.
-class TestSyncJournal : public QObject
+class TestSyncStore : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
     // Taking
     void leasesOldestFirstOnePerEntry();
-    void leaseIsWrittenDown();
-    void waitsUntilTheTimeIsOver_data();
-    void waitsUntilTheTimeIsOver();
-    void takesOverExpiredLeases_data();
-    void takesOverExpiredLeases();
-    void accountThatPausesLeasesNothing();
-    void refusedEntryHoldsNoOther();
+    void leaseRecordsAttempt();
+    void leasesAfterBackoffExpires_data();
+    void leasesAfterBackoffExpires();
+    void reclaimsExpiredLeases_data();
+    void reclaimsExpiredLeases();
+    void pausedAccountLeasesNothing();
+    void rejectedEntryDoesNotBlockOthers();
     void unknownPayloadIsQuarantined();
     void unreadableRowIsQuarantined_data();
     void unreadableRowIsQuarantined();
-    void tellsWhatItTookBack();
-    void journalsNeverLeaseTheSame();
+    void reportsReclaimedEntriesAsChanged();
+    void concurrentWorkersLeaseDistinctOperations();
 
     // Ends
-    void ends_data();
-    void ends();
-    void anUnansweredAttemptIsRemembered_data();
-    void anUnansweredAttemptIsRemembered();
-    void resultsOfALostLeaseAreIgnored_data();
-    void resultsOfALostLeaseAreIgnored();
+    void recordsOutcome_data();
+    void recordsOutcome();
+    void keepsAwaitingReplyState_data();
+    void keepsAwaitingReplyState();
+    void ignoresOutcomeOfLostLease_data();
+    void ignoresOutcomeOfLostLease();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    QList<Lease> leaseAll() { return must(w().journal->lease(100, AttemptTrigger::NewOperation)).leases; }
-    Attempt lastAttempt(const OperationId &id) { return must(w().store->attempts(id)).last(); }
-    Entry entry(const ClientEntryId &id) { return must(w().store->entry(id)); }
+    StoreFixture &fixture() { return *m_fixture; }
+    QList<Lease> leaseAll()
+    {
+        return unwrap(fixture().syncStore->lease(100, AttemptTrigger::NewOperation)).leases;
+    }
+    Attempt lastAttempt(const OperationId &id) { return unwrap(fixture().store->attempts(id)).last(); }
+    Entry entry(const ClientEntryId &id) { return unwrap(fixture().store->entry(id)); }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
 // --- Taking ----------------------------------------------------------------------------------------------
 
-void TestSyncJournal::leasesOldestFirstOnePerEntry()
+void TestSyncStore::leasesOldestFirstOnePerEntry()
 {
-    const QList<ClientEntryId> ids = {w().add(1), w().add(2), w().add(3)};
-    const auto first = must(w().journal->lease(2, AttemptTrigger::NewOperation)).leases;
+    const QList<ClientEntryId> ids = {fixture().add(1), fixture().add(2), fixture().add(3)};
+    const auto first = unwrap(fixture().syncStore->lease(2, AttemptTrigger::NewOperation)).leases;
     QCOMPARE(first.size(), 2);
     QCOMPARE(first[0].operation.entryId, ids[0]);
     QCOMPARE(first[1].operation.entryId, ids[1]);
-    must(w().edit(ids[0], fieldsWith(9)));
-    const auto second = must(w().journal->lease(6, AttemptTrigger::NewOperation)).leases;
+    unwrap(fixture().edit(ids[0], fieldsWith(9)));
+    const auto second = unwrap(fixture().syncStore->lease(6, AttemptTrigger::NewOperation)).leases;
     QCOMPARE(second.size(), 1);
     QCOMPARE(second[0].operation.entryId, ids[2]);
     QVERIFY(leaseAll().isEmpty());
 }
 
-void TestSyncJournal::leaseIsWrittenDown()
+void TestSyncStore::leaseRecordsAttempt()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lease = must(w().journal->lease(1, AttemptTrigger::Nudge)).leases.first();
+    const ClientEntryId id = fixture().add(1);
+    const Lease lease = unwrap(fixture().syncStore->lease(1, AttemptTrigger::ExternalChange)).leases.first();
     QCOMPARE(lease.attemptNumber, 1);
-    QCOMPARE(lease.operation.firstAttemptAt, std::optional(w().clock.now()));
-    QCOMPARE(lease.operation.leaseExpiresAt, std::optional(w().clock.now() + leaseLength));
-    QCOMPARE(w().lastOperation(id), lease.operation);
+    QCOMPARE(lease.operation.firstAttemptAt, std::optional(fixture().clock.now()));
+    QCOMPARE(lease.operation.leaseExpiresAt, std::optional(fixture().clock.now() + leaseDuration));
+    QCOMPARE(fixture().lastOperation(id), lease.operation);
     QCOMPARE(entry(id).sync.state, SyncState::Sending);
     const Attempt attempt = lastAttempt(lease.operation.id);
     QCOMPARE(attempt.number, 1);
-    QCOMPARE(attempt.trigger, AttemptTrigger::Nudge);
-    QCOMPARE(attempt.startedAt, w().clock.now());
+    QCOMPARE(attempt.trigger, AttemptTrigger::ExternalChange);
+    QCOMPARE(attempt.startedAt, fixture().clock.now());
     QVERIFY(!attempt.finishedAt && !attempt.result);
 }
 
-void TestSyncJournal::waitsUntilTheTimeIsOver_data()
+void TestSyncStore::leasesAfterBackoffExpires_data()
 {
     QTest::addColumn<int>("seconds");
     QTest::addColumn<bool>("ready");
@@ -98,115 +101,117 @@ void TestSyncJournal::waitsUntilTheTimeIsOver_data()
     QTest::newRow("long after") << 100'000 << true;
     QTest::newRow("clock set back") << -1 << true;
 }
-void TestSyncJournal::waitsUntilTheTimeIsOver()
+void TestSyncStore::leasesAfterBackoffExpires()
 {
     QFETCH(int, seconds);
     QFETCH(bool, ready);
-    const ClientEntryId id = w().add(1);
-    must(w().journal->recordRetry(w().lease(), noAnswer(), tenSeconds));
+    const ClientEntryId id = fixture().add(1);
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
     QCOMPARE(entry(id).sync,
-             (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, w().clock.now() + tenSeconds}));
-    w().clock.setNow(w().clock.now() + std::chrono::seconds(seconds));
+             (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, fixture().clock.now() + tenSeconds}));
+    fixture().clock.setNow(fixture().clock.now() + std::chrono::seconds(seconds));
     const auto leases = leaseAll();
     QCOMPARE(!leases.isEmpty(), ready);
     if (ready) {
         QCOMPARE(leases.first().attemptNumber, 2);
-        QVERIFY(!leases.first().operation.waitStartedAt);
+        QVERIFY(!leases.first().operation.backoffStartedAt);
     }
 }
 
-void TestSyncJournal::takesOverExpiredLeases_data()
+void TestSyncStore::reclaimsExpiredLeases_data()
 {
     QTest::addColumn<int>("seconds");
-    QTest::addColumn<bool>("takenOver");
+    QTest::addColumn<bool>("reclaimed");
     QTest::newRow("still holds") << 89 << false;
     QTest::newRow("over") << 90 << true;
     QTest::newRow("clock a little back") << 0 << false;
     QTest::newRow("further ahead than a lease can be") << -1 << true;
 }
-void TestSyncJournal::takesOverExpiredLeases()
+void TestSyncStore::reclaimsExpiredLeases()
 {
     QFETCH(int, seconds);
-    QFETCH(bool, takenOver);
-    w().add(1);
-    const Lease lost = w().lease();
-    const auto other = w().openJournal("two");
-    w().clock.setNow(w().clock.now() + std::chrono::seconds(seconds));
-    const auto leases = must(other->lease(6, AttemptTrigger::Start)).leases;
-    QCOMPARE(!leases.isEmpty(), takenOver);
-    if (!takenOver)
+    QFETCH(bool, reclaimed);
+    fixture().add(1);
+    const Lease lost = fixture().lease();
+    const auto other = fixture().openSyncStore("two");
+    fixture().clock.setNow(fixture().clock.now() + std::chrono::seconds(seconds));
+    const auto leases = unwrap(other->lease(6, AttemptTrigger::Start)).leases;
+    QCOMPARE(!leases.isEmpty(), reclaimed);
+    if (!reclaimed)
         return;
     QCOMPARE(leases.first().operation.id, lost.operation.id);
     QVERIFY(leases.first().operation.leaseOwner != lost.operation.leaseOwner);
-    const QList<Attempt> attempts = must(w().store->attempts(lost.operation.id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
     QCOMPARE(attempts.size(), 2);
     QCOMPARE(attempts[0].result, std::optional(AttemptResult::LeaseExpired));
-    QVERIFY(attempts[0].finishedAt && !attempts[0].charged);
+    QVERIFY(attempts[0].finishedAt && !attempts[0].countsTowardBackoff);
     QCOMPARE(attempts[1].trigger, AttemptTrigger::LeaseRecovered);
 }
 
-void TestSyncJournal::accountThatPausesLeasesNothing()
+void TestSyncStore::pausedAccountLeasesNothing()
 {
-    w().add(1);
+    fixture().add(1);
     const auto blocked = [this](Milliseconds ahead) {
-        w().setWaits({Wait{w().clock.now(), ahead}, QStringLiteral("RATE_LIMITED"), 3});
+        fixture().setBackoffState(
+            {BackoffPeriod{fixture().clock.now(), ahead}, QStringLiteral("RATE_LIMITED"), 3});
         return leaseAll().isEmpty();
     };
     QVERIFY(blocked(tenSeconds));
     QVERIFY(blocked(std::chrono::hours(24)));
-    QCOMPARE(must(w().journal->waits()).probeStep, 3);
-    QCOMPARE(must(w().journal->summary()).blockedUntil,
-             std::optional(w().clock.now() + std::chrono::hours(24)));
+    QCOMPARE(unwrap(fixture().syncStore->backoffState()).probeStep, 3);
+    QCOMPARE(unwrap(fixture().syncStore->summary()).blockedUntil,
+             std::optional(fixture().clock.now() + std::chrono::hours(24)));
 
-    auto transaction = must(Transaction::begin(*w().connection));
-    must(AccountRepository(*w().connection).signOut(transaction, w().account.id));
-    must(transaction.commit());
-    w().setWaits({});
+    auto transaction = unwrap(Transaction::begin(*fixture().connection));
+    unwrap(AccountRepository(*fixture().connection).signOut(transaction, fixture().account.id));
+    unwrap(transaction.commit());
+    fixture().setBackoffState({});
     QVERIFY(leaseAll().isEmpty());
-    QVERIFY(!must(w().journal->nextReadyAt()));
-    w().signIn(w().account.serverAccountId);
+    QVERIFY(!unwrap(fixture().syncStore->nextReadyAt()));
+    fixture().signIn(fixture().account.serverAccountId);
     QVERIFY(blocked(tenSeconds));
-    w().clock.setNow(w().clock.now() - std::chrono::hours(1)); // it had been wrong
-    QVERIFY(!must(w().journal->summary()).blockedUntil);
+    fixture().clock.setNow(fixture().clock.now() - std::chrono::hours(1)); // it had been wrong
+    QVERIFY(!unwrap(fixture().syncStore->summary()).blockedUntil);
     QVERIFY(!leaseAll().isEmpty());
 }
 
-void TestSyncJournal::refusedEntryHoldsNoOther()
+void TestSyncStore::rejectedEntryDoesNotBlockOthers()
 {
-    const ClientEntryId refused = w().add(1);
-    const Lease lease = w().lease();
-    must(w().edit(refused, fieldsWith(2)));
-    must(w().journal->recordRefused(lease,
-                                    attemptEnd(AttemptResult::Refused, QStringLiteral("VALIDATION_FAILED"))));
-    const ClientEntryId fine = w().add(3);
+    const ClientEntryId rejected = fixture().add(1);
+    const Lease lease = fixture().lease();
+    unwrap(fixture().edit(rejected, fieldsWith(2)));
+    unwrap(fixture().syncStore->recordRejected(
+        lease, attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"))));
+    const ClientEntryId healthy = fixture().add(3);
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
-    QCOMPARE(leases.first().operation.entryId, fine);
-    QCOMPARE(w().operations(refused), QStringLiteral("C:permanent_failed U:pending"));
+    QCOMPARE(leases.first().operation.entryId, healthy);
+    QCOMPARE(fixture().operations(rejected), QStringLiteral("C:permanent_failed U:pending"));
 }
 
-void TestSyncJournal::unknownPayloadIsQuarantined()
+void TestSyncStore::unknownPayloadIsQuarantined()
 {
-    const ClientEntryId newer = w().synced(1);
-    must(w().edit(newer, fieldsWith(2)));
-    must(execute(*w().connection, QStringLiteral("UPDATE offline_operations SET payload_version = 9, "
-                                                 "payload_json = x'00', base_json = x'00', "
-                                                 "last_error_code = 'NOT_REACHABLE' WHERE state = 0")));
-    const ClientEntryId fine = w().add(3);
+    const ClientEntryId newer = fixture().addSynced(1);
+    unwrap(fixture().edit(newer, fieldsWith(2)));
+    unwrap(
+        execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET payload_version = 9, "
+                                                      "payload_json = x'00', base_json = x'00', "
+                                                      "last_error_code = 'NOT_REACHABLE' WHERE state = 0")));
+    const ClientEntryId healthy = fixture().add(3);
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
-    QCOMPARE(leases.first().operation.entryId, fine);
-    QCOMPARE(w().operations(newer), QStringLiteral("C:done U:quarantined"));
+    QCOMPARE(leases.first().operation.entryId, healthy);
+    QCOMPARE(fixture().operations(newer), QStringLiteral("C:done U:quarantined"));
     QCOMPARE(entry(newer).sync.state, SyncState::NeedsAttention);
-    QCOMPARE(w().lastOperation(newer).payload, QByteArray(1, '\0'));
-    QCOMPARE(w().lastOperation(newer).lastErrorCode, QString());
-    QCOMPARE(w().store->retryChange(newer).error().kind, ErrorKind::Stale);
-    must(w().edit(newer, fieldsWith(4)));
-    QCOMPARE(w().operations(newer), QStringLiteral("C:done U:quarantined U:pending"));
+    QCOMPARE(fixture().lastOperation(newer).payload, QByteArray(1, '\0'));
+    QCOMPARE(fixture().lastOperation(newer).lastErrorCode, QString());
+    QCOMPARE(fixture().store->retryChange(newer).error().kind, ErrorKind::Stale);
+    unwrap(fixture().edit(newer, fieldsWith(4)));
+    QCOMPARE(fixture().operations(newer), QStringLiteral("C:done U:quarantined U:pending"));
     QVERIFY(leaseAll().isEmpty());
 }
 
-void TestSyncJournal::unreadableRowIsQuarantined_data()
+void TestSyncStore::unreadableRowIsQuarantined_data()
 {
     QTest::addColumn<QString>("column");
     QTest::newRow("what the edit started from") << QStringLiteral("base_json");
@@ -214,54 +219,55 @@ void TestSyncJournal::unreadableRowIsQuarantined_data()
 }
 
 /// One damaged row holds back its own entry, not the account.
-void TestSyncJournal::unreadableRowIsQuarantined()
+void TestSyncStore::unreadableRowIsQuarantined()
 {
     QFETCH(QString, column);
-    const ClientEntryId damaged = w().synced(1);
-    must(w().edit(damaged, fieldsWith(2)));
-    const QByteArray before = w().lastOperation(damaged).payload;
-    must(execute(*w().connection,
-                 QStringLiteral("UPDATE offline_operations SET %1 = x'00' WHERE state = 0").arg(column)));
-    const ClientEntryId fine = w().add(3);
-    const Leased leased = must(w().journal->lease(6, AttemptTrigger::Start));
+    const ClientEntryId damaged = fixture().addSynced(1);
+    unwrap(fixture().edit(damaged, fieldsWith(2)));
+    const QByteArray before = fixture().lastOperation(damaged).payload;
+    unwrap(execute(*fixture().connection,
+                   QStringLiteral("UPDATE offline_operations SET %1 = x'00' WHERE state = 0").arg(column)));
+    const ClientEntryId healthy = fixture().add(3);
+    const LeaseResult leased = unwrap(fixture().syncStore->lease(6, AttemptTrigger::Start));
     QCOMPARE(leased.leases.size(), 1);
-    QCOMPARE(leased.leases.first().operation.entryId, fine);
+    QCOMPARE(leased.leases.first().operation.entryId, healthy);
     QCOMPARE(QSet<ClientEntryId>(leased.changed.begin(), leased.changed.end()),
-             (QSet<ClientEntryId>{damaged, fine}));
-    QCOMPARE(w().operations(damaged), QStringLiteral("C:done U:quarantined"));
+             (QSet<ClientEntryId>{damaged, healthy}));
+    QCOMPARE(fixture().operations(damaged), QStringLiteral("C:done U:quarantined"));
     QCOMPARE(entry(damaged).sync.state, SyncState::NeedsAttention);
-    must(w().edit(damaged, fieldsWith(4)));
-    QCOMPARE(w().operations(damaged), QStringLiteral("C:done U:quarantined U:pending"));
-    must(execute(*w().connection, // so that verify has nothing to find
-                 QStringLiteral("UPDATE offline_operations SET payload_json = ? WHERE state = 5"), before));
+    unwrap(fixture().edit(damaged, fieldsWith(4)));
+    QCOMPARE(fixture().operations(damaged), QStringLiteral("C:done U:quarantined U:pending"));
+    unwrap(execute(*fixture().connection, // so that verify has nothing to find
+                   QStringLiteral("UPDATE offline_operations SET payload_json = ? WHERE state = 5"), before));
 }
 
-void TestSyncJournal::tellsWhatItTookBack()
+void TestSyncStore::reportsReclaimedEntriesAsChanged()
 {
-    const QList<ClientEntryId> ids = {w().add(1), w().add(2)};
+    const QList<ClientEntryId> ids = {fixture().add(1), fixture().add(2)};
     QCOMPARE(leaseAll().size(), 2);
-    w().clock.advance(leaseLength);
-    const Leased leased = must(w().journal->lease(1, AttemptTrigger::Start));
+    fixture().clock.advance(leaseDuration);
+    const LeaseResult leased = unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
     QCOMPARE(leased.leases.size(), 1);
     QCOMPARE(leased.changed.size(), 2);
     QVERIFY(leased.changed.contains(ids[0]) && leased.changed.contains(ids[1]));
     QCOMPARE(entry(ids[1]).sync.state, SyncState::AwaitingReply);
 }
 
-void TestSyncJournal::journalsNeverLeaseTheSame()
+void TestSyncStore::concurrentWorkersLeaseDistinctOperations()
 {
     constexpr int entries = 60;
     for (int i = 0; i < entries; ++i)
-        w().add(i);
-    std::array<QList<OperationId>, 3> taken;
+        fixture().add(i);
+    std::array<QList<OperationId>, 3> leasedIds;
     std::vector<std::thread> threads;
-    for (auto &ids : taken)
+    for (auto &ids : leasedIds)
         threads.emplace_back([this, &ids] {
             SeededRandom random(7);
-            const auto journal = must(SyncJournal::open(w().path, w().account.id,
-                                                        QString::number(quintptr(&ids)), w().clock, random));
+            const auto syncStore =
+                unwrap(SyncStore::open(fixture().path, fixture().account.id, QString::number(quintptr(&ids)),
+                                       fixture().clock, random));
             for (;;) {
-                const auto leases = must(journal->lease(2, AttemptTrigger::NewOperation)).leases;
+                const auto leases = unwrap(syncStore->lease(2, AttemptTrigger::NewOperation)).leases;
                 if (leases.isEmpty())
                     return;
                 for (const Lease &lease : leases)
@@ -272,7 +278,7 @@ void TestSyncJournal::journalsNeverLeaseTheSame()
         thread.join();
     QSet<OperationId> all;
     qsizetype leases = 0;
-    for (const auto &ids : taken) {
+    for (const auto &ids : leasedIds) {
         leases += ids.size();
         all.unite(QSet<OperationId>(ids.begin(), ids.end()));
     }
@@ -282,34 +288,35 @@ void TestSyncJournal::journalsNeverLeaseTheSame()
 
 // --- Ends ------------------------------------------------------------------------------------------------
 
-void TestSyncJournal::ends_data()
+void TestSyncStore::recordsOutcome_data()
 {
-    QTest::addColumn<QString>("end");
+    QTest::addColumn<QString>("kind");
     QTest::addColumn<OperationState>("state");
     QTest::addColumn<SyncState>("badge");
-    QTest::addColumn<bool>("charged");
+    QTest::addColumn<bool>("countsTowardBackoff");
     using enum OperationState;
     QTest::newRow("retry") << "retry" << RetryWaiting << SyncState::RetryWaiting << true;
-    QTest::newRow("uncharged") << "uncharged" << Pending << SyncState::Waiting << false;
+    QTest::newRow("uncharged") << "uncharged" << Pending << SyncState::Pending << false;
     QTest::newRow("refused") << "refused" << PermanentFailed << SyncState::NeedsAttention << true;
 }
-void TestSyncJournal::ends()
+void TestSyncStore::recordsOutcome()
 {
-    QFETCH(QString, end);
+    QFETCH(QString, kind);
     QFETCH(OperationState, state);
     QFETCH(SyncState, badge);
-    QFETCH(bool, charged);
-    const ClientEntryId id = w().add(1);
-    const Lease lease = w().lease();
-    AttemptEnd details = attemptEnd(AttemptResult::NotNow, QStringLiteral("SOME_CODE"));
-    details.httpStatus = 503;
-    details.errorDetail = QStringLiteral("said so");
-    w().clock.advance(std::chrono::seconds(1));
-    const auto changed = end == QLatin1String("retry") ? w().journal->recordRetry(lease, details, tenSeconds)
-                         : end == QLatin1String("refused") ? w().journal->recordRefused(lease, details)
-                                                           : w().journal->recordUncharged(lease, details);
-    QCOMPARE(must(changed), ChangedEntries{id});
-    const Operation operation = w().lastOperation(id);
+    QFETCH(bool, countsTowardBackoff);
+    const ClientEntryId id = fixture().add(1);
+    const Lease lease = fixture().lease();
+    AttemptOutcome outcome = attemptOutcome(AttemptResult::Deferred, QStringLiteral("SOME_CODE"));
+    outcome.httpStatus = 503;
+    outcome.errorDetail = QStringLiteral("said so");
+    fixture().clock.advance(std::chrono::seconds(1));
+    const auto changed =
+        kind == QLatin1String("retry")     ? fixture().syncStore->recordRetry(lease, outcome, tenSeconds)
+        : kind == QLatin1String("refused") ? fixture().syncStore->recordRejected(lease, outcome)
+                                           : fixture().syncStore->recordImmediateRetry(lease, outcome);
+    QCOMPARE(unwrap(changed), ChangedEntries{id});
+    const Operation operation = fixture().lastOperation(id);
     QCOMPARE(operation.state, state);
     QCOMPARE(operation.lastErrorCode, QStringLiteral("SOME_CODE"));
     QCOMPARE(operation.lastErrorDetail, QStringLiteral("said so"));
@@ -317,78 +324,80 @@ void TestSyncJournal::ends()
     QCOMPARE(entry(id).sync.state, badge);
     QCOMPARE(entry(id).sync.errorCode, QStringLiteral("SOME_CODE"));
     const Attempt attempt = lastAttempt(operation.id);
-    QCOMPARE(attempt.finishedAt, std::optional(w().clock.now()));
-    QCOMPARE(attempt.result, std::optional(AttemptResult::NotNow));
+    QCOMPARE(attempt.finishedAt, std::optional(fixture().clock.now()));
+    QCOMPARE(attempt.result, std::optional(AttemptResult::Deferred));
     QCOMPARE(attempt.httpStatus, 503);
-    QCOMPARE(attempt.charged, charged);
+    QCOMPARE(attempt.countsTowardBackoff, countsTowardBackoff);
 }
 
-void TestSyncJournal::anUnansweredAttemptIsRemembered_data()
+void TestSyncStore::keepsAwaitingReplyState_data()
 {
-    QTest::addColumn<QString>("unanswered");
+    QTest::addColumn<QString>("firstCode");
     QTest::addColumn<AttemptResult>("next");
     QTest::addColumn<QString>("code");
     using enum AttemptResult;
-    for (const auto word : {clientcode::noReply, clientcode::unexpectedReply, clientcode::aborted}) {
-        QTest::addRow("%s, then not reachable", word.data())
-            << QString(word) << NotReachable << QString(clientcode::notReachable);
-        QTest::addRow("%s, then signed out", word.data())
-            << QString(word) << SessionRefused << QStringLiteral("TOKEN_EXPIRED");
+    for (const auto errorCode : {clientcode::noReply, clientcode::unexpectedReply, clientcode::aborted}) {
+        QTest::addRow("%s, then not reachable", errorCode.data())
+            << QString(errorCode) << NotReachable << QString(clientcode::notReachable);
+        QTest::addRow("%s, then signed out", errorCode.data())
+            << QString(errorCode) << AuthenticationFailed << QStringLiteral("TOKEN_EXPIRED");
     }
 }
 
 /// An end that says nothing about what was sent before does not take "waiting for confirmation" away.
-void TestSyncJournal::anUnansweredAttemptIsRemembered()
+void TestSyncStore::keepsAwaitingReplyState()
 {
-    QFETCH(QString, unanswered);
+    QFETCH(QString, firstCode);
     QFETCH(AttemptResult, next);
     QFETCH(QString, code);
-    const ClientEntryId id = w().add(1);
-    must(w().journal->recordRetry(w().lease(), attemptEnd(AttemptResult::Unknown, unanswered), tenSeconds));
-    w().clock.advance(tenSeconds);
-    must(w().journal->recordUncharged(w().lease(), attemptEnd(next, code)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:pending"));
+    const ClientEntryId id = fixture().add(1);
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(),
+                                            attemptOutcome(AttemptResult::Unknown, firstCode), tenSeconds));
+    fixture().clock.advance(tenSeconds);
+    unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(), attemptOutcome(next, code)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
     QCOMPARE(entry(id).sync.state, SyncState::AwaitingReply);
-    QCOMPARE(entry(id).sync.errorCode, unanswered);
-    QCOMPARE(lastAttempt(w().lastOperation(id).id).errorCode, code);
+    QCOMPARE(entry(id).sync.errorCode, firstCode);
+    QCOMPARE(lastAttempt(fixture().lastOperation(id).id).errorCode, code);
     // An answer of the server does.
-    must(w().journal->recordRetry(w().lease(), attemptEnd(AttemptResult::NotNow, QStringLiteral("BUSY")),
-                                  tenSeconds));
+    unwrap(fixture().syncStore->recordRetry(
+        fixture().lease(), attemptOutcome(AttemptResult::Deferred, QStringLiteral("BUSY")), tenSeconds));
     QCOMPARE(entry(id).sync.state, SyncState::RetryWaiting);
 }
 
-void TestSyncJournal::resultsOfALostLeaseAreIgnored_data()
+void TestSyncStore::ignoresOutcomeOfLostLease_data()
 {
     QTest::addColumn<QString>("holder"); ///< who has the operation by now
     QTest::newRow("another journal") << QStringLiteral("two");
     QTest::newRow("the same journal, next attempt") << QStringLiteral("one");
     QTest::newRow("nobody") << QString();
 }
-void TestSyncJournal::resultsOfALostLeaseAreIgnored()
+void TestSyncStore::ignoresOutcomeOfLostLease()
 {
     QFETCH(QString, holder);
-    const ClientEntryId id = w().add(1);
-    const Lease lost = w().lease();
-    w().clock.advance(leaseLength);
-    const auto other = w().openJournal("two");
+    const ClientEntryId id = fixture().add(1);
+    const Lease lost = fixture().lease();
+    fixture().clock.advance(leaseDuration);
+    const auto other = fixture().openSyncStore("two");
     if (holder == QLatin1String("two"))
-        QCOMPARE(must(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
+        QCOMPARE(unwrap(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
     else if (holder == QLatin1String("one"))
         QCOMPARE(leaseAll().size(), 1);
     else
-        must(w().journal->releaseLeases());
+        unwrap(fixture().syncStore->releaseLeases());
 
-    const QList<Operation> operations = must(w().store->operations(id));
-    const QList<Attempt> attempts = must(w().store->attempts(lost.operation.id));
-    QVERIFY(must(w().journal->recordRetry(lost, noAnswer(), tenSeconds)).isEmpty());
-    QVERIFY(must(w().journal->recordUncharged(lost, noAnswer())).isEmpty());
-    QVERIFY(must(w().journal->recordRefused(lost, noAnswer())).isEmpty());
-    QVERIFY(must(w().journal->recordConflict(lost, noAnswer(), serverHas(9, fieldsWith(9)))).isEmpty());
-    QCOMPARE(must(w().store->operations(id)), operations);
-    QCOMPARE(must(w().store->attempts(lost.operation.id)), attempts);
+    const QList<Operation> operations = unwrap(fixture().store->operations(id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
+    QVERIFY(unwrap(fixture().syncStore->recordRetry(lost, noResponse(), tenSeconds)).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordImmediateRetry(lost, noResponse())).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordRejected(lost, noResponse())).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordConflict(lost, noResponse(), makeServerState(9, fieldsWith(9))))
+                .isEmpty());
+    QCOMPARE(unwrap(fixture().store->operations(id)), operations);
+    QCOMPARE(unwrap(fixture().store->attempts(lost.operation.id)), attempts);
 }
 
-DAYBOOK_TEST(TestSyncJournal)
+DAYBOOK_TEST(TestSyncStore)
 
 } // namespace daybook::tst_syncstore
 

@@ -7,75 +7,80 @@ namespace {
 
 constexpr std::chrono::seconds tenSeconds(10);
 
-AttemptEnd noAnswer() { return attemptEnd(AttemptResult::Unknown, clientcode::noReply); }
+AttemptOutcome noResponse() { return attemptOutcome(AttemptResult::Unknown, clientcode::noReply); }
 
 } // namespace
 
-/// SyncJournal: until when nothing is sent. Each test ends with what `verify` says about the store.
-class TestJournalWaits : public QObject
+/// SyncStore: until when nothing is sent. Each test ends with what `verify` says about the store.
+class TestSyncStoreBackoff : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void clearingWaitsMakesAllReady();
-    void releasingGivesLeasesBack();
-    void nextReady_data();
-    void nextReady();
-    void countsCharges();
-    void whatFailsForLongNeedsAttention_data();
-    void whatFailsForLongNeedsAttention();
-    void keepsWhatAnotherProcessWasTold();
+    void clearBackoffMakesRetriesDue();
+    void releasesOnlyOwnLeases();
+    void reportsNextReadyTime_data();
+    void reportsNextReadyTime();
+    void countsBackoffAttempts();
+    void persistentFailureNeedsAttention_data();
+    void persistentFailureNeedsAttention();
+    void keepsBackoffSetByOtherProcess();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    QList<Lease> leaseAll() { return must(w().journal->lease(100, AttemptTrigger::NewOperation)).leases; }
+    StoreFixture &fixture() { return *m_fixture; }
+    QList<Lease> leaseAll()
+    {
+        return unwrap(fixture().syncStore->lease(100, AttemptTrigger::NewOperation)).leases;
+    }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestJournalWaits::clearingWaitsMakesAllReady()
+void TestSyncStoreBackoff::clearBackoffMakesRetriesDue()
 {
     constexpr int entries = 250; // more than one transaction ends
     for (int i = 0; i < entries; ++i)
-        w().add(i);
-    must(execute(*w().connection,
-                 QStringLiteral("UPDATE offline_operations SET state = 2, wait_started_at = ?, "
-                                "wait_length = 100000"),
-                 w().clock.now()));
-    must(execute(*w().connection, QStringLiteral("UPDATE entries SET sync_state = 4, next_attempt_at = ?"),
-                 w().clock.now() + std::chrono::seconds(100)));
-    w().setWaits({Wait{w().clock.now(), tenSeconds}, QStringLiteral("RATE_LIMITED"), 2});
+        fixture().add(i);
+    unwrap(execute(*fixture().connection,
+                   QStringLiteral("UPDATE offline_operations SET state = 2, wait_started_at = ?, "
+                                  "wait_length = 100000"),
+                   fixture().clock.now()));
+    unwrap(execute(*fixture().connection,
+                   QStringLiteral("UPDATE entries SET sync_state = 4, next_attempt_at = ?"),
+                   fixture().clock.now() + std::chrono::seconds(100)));
+    fixture().setBackoffState(
+        {BackoffPeriod{fixture().clock.now(), tenSeconds}, QStringLiteral("RATE_LIMITED"), 2});
     QVERIFY(leaseAll().isEmpty());
-    QCOMPARE(must(w().journal->clearWaits()).size(), entries);
-    QCOMPARE(must(w().journal->waits()).probeStep, 0);
-    QCOMPARE(must(w().journal->summary()).retryWaiting, entries);
-    const ClientEntryId unsent = w().add(entries);
-    QCOMPARE(w().lease().operation.entryId, unsent); // Failed operations stay behind unsent operations.
-    QCOMPARE(must(w().journal->lease(entries, AttemptTrigger::Manual)).leases.size(), entries);
+    QCOMPARE(unwrap(fixture().syncStore->clearBackoff()).size(), entries);
+    QCOMPARE(unwrap(fixture().syncStore->backoffState()).probeStep, 0);
+    QCOMPARE(unwrap(fixture().syncStore->summary()).retryWaiting, entries);
+    const ClientEntryId unsent = fixture().add(entries);
+    QCOMPARE(fixture().lease().operation.entryId, unsent); // Failed operations stay behind unsent operations.
+    QCOMPARE(unwrap(fixture().syncStore->lease(entries, AttemptTrigger::Manual)).leases.size(), entries);
 }
 
-void TestJournalWaits::releasingGivesLeasesBack()
+void TestSyncStoreBackoff::releasesOnlyOwnLeases()
 {
-    const ClientEntryId mine = w().add(1);
-    const Lease lease = w().lease();
-    const ClientEntryId theirs = w().add(2);
-    const auto other = w().openJournal("two");
-    QCOMPARE(must(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
-    QCOMPARE(must(w().journal->releaseLeases()), ChangedEntries{mine});
-    QCOMPARE(w().operations(mine), QStringLiteral("C:pending"));
-    QCOMPARE(w().operations(theirs), QStringLiteral("C:sending"));
-    QCOMPARE(must(w().store->attempts(lease.operation.id)).last().result,
+    const ClientEntryId ownEntry = fixture().add(1);
+    const Lease lease = fixture().lease();
+    const ClientEntryId otherEntry = fixture().add(2);
+    const auto other = fixture().openSyncStore("two");
+    QCOMPARE(unwrap(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
+    QCOMPARE(unwrap(fixture().syncStore->releaseLeases()), ChangedEntries{ownEntry});
+    QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending"));
+    QCOMPARE(fixture().operations(otherEntry), QStringLiteral("C:sending"));
+    QCOMPARE(unwrap(fixture().store->attempts(lease.operation.id)).last().result,
              std::optional(AttemptResult::Aborted));
-    QCOMPARE(must(w().store->entry(mine)).sync.state, SyncState::AwaitingReply);
+    QCOMPARE(unwrap(fixture().store->entry(ownEntry)).sync.state, SyncState::AwaitingReply);
     // It may have arrived, so a deletion follows it.
-    must(w().store->deleteEntries({mine}));
-    QCOMPARE(w().operations(mine), QStringLiteral("C:pending D:pending"));
+    unwrap(fixture().store->deleteEntries({ownEntry}));
+    QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending D:pending"));
 }
 
-void TestJournalWaits::nextReady_data()
+void TestSyncStoreBackoff::reportsNextReadyTime_data()
 {
     QTest::addColumn<QString>("situation");
     QTest::addColumn<int>("seconds"); ///< from now; -1: never
@@ -91,54 +96,56 @@ void TestJournalWaits::nextReady_data()
     QTest::newRow("blocked") << "add block" << 30;
     QTest::newRow("blocked, waiting") << "add wait block" << 30;
 }
-void TestJournalWaits::nextReady()
+void TestSyncStoreBackoff::reportsNextReadyTime()
 {
     QFETCH(QString, situation);
     QFETCH(int, seconds);
     ClientEntryId id;
-    std::optional<Lease> held;
+    std::optional<Lease> lease;
     for (const QString &step : situation.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
         if (step == QLatin1String("add"))
-            id = w().add(1);
+            id = fixture().add(1);
         else if (step == QLatin1String("lease"))
-            held = w().lease();
+            lease = fixture().lease();
         else if (step == QLatin1String("wait"))
-            must(w().journal->recordRetry(w().lease(), noAnswer(), tenSeconds));
+            unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
         else if (step == QLatin1String("refuse"))
-            must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Refused)));
+            unwrap(fixture().syncStore->recordRejected(fixture().lease(),
+                                                       attemptOutcome(AttemptResult::Rejected)));
         else if (step == QLatin1String("refused"))
-            must(w().journal->recordRefused(*held, attemptEnd(AttemptResult::Refused)));
+            unwrap(fixture().syncStore->recordRejected(*lease, attemptOutcome(AttemptResult::Rejected)));
         else if (step == QLatin1String("edit"))
-            must(w().edit(id, fieldsWith(2)));
+            unwrap(fixture().edit(id, fieldsWith(2)));
         else if (step == QLatin1String("back"))
-            w().clock.setNow(w().clock.now() - tenSeconds);
+            fixture().clock.setNow(fixture().clock.now() - tenSeconds);
         else
-            w().setWaits({Wait{w().clock.now(), std::chrono::seconds(30)}, {}, 0});
+            fixture().setBackoffState(
+                {BackoffPeriod{fixture().clock.now(), std::chrono::seconds(30)}, {}, 0});
     }
     const std::optional<Instant> expected =
-        seconds < 0 ? std::nullopt : std::optional(w().clock.now() + std::chrono::seconds(seconds));
-    QCOMPARE(must(w().journal->nextReadyAt()), expected);
+        seconds < 0 ? std::nullopt : std::optional(fixture().clock.now() + std::chrono::seconds(seconds));
+    QCOMPARE(unwrap(fixture().syncStore->nextReadyAt()), expected);
 }
 
-void TestJournalWaits::countsCharges()
+void TestSyncStoreBackoff::countsBackoffAttempts()
 {
-    w().add(1);
-    const OperationId id = w().lease().operation.id;
-    must(w().journal->releaseLeases());
-    QCOMPARE(must(w().journal->chargedAttempts(id)), 0);
+    fixture().add(1);
+    const OperationId id = fixture().lease().operation.id;
+    unwrap(fixture().syncStore->releaseLeases());
+    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), 0);
     for (int i = 1; i <= 3; ++i) {
-        must(w().journal->recordRetry(w().lease(), noAnswer(), tenSeconds));
-        QCOMPARE(must(w().journal->chargedAttempts(id)), i);
-        w().clock.advance(tenSeconds);
+        unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
+        QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), i);
+        fixture().clock.advance(tenSeconds);
     }
-    must(w().journal->recordUncharged(w().lease(), noAnswer()));
-    QCOMPARE(must(w().journal->chargedAttempts(id)), 3);
+    unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(), noResponse()));
+    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), 3);
 }
 
-void TestJournalWaits::whatFailsForLongNeedsAttention_data()
+void TestSyncStoreBackoff::persistentFailureNeedsAttention_data()
 {
-    QTest::addColumn<int>("charged");
-    QTest::addColumn<int>("uncharged");
+    QTest::addColumn<int>("backoffAttempts");
+    QTest::addColumn<int>("immediateRetries");
     QTest::addColumn<int>("hours"); ///< from the first attempt to the last
     QTest::addColumn<SyncState>("badge");
     QTest::newRow("a day and eight attempts") << 8 << 0 << 24 << SyncState::NeedsAttention;
@@ -147,44 +154,47 @@ void TestJournalWaits::whatFailsForLongNeedsAttention_data()
 }
 
 /// It goes on all the same, and the person can let it be tried at once with all others of its cause.
-void TestJournalWaits::whatFailsForLongNeedsAttention()
+void TestSyncStoreBackoff::persistentFailureNeedsAttention()
 {
-    QFETCH(int, charged);
-    QFETCH(int, uncharged);
+    QFETCH(int, backoffAttempts);
+    QFETCH(int, immediateRetries);
     QFETCH(int, hours);
     const QString code = QStringLiteral("INTERNAL_ERROR");
-    const ClientEntryId id = w().add(1);
-    for (int i = 0; i < uncharged; ++i)
-        must(w().journal->recordUncharged(w().lease(), attemptEnd(AttemptResult::NotReachable)));
-    for (int i = 1; i <= charged; ++i) {
-        if (i == charged)
-            w().clock.advance(std::chrono::hours(hours) - (charged - 2) * tenSeconds);
-        must(w().journal->recordRetry(w().lease(), attemptEnd(AttemptResult::ServerError, code), tenSeconds));
-        if (i < charged - 1)
-            w().clock.advance(tenSeconds);
+    const ClientEntryId id = fixture().add(1);
+    for (int i = 0; i < immediateRetries; ++i)
+        unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(),
+                                                         attemptOutcome(AttemptResult::NotReachable)));
+    for (int i = 1; i <= backoffAttempts; ++i) {
+        if (i == backoffAttempts)
+            fixture().clock.advance(std::chrono::hours(hours) - (backoffAttempts - 2) * tenSeconds);
+        unwrap(fixture().syncStore->recordRetry(
+            fixture().lease(), attemptOutcome(AttemptResult::ServerError, code), tenSeconds));
+        if (i < backoffAttempts - 1)
+            fixture().clock.advance(tenSeconds);
     }
-    QTEST(must(w().store->entry(id)).sync.state, "badge");
-    const bool needsAttention = must(w().store->entry(id)).sync.state == SyncState::NeedsAttention;
-    QCOMPARE(must(w().store->entryCounts()).needAttention, needsAttention ? 1 : 0);
-    QCOMPARE(w().audited(), QString());
-    QCOMPARE(must(w().store->retryRefused(code)), needsAttention ? 1 : 0);
-    w().clock.advance(tenSeconds);
-    w().lease();
+    QTEST(unwrap(fixture().store->entry(id)).sync.state, "badge");
+    const bool needsAttention = unwrap(fixture().store->entry(id)).sync.state == SyncState::NeedsAttention;
+    QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, needsAttention ? 1 : 0);
+    QCOMPARE(fixture().integrityViolations(), QString());
+    QCOMPARE(unwrap(fixture().store->retryRejected(code)), needsAttention ? 1 : 0);
+    fixture().clock.advance(tenSeconds);
+    fixture().lease();
 }
 
-void TestJournalWaits::keepsWhatAnotherProcessWasTold()
+void TestSyncStoreBackoff::keepsBackoffSetByOtherProcess()
 {
-    const AccountWaits probing{{}, {}, 2};
-    w().setWaits(probing);
-    const AccountWaits told{Wait{w().clock.now(), tenSeconds}, QStringLiteral("RATE_LIMITED"), 3};
-    QVERIFY(must(w().openJournal("two")->setWaits(probing, told)));
-    QVERIFY(!must(w().journal->setWaits(probing, {})));
-    QCOMPARE(must(w().journal->waits()), told);
-    QVERIFY(must(w().journal->setWaits(told, {})));
-    QCOMPARE(must(w().journal->waits()), AccountWaits());
+    const BackoffState probing{{}, {}, 2};
+    fixture().setBackoffState(probing);
+    const BackoffState blocked{BackoffPeriod{fixture().clock.now(), tenSeconds},
+                               QStringLiteral("RATE_LIMITED"), 3};
+    QVERIFY(unwrap(fixture().openSyncStore("two")->setBackoffState(probing, blocked)));
+    QVERIFY(!unwrap(fixture().syncStore->setBackoffState(probing, {})));
+    QCOMPARE(unwrap(fixture().syncStore->backoffState()), blocked);
+    QVERIFY(unwrap(fixture().syncStore->setBackoffState(blocked, {})));
+    QCOMPARE(unwrap(fixture().syncStore->backoffState()), BackoffState());
 }
 
-DAYBOOK_TEST(TestJournalWaits)
+DAYBOOK_TEST(TestSyncStoreBackoff)
 
 } // namespace daybook::tst_syncstorebackoff
 

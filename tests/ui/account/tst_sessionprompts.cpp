@@ -21,48 +21,48 @@ class TestSessionPrompts : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
 
     void signOutWithoutConnectionRequiresConfirmation_data()
     {
-        QTest::addColumn<WindowFacts::Connection>("connection");
-        QTest::newRow("offline") << WindowFacts::Connection::Offline;
-        QTest::newRow("working offline") << WindowFacts::Connection::WorkingOffline;
-        QTest::newRow("server not responding") << WindowFacts::Connection::ServerNotResponding;
-        QTest::newRow("no response yet") << WindowFacts::Connection::Unknown;
+        QTest::addColumn<ViewState::Connection>("connection");
+        QTest::newRow("offline") << ViewState::Connection::Offline;
+        QTest::newRow("working offline") << ViewState::Connection::WorkingOffline;
+        QTest::newRow("server not responding") << ViewState::Connection::ServerNotResponding;
+        QTest::newRow("no response yet") << ViewState::Connection::Unknown;
     }
 
     void signOutWithoutConnectionRequiresConfirmation()
     {
-        QFETCH(WindowFacts::Connection, connection);
-        WindowFixture fixture(std::make_unique<ListedEntries>());
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.connection = connection;
-        fixture.window.setFacts(facts);
+        QFETCH(ViewState::Connection, connection);
+        WindowFixture fixture(std::make_unique<ListEntrySource>());
+        ViewState state = WindowFixture::signedInState();
+        state.connection = connection;
+        fixture.window.setViewState(state);
         QSignalSpy requests(&fixture.window, &MainWindow::signOutRequested);
         auto *signOut = fixture.window.findChild<QAction *>(u"signOutAction"_s);
         QVERIFY(signOut);
 
         signOut->trigger();
         QCOMPARE(requests.size(), 0);
-        fixture.answer(QDialogButtonBox::RejectRole);
+        fixture.clickMessageBoxButton(QDialogButtonBox::RejectRole);
         QCOMPARE(requests.size(), 0);
         signOut->trigger();
-        fixture.answer(QDialogButtonBox::AcceptRole);
+        fixture.clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QCOMPARE(requests.size(), 1);
     }
 
     void endedSessionShowsSignInBanner()
     {
-        WindowFixture fixture(std::make_unique<ListedEntries>());
+        WindowFixture fixture(std::make_unique<ListEntrySource>());
         auto *button = fixture.window.findChild<QAbstractButton *>(u"signInAgainButton"_s);
         QVERIFY(button);
         QVERIFY(!button->isVisible());
 
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.connection = WindowFacts::Connection::SignInAgain;
+        ViewState state = WindowFixture::signedInState();
+        state.connection = ViewState::Connection::SignInAgain;
         const QWidget *focus = fixture.window.focusWidget();
-        fixture.window.setFacts(facts);
+        fixture.window.setViewState(state);
         QVERIFY(button->isVisible());
         QVERIFY(fixture.window.focusWidget() == focus);
         button->click();
@@ -71,7 +71,7 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(button->isVisible());
 
-        fixture.window.setFacts(WindowFixture::signedIn());
+        fixture.window.setViewState(WindowFixture::signedInState());
         QVERIFY(!button->isVisible());
     }
 

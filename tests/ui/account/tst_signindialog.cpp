@@ -21,7 +21,7 @@ class TestSignInDialog : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void originIsWhatThePersonMeans_data()
+    void parsesServerAddress_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("origin");
@@ -42,7 +42,7 @@ private Q_SLOTS:
         row("two words", "");
     }
 
-    void originIsWhatThePersonMeans()
+    void parsesServerAddress()
     {
         QFETCH(QString, typed);
         QTEST(serverOriginFromText(typed), "origin");
@@ -51,20 +51,20 @@ private Q_SLOTS:
     void signsIn()
     {
         SignInDialog dialog({});
-        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        QSignalSpy requests(&dialog, &SignInDialog::signInRequested);
         fill(dialog, QStringLiteral("localhost:1"), QStringLiteral(" ann "), QStringLiteral(" secret "));
         submit(dialog);
-        QCOMPARE(asked.size(), 1);
+        QCOMPARE(requests.size(), 1);
         const QVariantList expected{QStringLiteral("http://localhost:1"), QStringLiteral("ann"),
                                     QStringLiteral(" secret "), false};
-        QCOMPARE(asked.first(), expected);
+        QCOMPARE(requests.first(), expected);
         QVERIFY(!button(dialog)->isEnabled()); // once is enough
     }
 
     void signsUp()
     {
         SignInDialog dialog({});
-        QSignalSpy asked(&dialog, &SignInDialog::signUpRequested);
+        QSignalSpy requests(&dialog, &SignInDialog::signUpRequested);
         fill(dialog, QStringLiteral("example.org"), QStringLiteral("ann"), QStringLiteral("a secret"));
         const auto boxes = dialog.findChildren<QCheckBox *>();
         QVERIFY(!field(dialog, "displayNameEdit")->isVisibleTo(&dialog));
@@ -75,13 +75,13 @@ private Q_SLOTS:
         submit(dialog);
         const QVariantList expected{QStringLiteral("https://example.org"), QStringLiteral("ann"),
                                     QStringLiteral("a secret"), QStringLiteral("Ann Example"), true};
-        QCOMPARE(asked.value(0), expected);
+        QCOMPARE(requests.value(0), expected);
     }
 
-    void whatIsMissingIsSaid()
+    void reportsEmptyFields()
     {
         SignInDialog dialog({});
-        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        QSignalSpy requests(&dialog, &SignInDialog::signInRequested);
         dialog.show();
         field(dialog, "passwordEdit")->setFocus();
         QStringList messages;
@@ -92,20 +92,21 @@ private Q_SLOTS:
             field(dialog, name)->setText(QStringLiteral("localhost")); // valid in all three fields
         }
         QVERIFY(areDistinct(messages));
-        QCOMPARE(asked.size(), 0);
+        QCOMPARE(requests.size(), 0);
     }
 
-    void keptWorkOfNamesakesNamesTheServer()
+    void showsServerForDuplicateUsernames()
     {
-        const auto work = [](const char *username, const char *server, qint64 entries) {
+        const auto summary = [](const char *username, const char *server, qint64 entries) {
             Account account;
             account.username = QString::fromLatin1(username);
             account.serverOrigin = QString::fromLatin1(server);
-            return KeptWork{account, entries};
+            return UnsyncedAccountSummary{account, entries};
         };
         SignInDialog dialog({});
-        dialog.setKeptWork({work("ana", "https://one.example", 1), work("ana", "https://two.example", 2),
-                            work("bob", "https://two.example", 3)});
+        dialog.setUnsyncedAccounts({summary("ana", "https://one.example", 1),
+                                    summary("ana", "https://two.example", 2),
+                                    summary("bob", "https://two.example", 3)});
         const auto buttons = visibleChildren<QPushButton>(dialog, "keptWorkButton");
         QCOMPARE(buttons.size(), 3);
         VERIFY_CONTAINS(buttons[0]->text(), "1", "ana", "https://one.example");
@@ -114,7 +115,7 @@ private Q_SLOTS:
         QVERIFY(!buttons[2]->text().contains(QStringLiteral("two.example")));
     }
 
-    void whoCannotSignInAnyMoreIsTold()
+    void showsExportCommandForInaccessibleAccount()
     {
         Account account;
         account.username = QStringLiteral("ana");
@@ -122,46 +123,46 @@ private Q_SLOTS:
         QStringList buttonTexts;
         for (const bool isReplaced : {false, true}) {
             SignInDialog dialog({});
-            dialog.setKeptWork({{account, 2, isReplaced, command}});
+            dialog.setUnsyncedAccounts({{account, 2, isReplaced, command}});
             dialog.show();
-            const auto isTold = [&dialog, &command] {
+            const auto isCommandVisible = [&dialog, &command] {
                 const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
                 return std::any_of(labels.begin(), labels.end(), [&command](const QLabel *label) {
                     return label->isVisible() && label->text().contains(command) &&
                            label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse);
                 });
             };
-            QVERIFY(!isTold());
+            QVERIFY(!isCommandVisible());
             buttonTexts << childNamed<QPushButton>(dialog, "keptWorkButton")->text();
             VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
             childNamed<QPushButton>(dialog, isReplaced ? "keptWorkButton" : "cannotSignInButton")->click();
-            QVERIFY(isTold());
+            QVERIFY(isCommandVisible());
             QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // it leads nowhere
         }
         QVERIFY(areDistinct(buttonTexts));
     }
 
-    void theLatestAccountIsFilledIn()
+    void prefillsLastAccount()
     {
-        const auto filledIn = [](const Account &known, const Account &latest) {
-            SignInDialog dialog(known);
-            dialog.setLatestAccount(latest);
+        const auto prefilled = [](const Account &current, const Account &last) {
+            SignInDialog dialog(current);
+            dialog.setLastAccount(last);
             return field(dialog, "usernameEdit")->text() + QLatin1Char('@') +
                    field(dialog, "serverEdit")->text();
         };
         Account ana;
         ana.username = QStringLiteral("ana");
         ana.serverOrigin = QStringLiteral("https://one.example");
-        QCOMPARE(filledIn({}, ana), QStringLiteral("ana@https://one.example"));
-        QCOMPARE(filledIn({}, {}), QStringLiteral("@"));
+        QCOMPARE(prefilled({}, ana), QStringLiteral("ana@https://one.example"));
+        QCOMPARE(prefilled({}, {}), QStringLiteral("@"));
         Account bob = ana;
         bob.username = QStringLiteral("bob");
-        QCOMPARE(filledIn(ana, bob), QStringLiteral("ana@https://one.example"));
+        QCOMPARE(prefilled(ana, bob), QStringLiteral("ana@https://one.example"));
         ana.signedIn = true; // somebody else is to sign in
-        QCOMPARE(filledIn({}, ana), QStringLiteral("@https://one.example"));
+        QCOMPARE(prefilled({}, ana), QStringLiteral("@https://one.example"));
     }
 
-    void theLengthOfAPasswordIsChecked_data()
+    void validatesPasswordLength_data()
     {
         QTest::addColumn<QString>("password");
         QTest::addColumn<bool>("signUp");
@@ -175,7 +176,7 @@ private Q_SLOTS:
         QTest::newRow("too long, old") << QString(257, u'x') << false << false;
     }
 
-    void theLengthOfAPasswordIsChecked()
+    void validatesPasswordLength()
     {
         QFETCH(QString, password);
         QFETCH(bool, signUp);
@@ -203,10 +204,10 @@ private Q_SLOTS:
         QCOMPARE(cancelled.size(), 1);
     }
 
-    void aRefusalLeavesWhatWasTyped()
+    void keepsInputAfterError()
     {
         SignInDialog dialog({});
-        QSignalSpy asked(&dialog, &SignInDialog::signInRequested);
+        QSignalSpy requests(&dialog, &SignInDialog::signInRequested);
         fill(dialog, QStringLiteral("localhost:1"), QStringLiteral("ann"), QStringLiteral("secret"));
         dialog.show();
         submit(dialog);
@@ -214,46 +215,46 @@ private Q_SLOTS:
         QVERIFY(error(dialog)->isVisible());
         QCOMPARE(field(dialog, "passwordEdit")->text(), QStringLiteral("secret"));
         submit(dialog);
-        QCOMPARE(asked.size(), 2);
+        QCOMPARE(requests.size(), 2);
     }
 
-    void aKnownAccountIsFilledIn()
+    void prefillsCurrentAccount()
     {
-        Account known;
-        known.serverOrigin = QStringLiteral("https://example.org");
-        known.username = QStringLiteral("ann");
-        SignInDialog dialog(known);
-        QCOMPARE(field(dialog, "serverEdit")->text(), known.serverOrigin);
-        QCOMPARE(field(dialog, "usernameEdit")->text(), known.username);
+        Account account;
+        account.serverOrigin = QStringLiteral("https://example.org");
+        account.username = QStringLiteral("ann");
+        SignInDialog dialog(account);
+        QCOMPARE(field(dialog, "serverEdit")->text(), account.serverOrigin);
+        QCOMPARE(field(dialog, "usernameEdit")->text(), account.username);
         QCOMPARE(field(dialog, "passwordEdit")->echoMode(), QLineEdit::Password);
     }
 
-    void hintsStayWhateverComesAndGoes()
+    void labelsAreNeverClipped()
     {
         SignInDialog dialog({});
         dialog.show();
         QVERIFY(QTest::qWaitForWindowExposed(&dialog));
-        const auto isAllShown = [&dialog] {
+        const auto labelsFit = [&dialog] {
             QCoreApplication::processEvents(); // what was changed is laid out then
             const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
             return std::all_of(labels.begin(), labels.end(), [](const QLabel *label) {
                 return !label->isVisible() || label->height() >= label->heightForWidth(label->width());
             });
         };
-        QVERIFY(isAllShown());
+        QVERIFY(labelsFit());
         fill(dialog, QStringLiteral("127.0.0.1:1"), QStringLiteral("ann"), QStringLiteral("secret"));
         submit(dialog);
         dialog.showError(QStringLiteral("The server does not answer. Check its address. ").repeated(3));
-        QVERIFY(isAllShown());
+        QVERIFY(labelsFit());
         QTest::keyClicks(field(dialog, "serverEdit"), QStringLiteral(" two words"));
-        QVERIFY(isAllShown());
+        QVERIFY(labelsFit());
         submit(dialog);
-        QVERIFY(isAllShown());
+        QVERIFY(labelsFit());
         QTest::keyClick(field(dialog, "serverEdit"), Qt::Key_Backspace);
-        QVERIFY(isAllShown());
+        QVERIFY(labelsFit());
         for (int i = 0; i < 2; ++i) {
             dialog.findChild<QCheckBox *>()->toggle();
-            QVERIFY(isAllShown());
+            QVERIFY(labelsFit());
         }
     }
 
@@ -274,7 +275,7 @@ private:
         return childNamed<QAbstractButton>(dialog, "signInButton");
     }
     static void submit(const SignInDialog &dialog) { button(dialog)->click(); }
-    static MessageLine *error(const SignInDialog &dialog) { return dialog.findChild<MessageLine *>(); }
+    static InlineMessage *error(const SignInDialog &dialog) { return dialog.findChild<InlineMessage *>(); }
 };
 
 DAYBOOK_TEST(TestSignInDialog)

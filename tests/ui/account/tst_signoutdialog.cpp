@@ -24,51 +24,51 @@ private Q_SLOTS:
 
     void init()
     {
-        WindowFacts facts;
-        facts.account.serverOrigin = QStringLiteral("https://sync.example");
-        facts.account.username = QStringLiteral("ana");
-        facts.connection = WindowFacts::Connection::Online;
-        facts.queue.pending = 3;
-        facts.queue.retryWaiting = 1;
-        facts.queue.permanentFailed = 1;
-        facts.queue.conflict = 1;
-        facts.unanswered = 1;
-        m_facts = facts;
-        m_dialog = std::make_unique<SignOutDialog>(facts);
-        m_kept = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::keepRequested);
+        ViewState state;
+        state.account.serverOrigin = QStringLiteral("https://sync.example");
+        state.account.username = QStringLiteral("ana");
+        state.connection = ViewState::Connection::Online;
+        state.queue.pending = 3;
+        state.queue.retryWaiting = 1;
+        state.queue.permanentFailed = 1;
+        state.queue.conflict = 1;
+        state.unacknowledgedCount = 1;
+        m_state = state;
+        m_dialog = std::make_unique<SignOutDialog>(state);
+        m_signOuts = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::signOutRequested);
         m_syncs = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::syncRequested);
-        m_removed = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::removeRequested);
+        m_discards = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::discardRequested);
         m_dialog->show();
     }
     void cleanup() { m_dialog.reset(); }
 
-    void tellsExactNumbers()
+    void showsCountsByState()
     {
         // Total, unsent, unanswered, rejected, in conflict.
         QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("6 3 1 1 1"));
-        m_facts.queue.permanentFailed = 2;
-        m_facts.queue.conflict = 4;
-        m_dialog->setFacts(m_facts);
+        m_state.queue.permanentFailed = 2;
+        m_state.queue.conflict = 4;
+        m_dialog->setViewState(m_state);
         QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("10 3 1 2 4"));
         QVERIFY(!visibleText(*m_dialog, "connectionHintLabel").isEmpty());
     }
 
     /// What was on its way when it opened may turn out to be without an answer.
-    void makesRoomForWhatItTellsLater()
+    void growsForLongerHints()
     {
-        m_facts.unanswered = 0;
-        SignOutDialog dialog(m_facts);
+        m_state.unacknowledgedCount = 0;
+        SignOutDialog dialog(m_state);
         dialog.show();
         QCoreApplication::processEvents();
-        m_facts.unanswered = 1;
-        dialog.setFacts(m_facts);
+        m_state.unacknowledgedCount = 1;
+        dialog.setViewState(m_state);
         QCoreApplication::processEvents();
         for (const QLabel *label : dialog.findChildren<QLabel *>())
             if (label->isVisible() && label->wordWrap())
                 QVERIFY2(label->heightForWidth(label->width()) <= label->height(), qPrintable(label->text()));
     }
 
-    void tellsWhatBecomesOfIt_data()
+    void hintsDependOnQueueState_data()
     {
         QTest::addColumn<QString>("choice");
         // One letter for each queue in the test function. Equal letters stand for equal hints.
@@ -83,7 +83,7 @@ private Q_SLOTS:
                                                              << "ABAAAB";
     }
 
-    void tellsWhatBecomesOfIt()
+    void hintsDependOnQueueState()
     {
         QFETCH(const QString, choice);
         struct Queue
@@ -99,14 +99,14 @@ private Q_SLOTS:
         QString variants;
         for (const Queue &queue : queues) {
             init(); // a queue without pending operations ends the dialog's initial sync
-            m_facts.queue = {};
-            m_facts.queue.pending = queue.pending;
-            m_facts.queue.permanentFailed = queue.rejected;
-            m_facts.queue.conflict = queue.conflicts;
-            m_facts.unanswered = queue.unanswered;
-            m_dialog->setFacts(m_facts);
+            m_state.queue = {};
+            m_state.queue.pending = queue.pending;
+            m_state.queue.permanentFailed = queue.rejected;
+            m_state.queue.conflict = queue.conflicts;
+            m_state.unacknowledgedCount = queue.unanswered;
+            m_dialog->setViewState(m_state);
             const QString hint = button(qPrintable(choice))->accessibleDescription();
-            QVERIFY(!hint.isEmpty() && says(hint));
+            QVERIFY(!hint.isEmpty() && showsText(hint));
             if (!hints.contains(hint))
                 hints << hint;
             variants += QLatin1Char(char('A' + hints.indexOf(hint)));
@@ -120,19 +120,19 @@ private Q_SLOTS:
         QTEST(variants, "variants");
     }
 
-    void keepsUnlessToldOtherwise()
+    void keepsChangesByDefault()
     {
         submit();
-        QCOMPARE(m_kept->size(), 1);
-        QCOMPARE(m_removed->size() + m_syncs->size(), 0);
+        QCOMPARE(m_signOuts->size(), 1);
+        QCOMPARE(m_discards->size() + m_syncs->size(), 0);
     }
 
-    void whatGetsSyncedMeanwhileIsNotAskedAbout()
+    void signsOutWhenQueueEmpties()
     {
-        m_facts.queue = {};
-        m_dialog->setFacts(m_facts);
-        m_dialog->setFacts(m_facts);
-        QCOMPARE(m_kept->size(), 1);
+        m_state.queue = {};
+        m_dialog->setViewState(m_state);
+        m_dialog->setViewState(m_state);
+        QCOMPARE(m_signOuts->size(), 1);
     }
 
     void syncsFirstWithProgress()
@@ -141,72 +141,72 @@ private Q_SLOTS:
         submit();
         QCOMPARE(m_syncs->size(), 1);
         QVERIFY(progress()->isVisible());
-        m_facts.queue.pending = 1;
-        m_dialog->setFacts(m_facts);
+        m_state.queue.pending = 1;
+        m_dialog->setViewState(m_state);
         QCOMPARE(progress()->value(), 2);
         QCOMPARE(progress()->maximum(), 4);
         m_dialog->reject(); // gives up waiting, not signing out
         QVERIFY(m_dialog->isVisible());
         QVERIFY(button("signOutButton")->isEnabled());
         submit();
-        m_facts.queue.pending = m_facts.queue.retryWaiting = 0;
-        m_dialog->setFacts(m_facts);
-        QVERIFY(!m_dialog->findChild<MessageLine *>()->text().isEmpty());
+        m_state.queue.pending = m_state.queue.retryWaiting = 0;
+        m_dialog->setViewState(m_state);
+        QVERIFY(!m_dialog->findChild<InlineMessage *>()->text().isEmpty());
         QVERIFY(!button("syncRadioButton")->isEnabled());
         QVERIFY(button("keepRadioButton")->isEnabled());
-        m_facts.queue = {};
-        m_dialog->setFacts(m_facts);
-        QCOMPARE(m_kept->size(), 1);
+        m_state.queue = {};
+        m_dialog->setViewState(m_state);
+        QCOMPARE(m_signOuts->size(), 1);
     }
 
     /// The server says nothing for ever.
-    void nothingWaitsForTheNetwork()
+    void signsOutWithoutConnection()
     {
-        m_facts.connection = WindowFacts::Connection::ServerNotResponding;
-        m_dialog->setFacts(m_facts);
-        VERIFY_CONTAINS(visibleText(*m_dialog, "syncStatusLabel"), holdOf(m_facts).reason);
+        m_state.connection = ViewState::Connection::ServerNotResponding;
+        m_dialog->setViewState(m_state);
+        VERIFY_CONTAINS(visibleText(*m_dialog, "syncStatusLabel"), syncBlockerFor(m_state).reason);
         QVERIFY(!progress()->isVisible());
         QVERIFY(button("signOutButton")->isEnabled());
-        m_facts.connection = WindowFacts::Connection::WorkingOffline;
-        m_dialog->setFacts(m_facts);
+        m_state.connection = ViewState::Connection::WorkingOffline;
+        m_dialog->setViewState(m_state);
         QVERIFY(!button("syncRadioButton")->isEnabled());
         submit();
-        QCOMPARE(m_kept->size(), 1);
+        QCOMPARE(m_signOuts->size(), 1);
     }
 
-    void discardsOnlyWhatWasConfirmed()
+    void discardRequiresUsername()
     {
-        auto *word = m_dialog->findChild<QLineEdit *>();
-        QVERIFY(!word->isVisible());
+        auto *confirmation = m_dialog->findChild<QLineEdit *>();
+        QVERIFY(!confirmation->isVisible());
         choose("discardRadioButton");
-        QVERIFY(word->isVisible());
+        QVERIFY(confirmation->isVisible());
         QVERIFY(!button("signOutButton")->isEnabled());
-        QTest::keyClicks(word, QStringLiteral("an"));
+        QTest::keyClicks(confirmation, QStringLiteral("an"));
         QVERIFY(!button("signOutButton")->isEnabled());
-        QTest::keyClicks(word, QStringLiteral("a"));
+        QTest::keyClicks(confirmation, QStringLiteral("a"));
         submit();
-        QCOMPARE(m_removed->size(), 1);
-        QCOMPARE(m_removed->first().first().toString(), QString());
+        QCOMPARE(m_discards->size(), 1);
+        QCOMPARE(m_discards->first().first().toString(), QString());
     }
 
-    void exportsToTheFileThatIsChosen()
+    void exportsToChosenFile()
     {
         choose("exportRadioButton");
         submit();
-        auto *choice = m_dialog->findChild<QFileDialog *>();
-        QVERIFY(choice);
-        QCOMPARE(m_removed->size(), 0);
-        Q_EMIT choice->fileSelected(QStringLiteral("/somewhere/left.csv"));
-        QCOMPARE(m_removed->first().first().toString(), QStringLiteral("/somewhere/left.csv"));
-        m_facts.queue = {}; // what is removed is not unsynced any more, but the file may not be written yet
-        m_dialog->setFacts(m_facts);
-        QCOMPARE(m_kept->size(), 0);
+        auto *fileDialog = m_dialog->findChild<QFileDialog *>();
+        QVERIFY(fileDialog);
+        QCOMPARE(m_discards->size(), 0);
+        Q_EMIT fileDialog->fileSelected(QStringLiteral("/somewhere/left.csv"));
+        QCOMPARE(m_discards->first().first().toString(), QStringLiteral("/somewhere/left.csv"));
+        m_state.queue = {}; // what is removed is not unsynced any more, but the file may not be written yet
+        m_dialog->setViewState(m_state);
+        QCOMPARE(m_signOuts->size(), 0);
         m_dialog->showError(QStringLiteral("The disk is full."));
-        QVERIFY(says(QStringLiteral("The disk is full.")));
+        QVERIFY(showsText(QStringLiteral("The disk is full.")));
         QVERIFY(button("signOutButton")->isEnabled());
     }
 
-    void fitsASmallScreen()
+    void fitsSmallScreen()
     {
         choose("discardRadioButton");
         QVERIFY2(m_dialog->height() <= 440, qPrintable(QString::number(m_dialog->height())));
@@ -214,11 +214,11 @@ private Q_SLOTS:
     }
 
 private:
-    bool says(const QString &words) const
+    bool showsText(const QString &text) const
     {
         const auto labels = m_dialog->findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [words](const QLabel *label) {
-            return label->isVisible() && label->text().contains(words);
+        return std::any_of(labels.begin(), labels.end(), [text](const QLabel *label) {
+            return label->isVisible() && label->text().contains(text);
         });
     }
     QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_dialog, name); }
@@ -226,11 +226,11 @@ private:
     void choose(const char *name) const { button(name)->click(); }
     void submit() const { button("signOutButton")->click(); }
 
-    WindowFacts m_facts;
+    ViewState m_state;
     std::unique_ptr<SignOutDialog> m_dialog;
-    std::unique_ptr<QSignalSpy> m_kept;
+    std::unique_ptr<QSignalSpy> m_signOuts;
     std::unique_ptr<QSignalSpy> m_syncs;
-    std::unique_ptr<QSignalSpy> m_removed;
+    std::unique_ptr<QSignalSpy> m_discards;
 };
 
 DAYBOOK_TEST(TestSignOutDialog)

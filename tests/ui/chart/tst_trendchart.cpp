@@ -18,17 +18,18 @@ class TestTrendChart : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
     void cleanup() { m_fixture.reset(); }
 
-    void ticksOfValuesAreRound_data()
+    void valueTicksAreRoundNumbers_data()
     {
         QTest::addColumn<qint64>("lowest");
         QTest::addColumn<qint64>("highest");
-        QTest::addColumn<int>("most");
+        QTest::addColumn<int>("maxTicks");
         QTest::addColumn<QString>("ticks");
-        const auto row = [](const char *name, qint64 lowest, qint64 highest, int most, const char *ticks) {
-            QTest::newRow(name) << lowest << highest << most << QString::fromLatin1(ticks);
+        const auto row = [](const char *name, qint64 lowest, qint64 highest, int maxTicks,
+                            const char *ticks) {
+            QTest::newRow(name) << lowest << highest << maxTicks << QString::fromLatin1(ticks);
         };
         row("weight", 70'200, 74'900, 6, "70 71 72 73 74 75");
         row("fewer", 70'200, 74'900, 5, "70 72 74");
@@ -37,23 +38,23 @@ private Q_SLOTS:
         row("below zero", -12'000, -3000, 5, "-12 -10 -8 -6 -4");
         row("one value", 72'400, 72'400, 5, "70 72 74 76");
         row("zero", 0, 0, 3, "-0.001 0 0.001");
-        row("everything", -DecimalValue::maximumThousandths, DecimalValue::maximumThousandths, 5,
+        row("everything", -Decimal::maximumThousandths, Decimal::maximumThousandths, 5,
             "-500000000000 0 500000000000");
     }
 
-    void ticksOfValuesAreRound()
+    void valueTicksAreRoundNumbers()
     {
         QFETCH(qint64, lowest);
         QFETCH(qint64, highest);
-        QFETCH(int, most);
+        QFETCH(int, maxTicks);
         QFETCH(QString, ticks);
-        QStringList made;
-        for (const DecimalValue tick : valueTicks(valueRange(value(lowest), value(highest)), most))
-            made += tick.toString();
-        QCOMPARE(made.join(u' '), ticks);
+        QStringList actual;
+        for (const Decimal tick : valueTicks(valueRange(value(lowest), value(highest)), maxTicks))
+            actual += tick.toString();
+        QCOMPARE(actual.join(u' '), ticks);
     }
 
-    void ticksOfTimeFollowTheCalendar_data()
+    void timeTicksFollowCalendar_data()
     {
         QTest::addColumn<QString>("from");
         QTest::addColumn<QString>("until");
@@ -71,22 +72,22 @@ private Q_SLOTS:
         row("ten years", "2016-02-01", "2026-01-14", "en_US", "2018|2020|2022|2024|2026");
     }
 
-    void ticksOfTimeFollowTheCalendar()
+    void timeTicksFollowCalendar()
     {
         QFETCH(QString, from);
         QFETCH(QString, until);
         QFETCH(QString, locale);
         QFETCH(QString, ticks);
-        QStringList made;
-        for (const TimeTick &tick : timeTicks(startOf(from), startOf(until), 5, QLocale(locale)))
-            made += tick.text;
-        QCOMPARE(made.join(u'|'), ticks);
+        QStringList actual;
+        for (const TimeTick &tick : timeTicks(startOfDay(from), startOfDay(until), 5, QLocale(locale)))
+            actual += tick.text;
+        QCOMPARE(actual.join(u'|'), ticks);
     }
 
-    void longStretchesHaveNoLine_data()
+    void computesMaxConnectedGap_data()
     {
         QTest::addColumn<QList<int>>("days");
-        QTest::addColumn<int>("longest");
+        QTest::addColumn<int>("maxGapDays");
         QTest::newRow("nothing") << QList<int>{} << 0;
         QTest::newRow("two") << QList<int>{0, 40} << 120;
         QTest::newRow("daily, then a holiday") << QList<int>{0, 1, 2, 3, 4, 5, 20, 21} << 3;
@@ -95,29 +96,29 @@ private Q_SLOTS:
         QTest::newRow("a few days each month") << QList<int>{0, 1, 2, 3, 4, 30, 31, 32, 33, 34} << 3;
     }
 
-    void longStretchesHaveNoLine()
+    void computesMaxConnectedGap()
     {
         QFETCH(QList<int>, days);
-        QFETCH(int, longest);
+        QFETCH(int, maxGapDays);
         QList<TrendPoint> points;
         for (const int day : days)
             points.append(point(day, 1000));
-        QCOMPARE(longestLine(points), Milliseconds(24h * longest));
+        QCOMPARE(maxConnectedGap(points), Milliseconds(24h * maxGapDays));
     }
 
     void rangesEndWithToday()
     {
         const QDate today(2026, 3, 31);
         const auto range = [&](TrendSpan span) { return trendRange(QStringLiteral("W"), span, today); };
-        const std::optional<Instant> tomorrow = startOf(QStringLiteral("2026-04-01"));
-        QCOMPARE(range(TrendSpan::Week).from, std::optional(startOf(QStringLiteral("2026-03-25"))));
-        QCOMPARE(range(TrendSpan::Month).from, std::optional(startOf(QStringLiteral("2026-03-01"))));
-        QCOMPARE(range(TrendSpan::Year).from, std::optional(startOf(QStringLiteral("2025-04-01"))));
+        const std::optional<Instant> tomorrow = startOfDay(QStringLiteral("2026-04-01"));
+        QCOMPARE(range(TrendSpan::Week).from, std::optional(startOfDay(QStringLiteral("2026-03-25"))));
+        QCOMPARE(range(TrendSpan::Month).from, std::optional(startOfDay(QStringLiteral("2026-03-01"))));
+        QCOMPARE(range(TrendSpan::Year).from, std::optional(startOfDay(QStringLiteral("2025-04-01"))));
         QCOMPARE(range(TrendSpan::Year).until, tomorrow);
         QCOMPARE(range(TrendSpan::All), TrendRange{QStringLiteral("W")});
     }
 
-    void saysWhatIsSeen()
+    void summarizesData()
     {
         TrendChart chart;
         QCOMPARE(chart.accessibleDescription(), QString());
@@ -129,57 +130,57 @@ private Q_SLOTS:
         chart.setTrend({}, {14, {point(0, 71'000), point(1, 70'200), point(2, 74'900)}});
         VERIFY_CONTAINS(chart.accessibleDescription(), "14", "70.2", "74.9");
         QCOMPARE(QAccessible::queryAccessibleInterface(&chart)->role(), QAccessible::Chart);
-        chart.mark(EntryKey{1});
+        chart.setCurrentEntry(EntryKey{1});
         VERIFY_CONTAINS(chart.accessibleDescription().simplified(), "70.2", "1/14/2026 8:00 AM");
     }
 
-    void keysLeadFromValueToValue()
+    void keysMoveCurrentPoint()
     {
         TrendChart chart;
-        QSignalSpy chosen(&chart, &TrendChart::chosen);
+        QSignalSpy activated(&chart, &TrendChart::entryActivated);
         QTest::keyClick(&chart, Qt::Key_Left);
         QTest::keyClick(&chart, Qt::Key_Return);
-        QCOMPARE(chosen.size(), 0);
+        QCOMPARE(activated.size(), 0);
         chart.setTrend({}, {4, {point(0, 1), point(1, 2), point(2, 3), point(3, 4)}});
-        const auto chosenAfter = [&](const QList<Qt::Key> &keys) {
+        const auto activateAfter = [&](const QList<Qt::Key> &keys) {
             for (const Qt::Key key : keys)
                 QTest::keyClick(&chart, key);
             QTest::keyClick(&chart, Qt::Key_Return);
-            return chosen.last().first().value<EntryKey>().position;
+            return activated.last().first().value<EntryKey>().position;
         };
-        QCOMPARE(chosenAfter({Qt::Key_Left}), 3); // from the newest on
-        QCOMPARE(chosenAfter({Qt::Key_Left, Qt::Key_Left}), 1);
-        QCOMPARE(chosenAfter({Qt::Key_Home, Qt::Key_Left}), 0);
-        QCOMPARE(chosenAfter({Qt::Key_Right}), 1);
-        QCOMPARE(chosenAfter({Qt::Key_End, Qt::Key_Right}), 3);
+        QCOMPARE(activateAfter({Qt::Key_Left}), 3); // from the newest on
+        QCOMPARE(activateAfter({Qt::Key_Left, Qt::Key_Left}), 1);
+        QCOMPARE(activateAfter({Qt::Key_Home, Qt::Key_Left}), 0);
+        QCOMPARE(activateAfter({Qt::Key_Right}), 1);
+        QCOMPARE(activateAfter({Qt::Key_End, Qt::Key_Right}), 3);
         chart.setTrend({}, {3, {point(0, 1), point(3, 4), point(5, 4)}}); // others came and went
-        QCOMPARE(chosenAfter({}), 3);
+        QCOMPARE(activateAfter({}), 3);
     }
 
-    void aClickChoosesTheNearestValue()
+    void clickActivatesNearestPoint()
     {
         TrendChart chart;
         chart.resize(600, 300);
         chart.setTrend({}, {2, {point(0, 70'000), point(9, 75'000)}});
-        QSignalSpy chosen(&chart, &TrendChart::chosen);
+        QSignalSpy activated(&chart, &TrendChart::entryActivated);
         QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(300, 20));
-        QCOMPARE(chosen.size(), 0);
+        QCOMPARE(activated.size(), 0);
         // The newest is the highest: at the top, a little before the end of its day.
-        for (int x = 599; x > 0 && chosen.isEmpty(); x -= 5)
+        for (int x = 599; x > 0 && activated.isEmpty(); x -= 5)
             QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(x, chart.fontMetrics().height()));
-        QCOMPARE(chosen.size(), 1);
-        QCOMPARE(chosen.first().first().value<EntryKey>().position, 9);
+        QCOMPARE(activated.size(), 1);
+        QCOMPARE(activated.first().first().value<EntryKey>().position, 9);
     }
 
-    void asksForWhatIsLookedAt()
+    void requestsVisibleRange()
     {
         open();
-        QSignalSpy asked(&window(), &MainWindow::trendRequested);
-        QSignalSpy kept(&window(), &MainWindow::chartChosen);
-        const auto last = [&] { return asked.last().first().value<std::optional<TrendRange>>(); };
+        QSignalSpy requests(&window(), &MainWindow::trendRequested);
+        QSignalSpy settings(&window(), &MainWindow::chartSettingsChanged);
+        const auto last = [&] { return requests.last().first().value<std::optional<TrendRange>>(); };
         QTest::keyClick(&window(), Qt::Key_F6);
         QVERIFY(panel().isVisible());
-        QCOMPARE(asked.size(), 1);
+        QCOMPARE(requests.size(), 1);
         QCOMPARE(last()->category, QStringLiteral("Weight (kg)"));
         chart().setFocus();
         QTest::keyClick(&chart(), Qt::Key_Minus);
@@ -188,16 +189,16 @@ private Q_SLOTS:
         QCOMPARE(last(), std::optional(TrendRange{QStringLiteral("Weight (kg)")}));
         QTest::keyClick(&chart(), Qt::Key_Plus);
         QVERIFY(last()->from);
-        QCOMPARE(kept.last(), (QVariantList{true, QVariant::fromValue(TrendSpan::Year)}));
+        QCOMPARE(settings.last(), (QVariantList{true, QVariant::fromValue(TrendSpan::Year)}));
         window().findChild<FilterBar *>()->reset(QStringLiteral("Steps"));
         QCOMPARE(last()->category, QStringLiteral("Steps"));
         QTest::keyClick(&window(), Qt::Key_F6);
         QVERIFY(!last());
-        QCOMPARE(kept.last(), (QVariantList{false, QVariant::fromValue(TrendSpan::Year)}));
+        QCOMPARE(settings.last(), (QVariantList{false, QVariant::fromValue(TrendSpan::Year)}));
     }
 
     /// Also far down in a list that is not known so far.
-    void aValueLeadsToItsEntry_data()
+    void activatingPointSelectsEntry_data()
     {
         QTest::addColumn<int>("row");
         QTest::newRow("in sight") << 3;
@@ -205,67 +206,67 @@ private Q_SLOTS:
         QTest::newRow("last") << 19'999;
     }
 
-    void aValueLeadsToItsEntry()
+    void activatingPointSelectsEntry()
     {
         QFETCH(int, row);
         open();
-        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(row)));
+        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(row)));
         WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
-        QCOMPARE(m_fixture->table().selectedEntries().first().id, SyntheticEntries::idOf(row));
-        const QRect shown = m_fixture->table().visualRect(m_fixture->table().currentIndex());
-        QVERIFY(m_fixture->table().viewport()->rect().contains(shown.center()));
+        QCOMPARE(m_fixture->table().selectedEntries().first().id, SyntheticEntrySource::idAt(row));
+        const QRect rowRect = m_fixture->table().visualRect(m_fixture->table().currentIndex());
+        QVERIFY(m_fixture->table().viewport()->rect().contains(rowRect.center()));
     }
 
-    void whatHidesTheEntryGoes()
+    void activatingFilteredEntryClearsFilter()
     {
-        auto listed = std::make_unique<ListedEntries>();
+        auto listed = std::make_unique<ListEntrySource>();
         constexpr int count = 300; // more than are read at once
         for (int number = 0; number < count; ++number)
-            listed->put(SyntheticEntries::entry(number));
+            listed->put(SyntheticEntrySource::entry(number));
         open(std::move(listed));
         auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
         search->setText(QStringLiteral("note 77"));
         WAIT_COMPARE(m_fixture->model.rowCount(), 1);
-        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(77)));
+        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(77)));
         WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
         QCOMPARE(m_fixture->model.rowCount(), 1); // it was there
-        Q_EMIT panel().entryChosen(keyOf(SyntheticEntries::entry(212)));
+        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(212)));
         WAIT_COMPARE(m_fixture->model.rowCount(), count);
         const auto selected = [this] {
             const QList<Entry> entries = m_fixture->table().selectedEntries();
             return entries.size() == 1 ? entries.first().id : ClientEntryId();
         };
-        WAIT_COMPARE(selected(), SyntheticEntries::idOf(212));
+        WAIT_COMPARE(selected(), SyntheticEntrySource::idAt(212));
         QVERIFY(search->text().isEmpty());
     }
 
-    void theSelectedEntryIsMarked()
+    void highlightsSelectedEntry()
     {
         open();
         window().setChart(true, TrendSpan::All);
-        const Entry entry = SyntheticEntries::entry(4);
+        const Entry entry = SyntheticEntrySource::entry(4);
         window().setTrend({QStringLiteral("Weight (kg)")},
                           {1, {{keyOf(entry), entry.fields.recordedAt, entry.fields.value}}});
-        const QString unmarked = chart().summary();
+        const QString overview = chart().summary();
         m_fixture->select(4);
         VERIFY_CONTAINS(chart().summary(), "4");
-        QVERIFY(chart().summary() != unmarked);
+        QVERIFY(chart().summary() != overview);
         m_fixture->select(5);
-        QCOMPARE(chart().summary(), unmarked);
+        QCOMPARE(chart().summary(), overview);
     }
 
 private:
-    static DecimalValue value(qint64 thousandths) { return *DecimalValue::fromThousandths(thousandths); }
-    static Instant startOf(const QString &day)
+    static Decimal value(qint64 thousandths) { return *Decimal::fromThousandths(thousandths); }
+    static Instant startOfDay(const QString &day)
     {
         return fromEpochMilliseconds(QDate::fromString(day, Qt::ISODate).startOfDay().toMSecsSinceEpoch());
     }
     static TrendPoint point(int day, qint64 thousandths)
     {
-        return {{day}, {SyntheticEntries::newest() + 24h * day, {}}, value(thousandths)};
+        return {{day}, {SyntheticEntrySource::newest() + 24h * day, {}}, value(thousandths)};
     }
 
-    void open(std::unique_ptr<EntrySource> entries = std::make_unique<SyntheticEntries>(20'000))
+    void open(std::unique_ptr<EntrySource> entries = std::make_unique<SyntheticEntrySource>(20'000))
     {
         m_fixture = std::make_unique<WindowFixture>(std::move(entries));
         window().setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});

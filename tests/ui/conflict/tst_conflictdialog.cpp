@@ -21,190 +21,191 @@ class TestConflictDialog : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
     void cleanup() { m_dialog.reset(); }
 
-    void showsOnlyWhatDiffers()
+    void showsOnlyDifferingFields()
     {
-        open(edited());
-        QCOMPARE(choices(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
-                                         QStringLiteral("tired"), QStringLiteral("–")}));
+        open(editConflict());
+        QCOMPARE(optionTexts(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
+                                             QStringLiteral("tired"), QStringLiteral("–")}));
         QVERIFY(labels().contains(QStringLiteral("72"))); // before
         QVERIFY(labels().contains(fieldName(EntryField::Value)));
         QVERIFY(!labels().contains(fieldName(EntryField::Category)));
     }
 
     /// What only one side changed goes without saying, everything else is the person's.
-    void beginsWithWhatOneSideAloneChanged()
+    void preselectsOneSidedChanges()
     {
-        open(edited());
-        QCOMPARE(chosen(), QStringList{QStringLiteral("tired")});
+        open(editConflict());
+        QCOMPARE(checkedTexts(), QStringList{QStringLiteral("tired")});
         QVERIFY(!button("saveButton")->isEnabled());
-        QTest::mouseClick(choice("73"), Qt::LeftButton);
-        QCOMPARE(chosen(), (QStringList{QStringLiteral("73"), QStringLiteral("tired")}));
-        const ConflictDecision decision = save();
-        QCOMPARE(decision.id, m_conflict.id);
-        QCOMPARE(decision.version, std::optional<qint64>(4));
-        QCOMPARE(decision.fields, std::optional(fields(73'000, "tired")));
-        QVERIFY(!decision.apart);
+        QTest::mouseClick(findOption("73"), Qt::LeftButton);
+        QCOMPARE(checkedTexts(), (QStringList{QStringLiteral("73"), QStringLiteral("tired")}));
+        const ConflictResolution resolution = save();
+        QCOMPARE(resolution.id, m_conflict.id);
+        QCOMPARE(resolution.serverVersion, std::optional<qint64>(4));
+        QCOMPARE(resolution.fields, std::optional(fields(73'000, "tired")));
+        QVERIFY(!resolution.duplicate);
     }
 
-    void keepsOneSideOrBoth()
+    void keepsLocalServerOrBothVersions()
     {
-        open(edited());
+        open(editConflict());
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         QVERIFY(button("keepMineButton")->isChecked());
-        QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.mine, {}}));
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.local, {}}));
         QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
         QVERIFY(!button("keepMineButton")->isChecked());
-        QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.theirs, {}}));
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, {}}));
         QTest::mouseClick(button("keepBothButton"), Qt::LeftButton);
-        QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.theirs, m_conflict.mine}));
-        QTest::mouseClick(choice("72.4"), Qt::LeftButton);
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, m_conflict.local}));
+        QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
         QVERIFY(!button("keepBothButton")->isChecked());
     }
 
-    void decidesAboutDeletions_data()
+    void resolvesDeleteConflict_data()
     {
-        QTest::addColumn<bool>("isGoneHere");
+        QTest::addColumn<bool>("isDeletedLocally");
         QTest::newRow("deleted there") << false;
         QTest::newRow("deleted here") << true;
     }
 
-    void decidesAboutDeletions()
+    void resolvesDeleteConflict()
     {
-        QFETCH(bool, isGoneHere);
-        EntryConflict conflict = edited();
-        (isGoneHere ? conflict.mine : conflict.theirs).reset();
+        QFETCH(bool, isDeletedLocally);
+        EntryConflict conflict = editConflict();
+        (isDeletedLocally ? conflict.local : conflict.remote).reset();
         open(conflict);
         QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(button("keepBothButton")->isHidden());
-        QCOMPARE(choices().size(), 2);
-        QCOMPARE(choices()[isGoneHere ? 1 : 0],
-                 entryText(isGoneHere ? *conflict.theirs : *conflict.mine, QLocale()));
-        QVERIFY(areDistinct(choices()));
-        QCOMPARE(numbersIn(choices()[isGoneHere ? 0 : 1]), QString()); // the deleted side has no value
+        QCOMPARE(optionTexts().size(), 2);
+        QCOMPARE(optionTexts()[isDeletedLocally ? 1 : 0],
+                 entryText(isDeletedLocally ? *conflict.remote : *conflict.local, QLocale()));
+        QVERIFY(areDistinct(optionTexts()));
+        QCOMPARE(numbersIn(optionTexts()[isDeletedLocally ? 0 : 1]),
+                 QString()); // the deleted side has no value
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
-        QCOMPARE(save().fields, conflict.mine);
+        QCOMPARE(save().fields, conflict.local);
         QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
-        QCOMPARE(save().fields, conflict.theirs);
+        QCOMPARE(save().fields, conflict.remote);
     }
 
     void buttonTextsDependOnDeletedSide()
     {
-        EntryConflict deletedLocally = edited();
-        deletedLocally.mine.reset();
-        EntryConflict deletedOnServer = edited();
-        deletedOnServer.theirs.reset();
-        QStringList mine;
-        QStringList theirs;
-        for (const EntryConflict &conflict : {edited(), deletedLocally, deletedOnServer}) {
+        EntryConflict deletedLocally = editConflict();
+        deletedLocally.local.reset();
+        EntryConflict deletedOnServer = editConflict();
+        deletedOnServer.remote.reset();
+        QStringList localTexts;
+        QStringList serverTexts;
+        for (const EntryConflict &conflict : {editConflict(), deletedLocally, deletedOnServer}) {
             const ConflictDialog dialog(conflict);
-            mine << childNamed<QPushButton>(dialog, "keepMineButton")->text();
-            theirs << childNamed<QPushButton>(dialog, "keepTheirsButton")->text();
+            localTexts << childNamed<QPushButton>(dialog, "keepMineButton")->text();
+            serverTexts << childNamed<QPushButton>(dialog, "keepTheirsButton")->text();
         }
-        QVERIFY(areDistinct(mine));
-        QVERIFY(areDistinct(theirs));
+        QVERIFY(areDistinct(localTexts));
+        QVERIFY(areDistinct(serverTexts));
     }
 
-    void keepsChoicesWhileTheOtherSideChanges()
+    void keepsSelectionWhenConflictChanges()
     {
-        open(edited());
-        QTest::mouseClick(choice("72.4"), Qt::LeftButton);
-        EntryConflict later = m_conflict;
-        later.theirs->value = *DecimalValue::fromThousandths(74'000);
-        later.theirs->category = QStringLiteral("Mass (kg)");
-        later.version = 5;
-        m_dialog->setConflict(later);
-        const auto *message = m_dialog->findChild<MessageLine *>();
+        open(editConflict());
+        QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
+        EntryConflict updated = m_conflict;
+        updated.remote->value = *Decimal::fromThousandths(74'000);
+        updated.remote->category = QStringLiteral("Mass (kg)");
+        updated.serverVersion = 5;
+        m_dialog->setConflict(updated);
+        const auto *message = m_dialog->findChild<InlineMessage *>();
         QVERIFY(message->isVisible());
         const QString changedMessage = message->text();
-        QVERIFY(choices().contains(QStringLiteral("74")));
-        QCOMPARE(chosen(),
+        QVERIFY(optionTexts().contains(QStringLiteral("74")));
+        QCOMPARE(checkedTexts(),
                  (QStringList{QStringLiteral("72.4"), QStringLiteral("Mass (kg)"), QStringLiteral("tired")}));
-        EntryFields all = *later.mine;
-        all.category = later.theirs->category;
-        QCOMPARE(save(), (ConflictDecision{m_conflict.id, 5, all, {}}));
+        EntryFields expected = *updated.local;
+        expected.category = updated.remote->category;
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 5, expected, {}}));
         m_dialog->setConflict({});
         QVERIFY(areDistinct({changedMessage, message->text()}));
     }
 
-    void decidesNothingThatIsOver()
+    void disablesSaveWhenAlreadyResolved()
     {
-        open(edited());
+        open(editConflict());
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         m_dialog->setConflict({});
         QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(m_dialog->isVisible()); // nobody's click is to hit what is behind it
-        QVERIFY(!m_dialog->findChild<MessageLine *>()->text().isEmpty());
+        QVERIFY(!m_dialog->findChild<InlineMessage *>()->text().isEmpty());
     }
 
     /// While much is imported the list loses sight of the entry for a moment, and may show another one.
-    void goesOnWhereTheConflictIsThereAgain()
+    void resumesWhenConflictReappears()
     {
-        open(edited());
+        open(editConflict());
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         m_dialog->setConflict({});
-        EntryConflict other = edited();
-        other.id = SyntheticEntries::entry(2).id;
+        EntryConflict other = editConflict();
+        other.id = SyntheticEntrySource::entry(2).id;
         m_dialog->setConflict(other);
         QVERIFY(!button("saveButton")->isEnabled());
         m_dialog->setConflict(m_conflict);
-        QVERIFY(m_dialog->findChild<MessageLine *>()->text().isEmpty());
-        QCOMPARE(save(), (ConflictDecision{m_conflict.id, 4, m_conflict.mine, {}}));
+        QVERIFY(m_dialog->findChild<InlineMessage *>()->text().isEmpty());
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.local, {}}));
     }
 
-    void worksByKeyboard()
+    void supportsKeyboard()
     {
-        open(edited());
-        QSignalSpy decided(m_dialog.get(), &ConflictDialog::decisionRequested);
+        open(editConflict());
+        QSignalSpy requests(m_dialog.get(), &ConflictDialog::resolveRequested);
         QTest::keySequence(m_dialog.get(), QKeySequence::mnemonic(button("keepMineButton")->text()));
         WAIT_VERIFY(button("keepMineButton")->isChecked());
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
-        QCOMPARE(decided.size(), 1);
-        choice("72.4")->setFocus();
-        QTest::keyClick(choice("72.4"), Qt::Key_Right);
-        QVERIFY(choice("73")->isChecked());
+        QCOMPARE(requests.size(), 1);
+        findOption("72.4")->setFocus();
+        QTest::keyClick(findOption("72.4"), Qt::Key_Right);
+        QVERIFY(findOption("73")->isChecked());
         QTest::keyClick(m_dialog.get(), Qt::Key_Escape);
         QVERIFY(!m_dialog->isVisible());
     }
 
-    void saysWhatEachChoiceIs()
+    void optionsHaveAccessibleNames()
     {
-        open(edited());
-        for (TextChoice *each : m_dialog->findChildren<TextChoice *>()) {
-            if (each->isHidden())
+        open(editConflict());
+        for (WrappingRadioButton *option : m_dialog->findChildren<WrappingRadioButton *>()) {
+            if (option->isHidden())
                 continue;
-            const auto *face = QAccessible::queryAccessibleInterface(each);
-            QCOMPARE(face->role(), QAccessible::RadioButton);
-            QVERIFY(face->text(QAccessible::Name).contains(each->words()));
-            QVERIFY(face->text(QAccessible::Name).size() > each->words().size());
+            const auto *accessible = QAccessible::queryAccessibleInterface(option);
+            QCOMPARE(accessible->role(), QAccessible::RadioButton);
+            QVERIFY(accessible->text(QAccessible::Name).contains(option->plainText()));
+            QVERIFY(accessible->text(QAccessible::Name).size() > option->plainText().size());
         }
     }
 
     /// However much was written.
-    void fitsASmallScreen()
+    void fitsSmallScreen()
     {
-        EntryConflict conflict = edited();
-        conflict.mine->note = QStringLiteral("long & windy\n").repeated(150);
+        EntryConflict conflict = editConflict();
+        conflict.local->note = QStringLiteral("long & windy\n").repeated(150);
         open(conflict);
-        const QSize smallest = m_dialog->minimumSizeHint();
-        QVERIFY2(smallest.width() <= 640 && smallest.height() <= 460,
-                 qPrintable(QStringLiteral("%1x%2").arg(smallest.width()).arg(smallest.height())));
+        const QSize minimum = m_dialog->minimumSizeHint();
+        QVERIFY2(minimum.width() <= 640 && minimum.height() <= 460,
+                 qPrintable(QStringLiteral("%1x%2").arg(minimum.width()).arg(minimum.height())));
         QVERIFY2(m_dialog->height() <= 460, qPrintable(QString::number(m_dialog->height())));
     }
 
 private:
     static EntryFields fields(qint64 thousandths, const char *note)
     {
-        return {*DecimalValue::fromThousandths(thousandths), recordedHere(fromEpochMilliseconds(0)),
+        return {*Decimal::fromThousandths(thousandths), withLocalOffset(fromEpochMilliseconds(0)),
                 QStringLiteral("Weight (kg)"), QString::fromLatin1(note)};
     }
 
     /// The value was changed by both, the note only here.
-    static EntryConflict edited()
+    static EntryConflict editConflict()
     {
-        return {SyntheticEntries::entry(1).id, fields(72'000, ""), fields(72'400, "tired"),
+        return {SyntheticEntrySource::entry(1).id, fields(72'000, ""), fields(72'400, "tired"),
                 fields(73'000, ""), 4};
     }
 
@@ -217,47 +218,48 @@ private:
         QVERIFY(QTest::qWaitForWindowActive(m_dialog.get()));
     }
 
-    ConflictDecision save()
+    ConflictResolution save()
     {
-        QSignalSpy decided(m_dialog.get(), &ConflictDialog::decisionRequested);
+        QSignalSpy requests(m_dialog.get(), &ConflictDialog::resolveRequested);
         QTest::mouseClick(button("saveButton"), Qt::LeftButton);
-        return decided.isEmpty() ? ConflictDecision() : decided.first().first().value<ConflictDecision>();
+        return requests.isEmpty() ? ConflictResolution()
+                                  : requests.first().first().value<ConflictResolution>();
     }
 
-    QList<TextChoice *> visibleChoices() const
+    QList<WrappingRadioButton *> visibleOptions() const
     {
-        QList<TextChoice *> found = m_dialog->findChildren<TextChoice *>();
-        found.removeIf([](const TextChoice *each) { return each->isHidden(); });
-        return found;
+        QList<WrappingRadioButton *> options = m_dialog->findChildren<WrappingRadioButton *>();
+        options.removeIf([](const WrappingRadioButton *option) { return option->isHidden(); });
+        return options;
     }
-    QStringList choices() const
+    QStringList optionTexts() const
     {
-        QStringList words;
-        for (const TextChoice *each : visibleChoices())
-            words << each->words();
-        return words;
+        QStringList texts;
+        for (const WrappingRadioButton *option : visibleOptions())
+            texts << option->plainText();
+        return texts;
     }
-    QStringList chosen() const
+    QStringList checkedTexts() const
     {
-        QStringList words;
-        for (const TextChoice *each : visibleChoices())
-            if (each->isChecked())
-                words << each->words();
-        return words;
+        QStringList texts;
+        for (const WrappingRadioButton *option : visibleOptions())
+            if (option->isChecked())
+                texts << option->plainText();
+        return texts;
     }
-    TextChoice *choice(const char *words) const
+    WrappingRadioButton *findOption(const char *text) const
     {
-        for (TextChoice *each : visibleChoices())
-            if (each->words() == QString::fromUtf8(words))
-                return each;
-        qFatal("no choice %s", words);
+        for (WrappingRadioButton *option : visibleOptions())
+            if (option->plainText() == QString::fromUtf8(text))
+                return option;
+        qFatal("no choice %s", text);
     }
     QStringList labels() const
     {
         QStringList texts;
-        for (const QLabel *each : m_dialog->findChildren<QLabel *>())
-            if (each->isVisible())
-                texts << each->text();
+        for (const QLabel *label : m_dialog->findChildren<QLabel *>())
+            if (label->isVisible())
+                texts << label->text();
         return texts;
     }
     QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }

@@ -18,11 +18,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int lastTrigger = static_cast<int>(AttemptTrigger::Nudge);
-constexpr int lastResult = static_cast<int>(AttemptResult::Absent);
+constexpr int lastTrigger = static_cast<int>(AttemptTrigger::ExternalChange);
+constexpr int lastResult = static_cast<int>(AttemptResult::NotExecuted);
 constexpr Instant now(1'768'291'200'000ms); // 2026-01-13T08:00:00Z
 
-Attempt endedWith(AttemptResult result, int status = 0, const char *code = "")
+Attempt finishedAttempt(AttemptResult result, int status = 0, const char *code = "")
 {
     Attempt attempt;
     attempt.number = 2;
@@ -34,7 +34,7 @@ Attempt endedWith(AttemptResult result, int status = 0, const char *code = "")
     return attempt;
 }
 
-QByteArray shapeOf(const QIcon &icon)
+QByteArray alphaMask(const QIcon &icon)
 {
     const QImage image = icon.pixmap(32).toImage().convertToFormat(QImage::Format_ARGB32);
     QByteArray shape;
@@ -45,7 +45,7 @@ QByteArray shapeOf(const QIcon &icon)
     return shape;
 }
 
-bool areWords(const QString &text)
+bool isDisplayText(const QString &text)
 {
     return !text.isEmpty() && !text.contains(QLatin1Char('%')) && !text.contains(QLatin1Char('_')) &&
            !text.endsWith(QLatin1Char('.'));
@@ -64,120 +64,126 @@ private Q_SLOTS:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedKingdom));
     }
 
-    void everyFactHasWordsOfItsOwn()
+    void everyEnumValueHasDistinctText()
     {
-        QSet<QString> words;
+        QSet<QString> texts;
         for (const OperationType type :
              {OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry})
-            words << intentWords(type);
+            texts << operationTypeText(type);
         for (const OperationState state : allOperationStates)
-            words << stateWords(state);
+            texts << operationStateText(state);
         for (int trigger = 0; trigger <= lastTrigger; ++trigger)
-            words << triggerWords(static_cast<AttemptTrigger>(trigger));
+            texts << attemptTriggerText(static_cast<AttemptTrigger>(trigger));
         for (int result = 0; result <= lastResult; ++result)
-            words << resultWords(endedWith(static_cast<AttemptResult>(result)));
-        words << resultWords({});
-        QCOMPARE(words.size(), qsizetype(3 + allOperationStates.size() + lastTrigger + 1 + lastResult + 2));
-        for (const QString &each : words)
-            QVERIFY2(areWords(each), qPrintable(each));
+            texts << attemptResultText(finishedAttempt(static_cast<AttemptResult>(result)));
+        texts << attemptResultText({});
+        QCOMPARE(texts.size(), qsizetype(3 + allOperationStates.size() + lastTrigger + 1 + lastResult + 2));
+        for (const QString &text : texts)
+            QVERIFY2(isDisplayText(text), qPrintable(text));
     }
 
-    void everyResultHasAShapeOfItsOwn()
+    void everyResultHasDistinctIcon()
     {
         QSet<QByteArray> shapes;
         for (int result = 0; result <= lastResult; ++result)
-            shapes << shapeOf(resultIcon(endedWith(static_cast<AttemptResult>(result))));
-        Attempt replayed = endedWith(AttemptResult::Confirmed);
+            shapes << alphaMask(attemptResultIcon(finishedAttempt(static_cast<AttemptResult>(result))));
+        Attempt replayed = finishedAttempt(AttemptResult::Acknowledged);
         replayed.replayed = true;
-        shapes << shapeOf(resultIcon(replayed)) << shapeOf(resultIcon({}));
+        shapes << alphaMask(attemptResultIcon(replayed)) << alphaMask(attemptResultIcon({}));
         QCOMPARE(shapes.size(), qsizetype(lastResult + 3));
         for (const QByteArray &shape : shapes)
             QVERIFY(shape.contains('#'));
     }
 
-    void resultsSayWhy_data()
+    void resultTextIncludesCauseAndStatus_data()
     {
         QTest::addColumn<Attempt>("attempt");
         QTest::addColumn<bool>("showsCause");
-        QTest::newRow("confirmed") << endedWith(AttemptResult::Confirmed, 201) << false;
-        QTest::newRow("already deleted") << endedWith(AttemptResult::Confirmed, 410) << false;
-        QTest::newRow("conflict") << endedWith(AttemptResult::Conflict, 412, "VERSION_CONFLICT") << true;
-        QTest::newRow("rejected") << endedWith(AttemptResult::Refused, 422, "VALIDATION_FAILED") << true;
-        QTest::newRow("rate limited") << endedWith(AttemptResult::NotNow, 429, "RATE_LIMITED") << true;
-        QTest::newRow("no error code") << endedWith(AttemptResult::NotNow, 504) << false;
-        QTest::newRow("unreachable") << endedWith(AttemptResult::NotReachable, 0, "NOT_REACHABLE") << true;
-        QTest::newRow("untrusted") << endedWith(AttemptResult::NotReachable, 0, "CERTIFICATE_UNTRUSTED")
+        QTest::newRow("confirmed") << finishedAttempt(AttemptResult::Acknowledged, 201) << false;
+        QTest::newRow("already deleted") << finishedAttempt(AttemptResult::Acknowledged, 410) << false;
+        QTest::newRow("conflict") << finishedAttempt(AttemptResult::Conflict, 412, "VERSION_CONFLICT")
+                                  << true;
+        QTest::newRow("rejected") << finishedAttempt(AttemptResult::Rejected, 422, "VALIDATION_FAILED")
+                                  << true;
+        QTest::newRow("rate limited")
+            << finishedAttempt(AttemptResult::Deferred, 429, "RATE_LIMITED") << true;
+        QTest::newRow("no error code") << finishedAttempt(AttemptResult::Deferred, 504) << false;
+        QTest::newRow("unreachable") << finishedAttempt(AttemptResult::NotReachable, 0, "NOT_REACHABLE")
+                                     << true;
+        QTest::newRow("untrusted") << finishedAttempt(AttemptResult::NotReachable, 0, "CERTIFICATE_UNTRUSTED")
                                    << true;
-        QTest::newRow("no response") << endedWith(AttemptResult::Unknown, 0, "NO_REPLY") << false;
+        QTest::newRow("no response") << finishedAttempt(AttemptResult::Unknown, 0, "NO_REPLY") << false;
     }
 
-    void resultsSayWhy()
+    void resultTextIncludesCauseAndStatus()
     {
         QFETCH(Attempt, attempt);
         QFETCH(bool, showsCause);
         Attempt replayed = attempt;
         replayed.replayed = true;
-        const QStringList texts{resultWords(attempt), resultWords(replayed)};
+        const QStringList texts{attemptResultText(attempt), attemptResultText(replayed)};
         QVERIFY(areDistinct(texts));
         for (const QString &text : texts) {
             QCOMPARE(numbersIn(text),
                      attempt.httpStatus > 0 ? QString::number(attempt.httpStatus) : QString());
             if (showsCause)
-                VERIFY_CONTAINS(text, resultWords(endedWith(*attempt.result)),
-                                problemText(attempt.errorCode).what);
+                VERIFY_CONTAINS(text, attemptResultText(finishedAttempt(*attempt.result)),
+                                problemText(attempt.errorCode).reason);
         }
         if (!showsCause)
-            QCOMPARE(resultWords(attempt), resultWords(endedWith(*attempt.result, attempt.httpStatus)));
+            QCOMPARE(attemptResultText(attempt),
+                     attemptResultText(finishedAttempt(*attempt.result, attempt.httpStatus)));
     }
 
-    void confirmationWithErrorStatusHasItsOwnText()
+    void successWithErrorStatusHasDistinctText()
     {
         const auto withoutStatus = [](int status) {
-            return resultWords(endedWith(AttemptResult::Confirmed, status)).remove(QString::number(status));
+            return attemptResultText(finishedAttempt(AttemptResult::Acknowledged, status))
+                .remove(QString::number(status));
         };
-        VERIFY_CONTAINS(withoutStatus(201), resultWords(endedWith(AttemptResult::Confirmed)));
+        VERIFY_CONTAINS(withoutStatus(201), attemptResultText(finishedAttempt(AttemptResult::Acknowledged)));
         QVERIFY(areDistinct({withoutStatus(201), withoutStatus(410)}));
     }
 
-    void linesSayWhenAndHowLong()
+    void summariesIncludeTimeAndDuration()
     {
-        Attempt attempt = endedWith(AttemptResult::Confirmed);
+        Attempt attempt = finishedAttempt(AttemptResult::Acknowledged);
         attempt.trigger = AttemptTrigger::Scheduled;
         attempt.startedAt += 15s;
         attempt.finishedAt = attempt.startedAt + 300ms;
-        VERIFY_CONTAINS(attemptLine(attempt, now), "2", "08:00:15", triggerWords(attempt.trigger), "0.3",
-                        shortDurationText(300ms));
+        VERIFY_CONTAINS(attemptSummary(attempt, now), "2", "08:00:15", attemptTriggerText(attempt.trigger),
+                        "0.3", preciseDurationText(300ms));
         attempt.finishedAt = attempt.startedAt + 42ms;
-        VERIFY_CONTAINS(attemptLine(attempt, now), "42", shortDurationText(42ms));
-        QVERIFY(areDistinct({shortDurationText(42ms), durationText(42s), durationText(42min)}));
+        VERIFY_CONTAINS(attemptSummary(attempt, now), "42", preciseDurationText(42ms));
+        QVERIFY(areDistinct({preciseDurationText(42ms), durationText(42s), durationText(42min)}));
         attempt.finishedAt = attempt.startedAt + 30s;
-        VERIFY_CONTAINS(attemptLine(attempt, now), "30", durationText(30s));
+        VERIFY_CONTAINS(attemptSummary(attempt, now), "30", durationText(30s));
         attempt.finishedAt.reset();
-        QVERIFY(attemptLine(attempt, now).endsWith(triggerWords(attempt.trigger)));
-        QVERIFY(attemptLine(attempt, now + 24h).contains(QStringLiteral("13/01/2026 08:00:15")));
+        QVERIFY(attemptSummary(attempt, now).endsWith(attemptTriggerText(attempt.trigger)));
+        QVERIFY(attemptSummary(attempt, now + 24h).contains(QStringLiteral("13/01/2026 08:00:15")));
 
         Operation operation;
         operation.createdAt = now + 11s;
         operation.state = OperationState::Done;
-        VERIFY_CONTAINS(operationLine(operation, now), stateWords(OperationState::Done));
+        VERIFY_CONTAINS(operationSummary(operation, now), operationStateText(OperationState::Done));
 
         QStringList lines;
         for (const OperationState state : {OperationState::Done, OperationState::Pending}) {
             operation.state = state;
-            for (const bool discardWanted : {false, true}) {
-                operation.discardWanted = discardWanted;
-                lines << operationLine(operation, now);
+            for (const bool cancelRequested : {false, true}) {
+                operation.cancelRequested = cancelRequested;
+                lines << operationSummary(operation, now);
             }
         }
         operation.state = OperationState::Discarded;
-        lines << operationLine(operation, now);
-        VERIFY_CONTAINS(lines.last(), stateWords(OperationState::Discarded));
+        lines << operationSummary(operation, now);
+        VERIFY_CONTAINS(lines.last(), operationStateText(OperationState::Discarded));
         QVERIFY(areDistinct(lines));
         for (const QString &line : lines)
-            VERIFY_CONTAINS(line, intentWords(OperationType::CreateEntry), "08:00:11");
+            VERIFY_CONTAINS(line, operationTypeText(OperationType::CreateEntry), "08:00:11");
     }
 
-    void theReportHasIdsAndCodesButNothingThatWasWritten()
+    void reportOmitsUserContent()
     {
         EntryDetails details;
         details.entry.id = *ClientEntryId::fromString(QStringLiteral("11111111-1111-4111-8111-111111111111"));
@@ -188,16 +194,17 @@ private Q_SLOTS:
         operation.payload = "Secret payload";
         operation.createdAt = now;
         operation.state = OperationState::PermanentFailed;
-        operation.discardWanted = true;
+        operation.cancelRequested = true;
         operation.lastErrorCode = QStringLiteral("VALIDATION_FAILED");
         operation.lastErrorDetail = QStringLiteral("Secret value is wrong");
-        details.operations = {{operation, {endedWith(AttemptResult::Refused, 422, "VALIDATION_FAILED")}}};
+        details.operations = {
+            {operation, {finishedAttempt(AttemptResult::Rejected, 422, "VALIDATION_FAILED")}}};
         const QString report = attemptReport(details, now);
         QVERIFY(!report.contains(QStringLiteral("Secret")));
         for (const char *part : {"11111111-", "22222222-", "CREATE_ENTRY", "permanent_failed", "HTTP 422",
                                  "VALIDATION_FAILED", "2026-01-13T08:00:00.000Z", "300 ms", "refused"})
             QVERIFY2(report.contains(QLatin1StringView(part)), part);
-        details.operations.first().operation.discardWanted = false;
+        details.operations.first().operation.cancelRequested = false;
         QVERIFY(attemptReport(details, now).size() < report.size());
     }
 };

@@ -39,7 +39,7 @@ ClientEntryId entryId(int number)
 
 } // namespace
 
-class TestWhyPanel : public QObject
+class TestSyncDetailsPanel : public QObject
 {
     Q_OBJECT
 
@@ -53,36 +53,36 @@ private Q_SLOTS:
     void init()
     {
         m_clock = std::make_unique<FakeClock>();
-        m_panel = std::make_unique<WhyPanel>(*m_clock);
+        m_panel = std::make_unique<SyncDetailsPanel>(*m_clock);
         m_panel->resize(260, 480);
         m_panel->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
         m_details = {};
         m_details.entry.id = entryId(1);
-        m_details.entry.fields.value = *DecimalValue::fromThousandths(72'500);
+        m_details.entry.fields.value = *Decimal::fromThousandths(72'500);
         m_details.entry.fields.category = QStringLiteral("Weight (kg)");
         m_details.entry.sync = {SyncState::Synced, {}, {}};
     }
 
     void cleanup() { m_panel.reset(); }
 
-    void showsTheNoteAsFarAsThereIsRoom()
+    void truncatesLongNote()
     {
-        const auto shown = [this](const QString &note) {
+        const auto displayedNote = [this](const QString &note) {
             m_details.entry.fields.note = note;
             m_panel->setDetails(m_details);
             return labelText("noteLabel");
         };
-        const QString format = shown(QStringLiteral("%1"));
+        const QString format = displayedNote(QStringLiteral("%1"));
         VERIFY_CONTAINS(format, "%1");
-        QCOMPARE(shown(QStringLiteral("one\ntwo")), format.arg(QStringLiteral("one\ntwo")));
-        QCOMPARE(shown(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")),
+        QCOMPARE(displayedNote(QStringLiteral("one\ntwo")), format.arg(QStringLiteral("one\ntwo")));
+        QCOMPARE(displayedNote(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")),
                  format.arg(QStringLiteral("1\n2\n3\n4\n5\n6…")));
-        QCOMPARE(shown(u'x' + QStringLiteral("😀").repeated(999)), // never half a character
+        QCOMPARE(displayedNote(u'x' + QStringLiteral("😀").repeated(999)), // never half a character
                  format.arg(u'x' + QStringLiteral("😀").repeated(149) + QStringLiteral("…")));
     }
 
-    void saysWhatToSelect()
+    void showsSelectionHint()
     {
         QVERIFY(!labelText("selectionHintLabel").isEmpty());
         QCOMPARE(numbersIn(labelText("selectionHintLabel")), QString());
@@ -93,40 +93,40 @@ private Q_SLOTS:
         QCOMPARE(labelText("selectionHintLabel"), QString());
         m_panel->setDetails({});
         QCOMPARE(visibleChildren<QLabel>(*m_panel).size(), 1);
-        QVERIFY(offered().isEmpty());
+        QVERIFY(visibleButtons().isEmpty());
     }
 
-    void saysWhichEntryAndHowItStands()
+    void showsEntryAndSyncState()
     {
         m_panel->setDetails(m_details);
         QCOMPARE(labelText("headlineLabel"), QStringLiteral("72.5 Weight (kg)"));
-        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
+        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).description);
         QVERIFY(!labelText("noOperationsLabel").isEmpty());
-        QCOMPARE(offered(), QStringList{QStringLiteral("copyDetailsButton")});
+        QCOMPARE(visibleButtons(), QStringList{QStringLiteral("copyDetailsButton")});
     }
 
-    void offersOnlyWhatIsPossible_data()
+    void showsOnlyAvailableActions_data()
     {
         QTest::addColumn<OperationState>("state");
         QTest::addColumn<QList<AttemptResult>>("results");
         QTest::addColumn<SyncStatus>("status");
-        QTest::addColumn<QStringList>("choices");
+        QTest::addColumn<QStringList>("expectedButtons");
         const QString retry = QStringLiteral("retryButton");
-        const QStringList decide{QStringLiteral("editButton"), QStringLiteral("sendAsNewButton")};
+        const QStringList resend{QStringLiteral("editButton"), QStringLiteral("sendAsNewButton")};
         const QString discard = QStringLiteral("discardButton");
         const QString code = QStringLiteral("VALIDATION_FAILED");
         const Instant later = FakeClock().now() + 40s;
         using Results = QList<AttemptResult>;
         using State = OperationState;
 
-        QTest::newRow("new") << State::Pending << Results{} << SyncStatus{SyncState::Waiting, {}, {}}
+        QTest::newRow("new") << State::Pending << Results{} << SyncStatus{SyncState::Pending, {}, {}}
                              << QStringList{retry, discard};
         QTest::newRow("not reachable") << State::Pending << Results{AttemptResult::NotReachable}
-                                       << SyncStatus{SyncState::Waiting, QStringLiteral("NOT_REACHABLE"), {}}
+                                       << SyncStatus{SyncState::Pending, QStringLiteral("NOT_REACHABLE"), {}}
                                        << QStringList{retry, discard};
         QTest::newRow("sending") << State::Sending << Results{} << SyncStatus{SyncState::Sending, {}, {}}
                                  << QStringList{retry, discard};
-        QTest::newRow("will retry") << State::RetryWaiting << Results{AttemptResult::NotNow}
+        QTest::newRow("will retry") << State::RetryWaiting << Results{AttemptResult::Deferred}
                                     << SyncStatus{SyncState::RetryWaiting, {}, later}
                                     << QStringList{retry, discard};
         QTest::newRow("no answer") << State::RetryWaiting << Results{AttemptResult::Unknown}
@@ -135,28 +135,28 @@ private Q_SLOTS:
         QTest::newRow("no answer, then not reachable")
             << State::Pending << Results{AttemptResult::Unknown, AttemptResult::NotReachable}
             << SyncStatus{SyncState::AwaitingReply, {}, {}} << QStringList{retry, discard};
-        QTest::newRow("refused") << State::PermanentFailed << Results{AttemptResult::Refused}
+        QTest::newRow("refused") << State::PermanentFailed << Results{AttemptResult::Rejected}
                                  << SyncStatus{SyncState::NeedsAttention, code, {}}
-                                 << QStringList{retry, decide[0], decide[1], discard};
+                                 << QStringList{retry, resend[0], resend[1], discard};
         QTest::newRow("refused after no answer")
-            << State::PermanentFailed << Results{AttemptResult::Unknown, AttemptResult::Refused}
+            << State::PermanentFailed << Results{AttemptResult::Unknown, AttemptResult::Rejected}
             << SyncStatus{SyncState::NeedsAttention, code, {}}
-            << QStringList{retry, decide[0], decide[1], discard};
+            << QStringList{retry, resend[0], resend[1], discard};
         QTest::newRow("conflict") << State::Conflict << Results{AttemptResult::Conflict}
                                   << SyncStatus{SyncState::Conflict, code, {}}
                                   << QStringList{QStringLiteral("resolveButton")};
         QTest::newRow("quarantined") << State::Quarantined << Results{}
                                      << SyncStatus{SyncState::NeedsAttention, {}, {}} << QStringList{discard};
-        QTest::newRow("done") << State::Done << Results{AttemptResult::Confirmed}
+        QTest::newRow("done") << State::Done << Results{AttemptResult::Acknowledged}
                               << SyncStatus{SyncState::Synced, {}, {}} << QStringList{};
     }
 
-    void offersOnlyWhatIsPossible()
+    void showsOnlyAvailableActions()
     {
         QFETCH(OperationState, state);
         QFETCH(QList<AttemptResult>, results);
         QFETCH(SyncStatus, status);
-        QFETCH(QStringList, choices);
+        QFETCH(QStringList, expectedButtons);
         addOperation(state);
         for (const AttemptResult result : results)
             addAttempt(result);
@@ -164,24 +164,24 @@ private Q_SLOTS:
             addAttempt({});
         m_details.entry.sync = status;
         m_panel->setDetails(m_details);
-        QCOMPARE(offered(), choices << QStringLiteral("copyDetailsButton"));
+        QCOMPARE(visibleButtons(), expectedButtons << QStringLiteral("copyDetailsButton"));
     }
 
-    void aRefusedDeletionHasNothingToEdit()
+    void rejectedDeletionHasNoEditButton()
     {
         addOperation(OperationState::PermanentFailed);
-        addAttempt(AttemptResult::Refused);
+        addAttempt(AttemptResult::Rejected);
         m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
         m_details.entry.deleted = true;
         m_panel->setDetails(m_details);
-        QCOMPARE(offered(),
+        QCOMPARE(visibleButtons(),
                  (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
                               QStringLiteral("discardButton"), QStringLiteral("copyDetailsButton")}));
     }
 
-    void asksForWhatIsPressed()
+    void buttonsEmitRequests()
     {
-        refuse();
+        addRejectedOperation();
         m_panel->setDetails(m_details);
         const auto check = [this](const char *name, auto signal) {
             QSignalSpy spy(m_panel.get(), signal);
@@ -192,51 +192,51 @@ private Q_SLOTS:
             QTest::keyClick(button(name), Qt::Key_Space);
             QCOMPARE(spy.size(), 2);
         };
-        check("retryButton", &WhyPanel::retryRequested);
-        check("editButton", &WhyPanel::editRequested);
-        check("sendAsNewButton", &WhyPanel::sendAsNewRequested);
-        check("discardButton", &WhyPanel::discardRequested);
+        check("retryButton", &SyncDetailsPanel::retryRequested);
+        check("editButton", &SyncDetailsPanel::editRequested);
+        check("sendAsNewButton", &SyncDetailsPanel::sendAsNewRequested);
+        check("discardButton", &SyncDetailsPanel::discardRequested);
     }
 
-    void putsBackWhatWas()
+    void restoresRevision()
     {
-        refuse();
+        addRejectedOperation();
         m_panel->setDetails(m_details);
         auto *tabs = m_panel->findChild<QTabBar *>();
         QVERIFY(!tabs->isVisible());
         const Entry &entry = m_details.entry;
-        EntryFields former = entry.fields;
-        former.note = QStringLiteral("as it was");
-        m_details.past = {{HistoryReason::ChangedRemotely, m_clock->now(), 2, former}};
+        EntryFields previous = entry.fields;
+        previous.note = QStringLiteral("as it was");
+        m_details.revisions = {{RevisionReason::ChangedRemotely, m_clock->now(), 2, previous}};
         m_panel->setDetails(m_details);
         QVERIFY(tabs->isVisible());
         tabs->setCurrentIndex(1);
         QVERIFY(!button("restoreButton")->isEnabled());
-        QTreeView *past = list("revisionView");
-        QTest::keyClick(past, Qt::Key_Down);
-        QVERIFY(text(past->currentIndex()).contains(QStringLiteral("as it was")));
+        QTreeView *revisionView = treeView("revisionView");
+        QTest::keyClick(revisionView, Qt::Key_Down);
+        QVERIFY(text(revisionView->currentIndex()).contains(QStringLiteral("as it was")));
         // While it grows, what is selected stays so; what is shown anyway cannot be put back.
-        m_details.past.prepend({HistoryReason::Edited, m_clock->now(), {}, entry.fields});
+        m_details.revisions.prepend({RevisionReason::Edited, m_clock->now(), {}, entry.fields});
         m_panel->setDetails(m_details);
-        QCOMPARE(past->currentIndex().row(), 1);
-        QSignalSpy asked(m_panel.get(), &WhyPanel::putBackRequested);
+        QCOMPARE(revisionView->currentIndex().row(), 1);
+        QSignalSpy restoreSpy(m_panel.get(), &SyncDetailsPanel::restoreRequested);
         QTest::mouseClick(button("restoreButton"), Qt::LeftButton);
-        QCOMPARE(asked.size(), 1);
-        const auto edit = asked.first().first().value<EntryEdit>();
+        QCOMPARE(restoreSpy.size(), 1);
+        const auto edit = restoreSpy.first().first().value<EntryEdit>();
         QCOMPARE(edit.base, entry.fields);
-        QCOMPARE(edit.fields, former);
+        QCOMPARE(edit.fields, previous);
         QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
         QVERIFY(QGuiApplication::clipboard()->text().endsWith(QStringLiteral("\nas it was")));
-        QTest::keyClick(past, Qt::Key_Up);
+        QTest::keyClick(revisionView, Qt::Key_Up);
         QVERIFY(!button("restoreButton")->isEnabled());
-        m_details.past.clear();
+        m_details.revisions.clear();
         m_panel->setDetails(m_details);
         QVERIFY(tree()->isVisible());
     }
 
     void copiesIdsAndCodes()
     {
-        refuse();
+        addRejectedOperation();
         m_panel->setDetails(m_details);
         QTest::mouseClick(button("copyDetailsButton"), Qt::LeftButton);
         const QString copied = QGuiApplication::clipboard()->text();
@@ -245,49 +245,50 @@ private Q_SLOTS:
         QVERIFY(!copied.contains(QStringLiteral("Weight")));
     }
 
-    void countsDownWhileItCanBeSeen()
+    void countdownRunsOnlyWhileVisible()
     {
         addOperation(OperationState::RetryWaiting);
-        addAttempt(AttemptResult::NotNow);
+        addAttempt(AttemptResult::Deferred);
         m_details.entry.sync = {SyncState::RetryWaiting, {}, m_clock->now() + 3s};
         m_panel->setDetails(m_details);
         QCOMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("3"));
-        QVERIFY(ticks()->isActive());
+        QVERIFY(countdownTimer()->isActive());
         m_clock->advance(1s);
         WAIT_COMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("2"));
         m_panel->hide();
-        QVERIFY(!ticks()->isActive());
+        QVERIFY(!countdownTimer()->isActive());
         m_panel->show();
-        QVERIFY(ticks()->isActive());
+        QVERIFY(countdownTimer()->isActive());
         m_clock->advance(2s);
-        WAIT_COMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).what);
-        QVERIFY(!ticks()->isActive());
-        QVERIFY(offered().contains(QStringLiteral("retryButton"))); // it stays under the pointer
+        WAIT_COMPARE(labelText("syncStateLabel"),
+                     badgeText(m_details.entry.sync, m_clock->now()).description);
+        QVERIFY(!countdownTimer()->isActive());
+        QVERIFY(visibleButtons().contains(QStringLiteral("retryButton"))); // it stays under the pointer
     }
 
-    void aHoldIsSaidAndCountsToo()
+    void showsBlockerWithCountdown()
     {
         addOperation(OperationState::Pending);
-        m_details.entry.sync = {SyncState::Waiting, {}, {}};
+        m_details.entry.sync = {SyncState::Pending, {}, {}};
         m_panel->setDetails(m_details);
-        QVERIFY(!ticks()->isActive());
-        m_panel->setHold({QStringLiteral("the server cannot be reached"), QStringLiteral("Check it."),
-                          m_clock->now() + 4s, false});
+        QVERIFY(!countdownTimer()->isActive());
+        m_panel->setBlocker({QStringLiteral("the server cannot be reached"), QStringLiteral("Check it."),
+                             m_clock->now() + 4s, false});
         VERIFY_CONTAINS(labelText("syncStateLabel"), "the server cannot be reached",
                         countdownText(m_clock->now() + 4s, m_clock->now()));
         QCOMPARE(labelText("adviceLabel"), QStringLiteral("Check it."));
-        QVERIFY(ticks()->isActive());
-        QVERIFY(offered().contains(QStringLiteral("retryButton")));
-        m_panel->setHold({QStringLiteral("nothing is sent while you work offline"), {}, {}, true});
-        QVERIFY(!ticks()->isActive());
-        QVERIFY(!offered().contains(QStringLiteral("retryButton")));
+        QVERIFY(countdownTimer()->isActive());
+        QVERIFY(visibleButtons().contains(QStringLiteral("retryButton")));
+        m_panel->setBlocker({QStringLiteral("nothing is sent while you work offline"), {}, {}, true});
+        QVERIFY(!countdownTimer()->isActive());
+        QVERIFY(!visibleButtons().contains(QStringLiteral("retryButton")));
     }
 
     void listsOperationsAndAttempts()
     {
         addOperation(OperationState::Done);
         addAttempt(AttemptResult::Unknown);
-        addAttempt(AttemptResult::Confirmed);
+        addAttempt(AttemptResult::Acknowledged);
         m_details.operations.last().attempts.last().replayed = true;
         m_details.operations.last().attempts.last().httpStatus = 201;
         addOperation(OperationState::Superseded);
@@ -296,20 +297,20 @@ private Q_SLOTS:
 
         const QAbstractItemModel &model = *tree()->model();
         QCOMPARE(model.rowCount(), 2);
-        VERIFY_CONTAINS(text(index(0)), stateWords(OperationState::Superseded));
-        VERIFY_CONTAINS(text(index(1)), stateWords(OperationState::Done));
+        VERIFY_CONTAINS(text(index(0)), operationStateText(OperationState::Superseded));
+        VERIFY_CONTAINS(text(index(1)), operationStateText(OperationState::Done));
         QVERIFY(tree()->isExpanded(index(1)));
         QCOMPARE(model.rowCount(index(1)), 2);
         const Attempt &newest = m_details.operations.first().attempts.last();
         QCOMPARE(text(index(1, 0)),
-                 attemptLine(newest, m_clock->now()) + QLatin1Char('\n') + resultWords(newest));
-        for (const QModelIndex &each : {index(0), index(1), index(1, 0), index(1, 1)}) {
-            QVERIFY(!each.data(Qt::AccessibleTextRole).toString().isEmpty());
-            QVERIFY(!each.data(Qt::DecorationRole).value<QIcon>().isNull());
+                 attemptSummary(newest, m_clock->now()) + QLatin1Char('\n') + attemptResultText(newest));
+        for (const QModelIndex &item : {index(0), index(1), index(1, 0), index(1, 1)}) {
+            QVERIFY(!item.data(Qt::AccessibleTextRole).toString().isEmpty());
+            QVERIFY(!item.data(Qt::DecorationRole).value<QIcon>().isNull());
         }
     }
 
-    void fitsIntoItsWidth()
+    void wrapsTextToWidth()
     {
         addOperation(OperationState::RetryWaiting);
         for (int attempt = 0; attempt < 9; ++attempt)
@@ -320,13 +321,13 @@ private Q_SLOTS:
         QCOMPARE(m_panel->width(), 260);
         QVERIFY(m_panel->minimumSizeHint().width() <= 260);
         QCOMPARE(tree()->horizontalScrollBar()->maximum(), 0);
-        const int narrow = tree()->visualRect(index(0, 0)).height();
-        QVERIFY(narrow >= 3 * tree()->fontMetrics().height()); // wrapped
+        const int narrowRowHeight = tree()->visualRect(index(0, 0)).height();
+        QVERIFY(narrowRowHeight >= 3 * tree()->fontMetrics().height()); // wrapped
         m_panel->resize(600, 480);
-        WAIT_VERIFY(tree()->visualRect(index(0, 0)).height() < narrow);
+        WAIT_VERIFY(tree()->visualRect(index(0, 0)).height() < narrowRowHeight);
     }
 
-    void theSameEntryKeepsWhatThePersonDid()
+    void updateKeepsTreeState()
     {
         addOperation(OperationState::Done);
         for (int attempt = 0; attempt < 30; ++attempt)
@@ -336,27 +337,27 @@ private Q_SLOTS:
         m_panel->setDetails(m_details);
         tree()->setFocus();
         tree()->collapse(index(0));
-        const QPersistentModelIndex chosen = index(1, 20);
-        tree()->setCurrentIndex(chosen);
-        tree()->scrollTo(chosen, QAbstractItemView::PositionAtCenter);
-        const int place = tree()->visualRect(chosen).top();
+        const QPersistentModelIndex current = index(1, 20);
+        tree()->setCurrentIndex(current);
+        tree()->scrollTo(current, QAbstractItemView::PositionAtCenter);
+        const int top = tree()->visualRect(current).top();
         QVERIFY(tree()->verticalScrollBar()->value() > 0);
 
         addAttempt(AttemptResult::Unknown); // of the second operation
         addOperation(OperationState::Pending);
         m_panel->setDetails(m_details);
         QVERIFY(tree()->hasFocus());
-        QCOMPARE(tree()->currentIndex(), QModelIndex(chosen));
-        QVERIFY(tree()->selectionModel()->isSelected(chosen));
-        QCOMPARE(tree()->visualRect(chosen).top(), place);
+        QCOMPARE(tree()->currentIndex(), QModelIndex(current));
+        QVERIFY(tree()->selectionModel()->isSelected(current));
+        QCOMPARE(tree()->visualRect(current).top(), top);
         QVERIFY(tree()->isExpanded(index(0)));
         QVERIFY(!tree()->isExpanded(index(1)));
     }
 
-    void anotherEntryStartsAnew()
+    void newEntryResetsTreeState()
     {
         addOperation(OperationState::Done);
-        addAttempt(AttemptResult::Confirmed);
+        addAttempt(AttemptResult::Acknowledged);
         m_panel->setDetails(m_details);
         tree()->collapse(index(0));
         m_details.entry.id = m_details.operations.first().operation.entryId = entryId(2);
@@ -365,15 +366,15 @@ private Q_SLOTS:
         QVERIFY(tree()->isExpanded(index(0)));
     }
 
-    void aButtonThatGoesLeavesTheFocusInThePanel()
+    void focusStaysInPanelWhenButtonHides()
     {
-        refuse();
+        addRejectedOperation();
         m_panel->setDetails(m_details);
         m_panel->activateWindow();
         button("retryButton")->setFocus();
         WAIT_VERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Pending;
-        m_details.entry.sync = {SyncState::Waiting, {}, {}};
+        m_details.entry.sync = {SyncState::Pending, {}, {}};
         m_panel->setDetails(m_details);
         QVERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Done;
@@ -382,9 +383,9 @@ private Q_SLOTS:
         QVERIFY(button("copyDetailsButton")->hasFocus());
     }
 
-    void everythingHasAnAccessibleName()
+    void focusableWidgetsHaveAccessibleNames()
     {
-        refuse();
+        addRejectedOperation();
         m_panel->setDetails(m_details);
         int focusable = 0;
         for (QWidget *widget : m_panel->findChildren<QWidget *>()) {
@@ -401,7 +402,7 @@ private Q_SLOTS:
         QStringList names;
         for (int i = 0; i < rows->childCount(); ++i)
             names << rows->child(i)->text(QAccessible::Name);
-        QVERIFY2(names.value(1).contains(stateWords(OperationState::PermanentFailed)),
+        QVERIFY2(names.value(1).contains(operationStateText(OperationState::PermanentFailed)),
                  qPrintable(names.join(QLatin1Char('|'))));
     }
 
@@ -431,30 +432,30 @@ private:
         last.operation.attemptCount = attempt.number;
     }
 
-    void refuse()
+    void addRejectedOperation()
     {
         addOperation(OperationState::PermanentFailed);
-        addAttempt(AttemptResult::Refused);
+        addAttempt(AttemptResult::Rejected);
         m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
     }
 
     QString labelText(const char *name) const { return visibleText(*m_panel, name); }
 
-    QStringList offered() const
+    QStringList visibleButtons() const
     {
         QStringList names;
-        for (const QAbstractButton *each : m_panel->findChildren<QAbstractButton *>()) {
-            if (each->isVisible())
-                names << each->objectName();
+        for (const QAbstractButton *child : m_panel->findChildren<QAbstractButton *>()) {
+            if (child->isVisible())
+                names << child->objectName();
         }
         return names;
     }
 
     QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_panel, name); }
 
-    QTreeView *tree() const { return list("attemptView"); }
-    QTreeView *list(const char *name) const { return childNamed<QTreeView>(*m_panel, name); }
-    QTimer *ticks() const { return m_panel->findChild<QTimer *>(); }
+    QTreeView *tree() const { return treeView("attemptView"); }
+    QTreeView *treeView(const char *name) const { return childNamed<QTreeView>(*m_panel, name); }
+    QTimer *countdownTimer() const { return m_panel->findChild<QTimer *>(); }
     QModelIndex index(int operation) const { return tree()->model()->index(operation, 0); }
     QModelIndex index(int operation, int attempt) const
     {
@@ -463,11 +464,11 @@ private:
     static QString text(const QModelIndex &index) { return index.data().toString(); }
 
     std::unique_ptr<FakeClock> m_clock;
-    std::unique_ptr<WhyPanel> m_panel;
+    std::unique_ptr<SyncDetailsPanel> m_panel;
     EntryDetails m_details;
 };
 
-DAYBOOK_TEST(TestWhyPanel)
+DAYBOOK_TEST(TestSyncDetailsPanel)
 
 } // namespace daybook::tst_syncdetailspanel
 

@@ -29,78 +29,78 @@ private Q_SLOTS:
     void init()
     {
         m_dialog = std::make_unique<DiagnosticsDialog>();
-        m_asked = std::make_unique<QSignalSpy>(m_dialog.get(), &DiagnosticsDialog::figuresRequested);
-        QCOMPARE(m_asked->size(), 0);
+        m_requests = std::make_unique<QSignalSpy>(m_dialog.get(), &DiagnosticsDialog::metricsRequested);
+        QCOMPARE(m_requests->size(), 0);
         m_dialog->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
     }
 
-    void asksWhenItOpensAndByRefresh()
+    void requestsMetricsOnShowAndRefresh()
     {
-        QCOMPARE(m_asked->size(), 1);
+        QCOMPARE(m_requests->size(), 1);
         click("refreshButton");
-        QCOMPARE(m_asked->size(), 2);
+        QCOMPARE(m_requests->size(), 2);
         m_dialog->close();
         m_dialog->show();
-        QCOMPARE(m_asked->size(), 3);
+        QCOMPARE(m_requests->size(), 3);
     }
 
-    void figuresStandInGroups()
+    void groupsMetrics()
     {
-        m_dialog->setFigures(
+        m_dialog->setMetrics(
             {{QStringLiteral("Queue"), QStringLiteral("Waiting"), QStringLiteral("3"),
               QStringLiteral("depth{state=\"pending\"}")},
              {QStringLiteral("Server"), QStringLiteral("Clock"), {}, QStringLiteral("clock")},
              {QStringLiteral("Queue"), QStringLiteral("Sending"), QStringLiteral("0"),
               QStringLiteral("depth{state=\"leased\"}")}});
-        QCOMPARE(figures()->topLevelItemCount(), 2);
-        const QTreeWidgetItem *queue = figures()->topLevelItem(0);
+        QCOMPARE(metricsTree()->topLevelItemCount(), 2);
+        const QTreeWidgetItem *queue = metricsTree()->topLevelItem(0);
         QCOMPARE(queue->text(0), QStringLiteral("Queue"));
         QVERIFY(queue->isExpanded());
         QCOMPARE(queue->childCount(), 2);
         QCOMPARE(queue->child(1)->text(0), QStringLiteral("Sending"));
         QCOMPARE(queue->child(0)->text(1), QStringLiteral("3"));
         QCOMPARE(queue->child(0)->text(2), QStringLiteral("depth{state=\"pending\"}"));
-        const QString unknown = figures()->topLevelItem(1)->child(0)->text(1);
+        const QString unknown = metricsTree()->topLevelItem(1)->child(0)->text(1);
         QVERIFY(!unknown.isEmpty());
         QCOMPARE(numbersIn(unknown), QString());
     }
 
-    void aRefreshLeavesSelectionScrollAndWhatIsFolded()
+    void refreshPreservesViewState()
     {
-        m_dialog->setFigures(many(0));
+        m_dialog->setMetrics(sampleMetrics(0));
         m_dialog->resize(500, 300);
-        figures()->topLevelItem(0)->setExpanded(false);
-        QTreeWidgetItem *selected = figures()->topLevelItem(2)->child(4);
-        figures()->setCurrentItem(selected);
-        figures()->verticalScrollBar()->setValue(9);
-        QList<DiagnosticFigure> later = many(1);
-        later.removeAt(25); // below the selected one, in its group
-        m_dialog->setFigures(later);
-        QCOMPARE(figures()->selectedItems(), QList{selected});
+        metricsTree()->topLevelItem(0)->setExpanded(false);
+        QTreeWidgetItem *selected = metricsTree()->topLevelItem(2)->child(4);
+        metricsTree()->setCurrentItem(selected);
+        metricsTree()->verticalScrollBar()->setValue(9);
+        QList<DiagnosticMetric> updated = sampleMetrics(1);
+        updated.removeAt(25); // below the selected one, in its group
+        m_dialog->setMetrics(updated);
+        QCOMPARE(metricsTree()->selectedItems(), QList{selected});
         QCOMPARE(selected->text(1), QStringLiteral("25"));
-        QCOMPARE(figures()->topLevelItem(2)->childCount(), 9);
-        QVERIFY(!figures()->topLevelItem(0)->isExpanded());
-        QCOMPARE(figures()->verticalScrollBar()->value(), 9);
+        QCOMPARE(metricsTree()->topLevelItem(2)->childCount(), 9);
+        QVERIFY(!metricsTree()->topLevelItem(0)->isExpanded());
+        QCOMPARE(metricsTree()->verticalScrollBar()->value(), 9);
     }
 
-    void selectedFiguresAreCopied()
+    void copiesSelectedMetrics()
     {
-        m_dialog->setFigures(many(0));
-        figures()->setFocus();
-        figures()->setCurrentItem(figures()->topLevelItem(0)->child(9));
-        QTest::keyClick(figures(), Qt::Key_Down, Qt::ShiftModifier);
-        QTest::keyClick(figures(), Qt::Key_Down, Qt::ShiftModifier);
-        QTest::keyClick(figures(), Qt::Key_C, Qt::ControlModifier);
+        m_dialog->setMetrics(sampleMetrics(0));
+        metricsTree()->setFocus();
+        metricsTree()->setCurrentItem(metricsTree()->topLevelItem(0)->child(9));
+        QTest::keyClick(metricsTree(), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(metricsTree(), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(metricsTree(), Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QApplication::clipboard()->text(),
                  QStringLiteral("Figure 9\t9\tfigure_9\nGroup 1\nFigure 10\t10\tfigure_10\n"));
     }
 
-    void verifyIsBusyUntilItsOutcome()
+    void showsProgressWhileVerifying()
     {
         QSignalSpy verify(m_dialog.get(), &DiagnosticsDialog::verifyRequested);
         const auto *busy = m_dialog->findChild<QProgressBar *>();
-        const auto *findings = m_dialog->findChild<QPlainTextEdit *>();
+        const auto *violations = m_dialog->findChild<QPlainTextEdit *>();
         QVERIFY(!busy->isVisible());
         const QString idleText = visibleText(*m_dialog, "outcomeLabel");
         click("verifyButton");
@@ -108,67 +108,67 @@ private Q_SLOTS:
         QCOMPARE(verify.size(), 1);
         QVERIFY(busy->isVisible());
         QVERIFY(areDistinct({idleText, visibleText(*m_dialog, "outcomeLabel")}));
-        m_dialog->setVerified({false,
-                               QStringLiteral("Two findings."),
-                               {QStringLiteral("Rule 1: a"), QStringLiteral("Rule 2: b")}});
+        m_dialog->setVerificationResult({false,
+                                         QStringLiteral("Two findings."),
+                                         {QStringLiteral("Rule 1: a"), QStringLiteral("Rule 2: b")}});
         QVERIFY(!busy->isVisible());
         QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("Two findings."));
-        QVERIFY(findings->isVisible());
-        QCOMPARE(findings->toPlainText(), QStringLiteral("Rule 1: a\nRule 2: b"));
+        QVERIFY(violations->isVisible());
+        QCOMPARE(violations->toPlainText(), QStringLiteral("Rule 1: a\nRule 2: b"));
         click("verifyButton");
-        QVERIFY(!findings->isVisible());
-        m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
+        QVERIFY(!violations->isVisible());
+        m_dialog->setVerificationResult({true, QStringLiteral("All is well."), {}});
         QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
-        QVERIFY(!findings->isVisible());
+        QVERIFY(!violations->isVisible());
     }
 
-    void anErrorEndsTheWaitAndIsSaid()
+    void errorEndsVerification()
     {
-        const auto *line = m_dialog->findChild<MessageLine *>();
+        const auto *message = m_dialog->findChild<InlineMessage *>();
         const QString idleText = visibleText(*m_dialog, "outcomeLabel");
         click("verifyButton");
         m_dialog->showError(QStringLiteral("It cannot be read."));
         QVERIFY(!m_dialog->findChild<QProgressBar *>()->isVisible());
         QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), idleText);
         QVERIFY(button("verifyButton")->isEnabled());
-        QVERIFY(line->isVisible());
+        QVERIFY(message->isVisible());
         click("refreshButton");
-        QVERIFY(!line->isVisible());
+        QVERIFY(!message->isVisible());
     }
 
-    void anErrorOfARefreshLeavesTheOutcome()
+    void refreshErrorKeepsVerificationResult()
     {
         click("verifyButton");
-        m_dialog->setVerified({true, QStringLiteral("All is well."), {}});
+        m_dialog->setVerificationResult({true, QStringLiteral("All is well."), {}});
         click("refreshButton");
         m_dialog->showError(QStringLiteral("It cannot be read."));
         QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("All is well."));
     }
 
-    void theReportGoesWhereThePersonSays()
+    void savesReportToChosenPath()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("mine.txt"));
         QSignalSpy save(m_dialog.get(), &DiagnosticsDialog::saveReportRequested);
         click("saveReportButton");
-        auto *choice = m_dialog->findChild<QFileDialog *>();
-        WAIT_VERIFY(choice && choice->isVisible());
-        const QString suggested = choice->selectedFiles().value(0);
+        auto *fileDialog = m_dialog->findChild<QFileDialog *>();
+        WAIT_VERIFY(fileDialog && fileDialog->isVisible());
+        const QString suggested = fileDialog->selectedFiles().value(0);
         QVERIFY2(QFileInfo(suggested).fileName().startsWith(QStringLiteral("daybook-report-")) &&
                      suggested.endsWith(QStringLiteral(".txt")),
                  qPrintable(suggested));
-        auto *name = choice->findChild<QLineEdit *>();
+        auto *name = fileDialog->findChild<QLineEdit *>();
         name->setText(path);
         QTest::keyClick(name, Qt::Key_Return);
         WAIT_COMPARE(save.size(), 1);
         QCOMPARE(save.first().first().toString(), path);
-        m_dialog->reportSaved(path);
+        m_dialog->showReportSaved(path);
         VERIFY_CONTAINS(visibleText(*m_dialog, "savedLabel"), QDir::toNativeSeparators(path));
     }
 
-    void everyControlHasANameAndAKeyOfItsOwn()
+    void controlsHaveNamesAndUniqueMnemonics()
     {
-        m_dialog->setVerified({false, QStringLiteral("One."), {QStringLiteral("Rule 1: a")}});
+        m_dialog->setVerificationResult({false, QStringLiteral("One."), {QStringLiteral("Rule 1: a")}});
         QSet<QString> keys;
         for (QWidget *widget : m_dialog->findChildren<QWidget *>()) {
             if (!(widget->focusPolicy() & Qt::TabFocus) || qobject_cast<QScrollBar *>(widget))
@@ -185,20 +185,20 @@ private Q_SLOTS:
 
 private:
     /// Three groups of ten figures.
-    static QList<DiagnosticFigure> many(int more)
+    static QList<DiagnosticMetric> sampleMetrics(int offset)
     {
-        QList<DiagnosticFigure> figures;
+        QList<DiagnosticMetric> metrics;
         for (int i = 0; i < 30; ++i)
-            figures.append({QStringLiteral("Group %1").arg(i / 10), QStringLiteral("Figure %1").arg(i),
-                            QString::number(i + more), QStringLiteral("figure_%1").arg(i)});
-        return figures;
+            metrics.append({QStringLiteral("Group %1").arg(i / 10), QStringLiteral("Figure %1").arg(i),
+                            QString::number(i + offset), QStringLiteral("figure_%1").arg(i)});
+        return metrics;
     }
-    QTreeWidget *figures() const { return m_dialog->findChild<QTreeWidget *>(); }
+    QTreeWidget *metricsTree() const { return m_dialog->findChild<QTreeWidget *>(); }
     QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }
     void click(const char *name) const { QTest::mouseClick(button(name), Qt::LeftButton); }
 
     std::unique_ptr<DiagnosticsDialog> m_dialog;
-    std::unique_ptr<QSignalSpy> m_asked;
+    std::unique_ptr<QSignalSpy> m_requests;
 };
 
 DAYBOOK_TEST(TestDiagnosticsDialog)

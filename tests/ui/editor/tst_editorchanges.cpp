@@ -21,16 +21,16 @@ class TestEditorChanges : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_initial = {*DecimalValue::fromThousandths(1000),
-                     *RecordedAt::fromRfc3339("2026-06-15T09:00:30.250+01:00"), u" Glucose "_s,
+        m_initial = {*Decimal::fromThousandths(1000),
+                     *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00"), u" Glucose "_s,
                      u"first\r\nsecond"_s};
         Entry entry;
         entry.fields = m_initial;
         m_saved = {};
-        m_editor = std::make_unique<EntryEditor>(entry, QStringList{u"Weight"_s}, m_clock);
-        connect(m_editor.get(), &EntryEditor::saveRequested, this,
+        m_editor = std::make_unique<EntryEditDialog>(entry, QStringList{u"Weight"_s}, m_clock);
+        connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
                 [this](const EntryEdit &edit) { m_saved = edit.fields; });
-        QVERIFY(!m_editor->isBegun());
+        QVERIFY(!m_editor->hasUnsavedChanges());
     }
 
     void cleanup() { m_editor.reset(); }
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(category->text(), u"Weight"_s);
         save();
         QCOMPARE(m_saved.category, u"Weight"_s);
-        QVERIFY(m_editor->isBegun());
+        QVERIFY(m_editor->hasUnsavedChanges());
     }
 
     void detectsChangeWithoutTyping_data()
@@ -67,7 +67,7 @@ private Q_SLOTS:
             m_editor->findChild<CategoryEdit *>()->setText(u"Weight"_s);
         else
             m_editor->findChild<QPlainTextEdit *>()->setPlainText(u"changed"_s);
-        QVERIFY(m_editor->isBegun());
+        QVERIFY(m_editor->hasUnsavedChanges());
         save();
         QCOMPARE(m_saved.value != m_initial.value, field == "value");
         QCOMPARE(m_saved.recordedAt != m_initial.recordedAt, field == "time");
@@ -82,7 +82,7 @@ private Q_SLOTS:
             QTest::keyClick(field, Qt::Key_X);
             QTest::keyClick(field, Qt::Key_Backspace);
         }
-        QVERIFY(!m_editor->isBegun());
+        QVERIFY(!m_editor->hasUnsavedChanges());
         save();
         QVERIFY(m_saved == m_initial);
     }
@@ -93,7 +93,7 @@ private:
     FakeClock m_clock;
     EntryFields m_initial;
     EntryFields m_saved;
-    std::unique_ptr<EntryEditor> m_editor;
+    std::unique_ptr<EntryEditDialog> m_editor;
 };
 
 DAYBOOK_TEST(TestEditorChanges)

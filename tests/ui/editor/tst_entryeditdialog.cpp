@@ -21,7 +21,7 @@ namespace daybook::tst_entryeditdialog {
 
 using namespace std::chrono_literals;
 
-class TestEntryEditor : public QObject
+class TestEntryEditDialog : public QObject
 {
     Q_OBJECT
 
@@ -36,8 +36,8 @@ private Q_SLOTS:
     void init()
     {
         m_entry.id = ClientEntryId(QUuid::createUuid());
-        m_entry.fields.value = *DecimalValue::fromThousandths(1234);
-        m_entry.fields.recordedAt = *RecordedAt::fromRfc3339("2026-06-15T09:00:30.250+01:00");
+        m_entry.fields.value = *Decimal::fromThousandths(1234);
+        m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
         m_entry.fields.category = QStringLiteral("Weight (kg)");
         m_entry.fields.note = QStringLiteral("no-break\u00a0space\r\nand a line");
         m_entry.server = ServerState{QStringLiteral("7"), 3, m_entry.fields, false};
@@ -50,7 +50,7 @@ private Q_SLOTS:
         m_editor.reset();
     }
 
-    void handsBackWhatItWasGiven()
+    void savesUnchangedEntry()
     {
         save();
         QVERIFY(edit().id == m_entry.id);
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(edit().baseVersion, std::optional<qint64>(3));
     }
 
-    void anotherFieldNeverMovesTheTime_data()
+    void editingNoteKeepsTimestamp_data()
     {
         QTest::addColumn<QByteArray>("recordedAt");
         QTest::newRow("summer, here") << QByteArray("2026-06-15T09:00:30.250+01:00");
@@ -69,10 +69,10 @@ private Q_SLOTS:
         QTest::newRow("first year") << QByteArray("0001-01-01T00:00:00Z");
     }
 
-    void anotherFieldNeverMovesTheTime()
+    void editingNoteKeepsTimestamp()
     {
         QFETCH(QByteArray, recordedAt);
-        m_entry.fields.recordedAt = *RecordedAt::fromRfc3339(recordedAt.toStdString());
+        m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339(recordedAt.toStdString());
         open();
         m_editor->findChild<QPlainTextEdit *>()->setPlainText(QStringLiteral("changed"));
         m_editor->findChild<QPlainTextEdit *>()->document()->setModified(true);
@@ -81,64 +81,65 @@ private Q_SLOTS:
         QCOMPARE(edit().fields.note, QStringLiteral("changed"));
     }
 
-    void anEditedTimeKeepsTheOffsetOfElsewhere()
+    void editedTimeKeepsForeignOffset()
     {
-        m_entry.fields.recordedAt = *RecordedAt::fromRfc3339("2026-01-15T09:00:00+09:00");
+        m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-01-15T09:00:00+09:00");
         open();
         setTime(QDate(2026, 1, 15), QTime(10, 30));
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-01-15T10:30:00+09:00"));
     }
 
-    void anEditedTimeHereGetsTheOffsetOfItsDate()
+    void editedLocalTimeUsesOffsetOfNewDate()
     {
         setTime(QDate(2026, 1, 15), QTime(9, 0));
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
     }
 
-    void aTimeThatTheClocksSkipIsRefused()
+    void rejectsTimeInDstGap()
     {
         setTime(QDate(2026, 3, 29), QTime(1, 30));
-        QVERIFY(m_editor->findChild<TimeEdit *>()->findChild<QLabel *>()->isVisible()); // before it is saved
+        QVERIFY(
+            m_editor->findChild<TimestampEdit *>()->findChild<QLabel *>()->isVisible()); // before it is saved
         save();
         QCOMPARE(m_saved->size(), 0);
         const auto expected =
-            readFields({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}, {}}, QLocale());
+            validateEntry({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}, {}}, QLocale());
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), std::get<FieldError>(expected).text);
     }
 
-    void theHourThatComesAgainIsChosen()
+    void selectsAmbiguousDstHour()
     {
         setTime(QDate(2026, 10, 25), QTime(1, 30));
-        QVERIFY(which()->isVisible());
+        QVERIFY(occurrenceCombo()->isVisible());
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:00+01:00"));
-        QTest::keyClick(which(), Qt::Key_Down);
+        QTest::keyClick(occurrenceCombo(), Qt::Key_Down);
         setTime(QDate(2026, 10, 25), QTime(1, 45)); // and stays so
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:45:00Z"));
         setTime(QDate(2026, 10, 25), QTime(2, 0));
-        QVERIFY(!which()->isVisible());
+        QVERIFY(!occurrenceCombo()->isVisible());
     }
 
-    void whichOfTheTwoHoursItWasIsShownAndCorrected()
+    void showsAndChangesStoredDstOccurrence()
     {
-        m_entry.fields.recordedAt = *RecordedAt::fromRfc3339("2026-10-25T01:30:20.500Z");
+        m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-10-25T01:30:20.500Z");
         open();
-        QCOMPARE(which()->currentIndex(), 1);
-        VERIFY_CONTAINS(which()->itemText(0), "UTC+01:00");
-        VERIFY_CONTAINS(which()->itemText(1), "UTC");
-        QCOMPARE(numbersIn(which()->itemText(1)), QString());
+        QCOMPARE(occurrenceCombo()->currentIndex(), 1);
+        VERIFY_CONTAINS(occurrenceCombo()->itemText(0), "UTC+01:00");
+        VERIFY_CONTAINS(occurrenceCombo()->itemText(1), "UTC");
+        QCOMPARE(numbersIn(occurrenceCombo()->itemText(1)), QString());
         save();
         QVERIFY(edit().fields.recordedAt == m_entry.fields.recordedAt);
-        QTest::keyClick(which(), Qt::Key_Up);
+        QTest::keyClick(occurrenceCombo(), Qt::Key_Up);
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:20.500+01:00"));
     }
 
-    void whatWasTypedStaysWhenItCannotBeSaved()
+    void keepsInputAfterError()
     {
         auto *value = childNamed<QLineEdit>(*m_editor, "valueEdit");
         value->setText(QStringLiteral("1.23456"));
@@ -156,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(value->text(), QStringLiteral("2"));
     }
 
-    void isSavedFromTheNote()
+    void ctrlEnterSavesFromNote()
     {
         auto *note = m_editor->findChild<QPlainTextEdit *>();
         note->setFocus();
@@ -164,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(m_saved->size(), 1);
     }
 
-    void linesOfANoteAreKept()
+    void keepsLineBreaksInNote()
     {
         auto *note = m_editor->findChild<QPlainTextEdit *>();
         note->clear();
@@ -178,8 +179,8 @@ private Q_SLOTS:
 private:
     void open()
     {
-        m_editor = std::make_unique<EntryEditor>(m_entry, QStringList(), m_clock);
-        m_saved = std::make_unique<QSignalSpy>(m_editor.get(), &EntryEditor::saveRequested);
+        m_editor = std::make_unique<EntryEditDialog>(m_entry, QStringList(), m_clock);
+        m_saved = std::make_unique<QSignalSpy>(m_editor.get(), &EntryEditDialog::saveRequested);
         m_editor->open();
         QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
     }
@@ -188,17 +189,17 @@ private:
     {
         m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, utcZone));
     }
-    QComboBox *which() const { return m_editor->findChild<QComboBox *>(); }
+    QComboBox *occurrenceCombo() const { return m_editor->findChild<QComboBox *>(); }
     EntryEdit edit() const { return m_saved->last().first().value<EntryEdit>(); }
-    MessageLine *error() const { return m_editor->findChild<MessageLine *>(); }
+    InlineMessage *error() const { return m_editor->findChild<InlineMessage *>(); }
 
     FakeClock m_clock;
     Entry m_entry;
-    std::unique_ptr<EntryEditor> m_editor;
+    std::unique_ptr<EntryEditDialog> m_editor;
     std::unique_ptr<QSignalSpy> m_saved;
 };
 
-DAYBOOK_TEST(TestEntryEditor)
+DAYBOOK_TEST(TestEntryEditDialog)
 
 } // namespace daybook::tst_entryeditdialog
 

@@ -19,7 +19,7 @@ namespace daybook::tst_quickentrybar {
 
 using namespace std::chrono_literals;
 
-class TestQuickEntry : public QObject
+class TestQuickEntryBar : public QObject
 {
     Q_OBJECT
 
@@ -33,27 +33,27 @@ private Q_SLOTS:
 
     void init()
     {
-        m_row = std::make_unique<QuickEntry>(m_clock);
-        m_row->setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Glucose")});
-        m_saved = std::make_unique<QSignalSpy>(m_row.get(), &QuickEntry::saveRequested);
-        m_row->show();
-        QVERIFY(QTest::qWaitForWindowActive(m_row.get()));
+        m_bar = std::make_unique<QuickEntryBar>(m_clock);
+        m_bar->setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Glucose")});
+        m_saved = std::make_unique<QSignalSpy>(m_bar.get(), &QuickEntryBar::saveRequested);
+        m_bar->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_bar.get()));
         value()->setFocus();
     }
 
     void cleanup()
     {
         m_saved.reset();
-        m_row.reset();
+        m_bar.reset();
     }
 
-    void isFilledInAndSavedByKeyboardAlone()
+    void supportsKeyboard()
     {
         QTest::keyClicks(value(), QStringLiteral("72.5"));
         press(Qt::Key_Tab);
         QTest::keyClicks(focused(), QStringLiteral("Mood ")); // which would look like "Mood" everywhere
         press(Qt::Key_Tab);
-        QVERIFY(m_row->findChild<QDateTimeEdit *>()->hasFocus());
+        QVERIFY(m_bar->findChild<QDateTimeEdit *>()->hasFocus());
         note()->setFocus();
         QTest::keyClicks(note(), QStringLiteral("  after breakfast "));
         press(Qt::Key_Return);
@@ -62,38 +62,38 @@ private Q_SLOTS:
         QCOMPARE(fields.value.thousandths(), 72'500);
         QCOMPARE(fields.category, QStringLiteral("Mood"));
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
-        QVERIFY(fields.recordedAt == recordedHere(m_clock.now()));
+        QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
     }
 
     void enterSavesFromEveryField()
     {
         value()->setText(QStringLiteral("1"));
-        const QList<QWidget *> fields{value(), category(), m_row->findChild<QDateTimeEdit *>(), note()};
+        const QList<QWidget *> fields{value(), category(), m_bar->findChild<QDateTimeEdit *>(), note()};
         for (QWidget *field : fields)
             QTest::keyClick(field, Qt::Key_Enter);
         QCOMPARE(m_saved->size(), fields.size());
     }
 
-    void whatWasTypedStaysUntilSuccess()
+    void keepsInputUntilCleared()
     {
         value()->setText(QStringLiteral("5"));
         category()->setText(QStringLiteral("Glucose"));
         note()->setText(QStringLiteral("fasting"));
         note()->setFocus();
         press(Qt::Key_Return);
-        m_row->showError(QStringLiteral("The disk is full."));
+        m_bar->showError(QStringLiteral("The disk is full."));
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
         QCOMPARE(value()->text() + category()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
         QVERIFY(note()->hasFocus());
 
-        m_row->clear();
+        m_bar->clear();
         QVERIFY(!error()->isVisible());
         QCOMPARE(value()->text() + category()->text() + note()->text(), QString());
         QVERIFY(value()->hasFocus());
     }
 
-    void whatCannotBeKeptIsToldInWords_data()
+    void reportsInvalidInput_data()
     {
         QTest::addColumn<QString>("typedValue");
         QTest::addColumn<QString>("typedCategory");
@@ -119,7 +119,7 @@ private Q_SLOTS:
                                    << QStringList{QStringLiteral("2001"), QStringLiteral("2000")};
     }
 
-    void whatCannotBeKeptIsToldInWords()
+    void reportsInvalidInput()
     {
         QFETCH(QString, typedValue);
         QFETCH(QString, typedCategory);
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(m_saved->size(), 1);
     }
 
-    void pastedTextIsCleaned()
+    void removesInvalidCharacters()
     {
         value()->setText(QStringLiteral(" 1 "));
         QString pasted = QStringLiteral("a");
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(saved().note, QStringLiteral("ab😀"));
     }
 
-    void anOfferedCategoryIsTakenOnlyWhenChosen()
+    void completesCategoryOnlyWhenSelected()
     {
         value()->setText(QStringLiteral("1"));
         category()->setFocus();
@@ -185,55 +185,55 @@ private Q_SLOTS:
         QCOMPARE(saved().category, QStringLiteral("Weight (kg)"));
     }
 
-    void theTimeFollowsTheClockUntilTouched()
+    void timeFollowsClockUntilEdited()
     {
         value()->setText(QStringLiteral("1"));
         m_clock.advance(90s);
         press(Qt::Key_Return);
-        QVERIFY(saved().recordedAt == recordedHere(m_clock.now()));
+        QVERIFY(saved().recordedAt == withLocalOffset(m_clock.now()));
 
-        auto *time = m_row->findChild<QDateTimeEdit *>();
+        auto *time = m_bar->findChild<QDateTimeEdit *>();
         time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), utcZone));
         m_clock.advance(1h);
         press(Qt::Key_Return);
         QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
 
-        m_row->clear();
+        m_bar->clear();
         value()->setText(QStringLiteral("1"));
         press(Qt::Key_Return);
-        QVERIFY(saved().recordedAt == recordedHere(m_clock.now()));
+        QVERIFY(saved().recordedAt == withLocalOffset(m_clock.now()));
     }
 
-    void theClockDoesNotOverwriteHalfATime()
+    void clockDoesNotOverwritePartialInput()
     {
-        const auto text = [](const TimeEdit &edit) { return edit.findChild<QDateTimeEdit *>()->text(); };
+        const auto text = [](const TimestampEdit &edit) { return edit.findChild<QDateTimeEdit *>()->text(); };
         m_clock.advance(std::chrono::ceil<std::chrono::minutes>(m_clock.now() + 1ms) - m_clock.now() - 50ms);
-        TimeEdit typedIn(m_clock);
-        TimeEdit untouched(m_clock);
-        typedIn.followClock();
+        TimestampEdit edited(m_clock);
+        TimestampEdit untouched(m_clock);
+        edited.followClock();
         untouched.followClock(); // its clock strikes after that of the other
-        auto *field = typedIn.findChild<QLineEdit *>();
+        auto *field = edited.findChild<QLineEdit *>();
         QTest::keyClick(field, Qt::Key_End);
         QTest::keyClick(field, Qt::Key_Backspace);
-        const QString half = text(typedIn);
+        const QString partial = text(edited);
         const QString before = text(untouched);
-        QVERIFY(half != before);
+        QVERIFY(partial != before);
         m_clock.advance(1s);
         WAIT_VERIFY(text(untouched) != before);
-        QCOMPARE(text(typedIn), half);
+        QCOMPARE(text(edited), partial);
     }
 
-    void theLastDayIsWholeEverywhere() // and the field wide enough for each time of a day
+    void acceptsMaximumTimeInAnyZone() // and the field wide enough for each time of a day
     {
         qputenv("TZ", "Asia/Seoul");
-        const TimeEdit time(m_clock);
+        const TimestampEdit time(m_clock);
         qputenv("TZ", "UTC");
         auto *edit = time.findChild<QDateTimeEdit *>();
         edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));
         QCOMPARE(edit->time(), QTime(23, 59));
     }
 
-    void aValueWithTwoReadingsIsAskedAbout_data()
+    void offersBothValuesForAmbiguousNumber_data()
     {
         QTest::addColumn<int>("tabs");
         QTest::addColumn<qint64>("thousandths");
@@ -241,11 +241,11 @@ private Q_SLOTS:
         QTest::newRow("decimals") << 2 << qint64(1234);
     }
 
-    void aValueWithTwoReadingsIsAskedAbout()
+    void offersBothValuesForAmbiguousNumber()
     {
         QFETCH(int, tabs);
         QFETCH(qint64, thousandths);
-        m_row->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        m_bar->setLocale(QLocale(QLocale::German, QLocale::Germany));
         QTest::keyClicks(value(), QStringLiteral("1.234"));
         press(Qt::Key_Return);
         press(Qt::Key_Return); // in a hurry
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QVERIFY(!error()->isVisible());
     }
 
-    void aCommaForAPointIsAskedAbout()
+    void suggestsDecimalPointForComma()
     {
         QTest::keyClicks(value(), QStringLiteral("72,4"));
         press(Qt::Key_Return);
@@ -274,10 +274,10 @@ private Q_SLOTS:
         QCOMPARE(saved().value.thousandths(), 72'400);
     }
 
-    void aUnitIsNoPartOfTheValue_data()
+    void suggestsValueWithoutUnit_data()
     {
         QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("meant");
+        QTest::addColumn<QString>("suggestion");
         QTest::newRow("behind") << QStringLiteral("72.4 kg") << QStringLiteral("72.4");
         QTest::newRow("currency") << QStringLiteral("€ -12.30") << QStringLiteral("-12.3");
         QTest::newRow("sign before the currency") << QStringLiteral("-$5") << QString();
@@ -285,27 +285,27 @@ private Q_SLOTS:
         QTest::newRow("only a unit") << QStringLiteral("kg") << QString();
     }
 
-    void aUnitIsNoPartOfTheValue()
+    void suggestsValueWithoutUnit()
     {
         QFETCH(QString, typed);
-        QFETCH(QString, meant);
+        QFETCH(QString, suggestion);
         value()->setText(typed);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0);
-        if (meant.isEmpty()) {
+        if (suggestion.isEmpty()) {
             VERIFY_CONTAINS(error()->text(), typed);
             QCOMPARE(suggestions(), QStringList());
             return;
         }
-        VERIFY_CONTAINS(error()->text(), meant);
-        QCOMPARE(suggestions(), QStringList{meant});
+        VERIFY_CONTAINS(error()->text(), suggestion);
+        QCOMPARE(suggestions(), QStringList{suggestion});
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value.toUserText(QLocale::c()), meant);
+        QCOMPARE(saved().value.toUserText(QLocale::c()), suggestion);
     }
 
-    void escapeTakesTheMessageAway()
+    void escapeHidesError()
     {
         press(Qt::Key_Return);
         QVERIFY(error()->isVisible());
@@ -313,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(!error()->isVisible());
     }
 
-    void linesOfAPastedNoteAreKept()
+    void keepsLineBreaksInPastedNote()
     {
         value()->setText(QStringLiteral("1"));
         QGuiApplication::clipboard()->setText(QStringLiteral("one\ntwo"));
@@ -323,23 +323,23 @@ private Q_SLOTS:
         QCOMPARE(saved().note, QStringLiteral("one\ntwo"));
     }
 
-    void typedDecimalsFollowTheLocale()
+    void usesLocaleDecimalSeparator()
     {
-        m_row->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        m_bar->setLocale(QLocale(QLocale::German, QLocale::Germany));
         value()->setText(QStringLiteral("93,5"));
         press(Qt::Key_Return);
         QCOMPARE(saved().value.thousandths(), 93'500);
     }
 
 private:
-    QLineEdit *line(const char *name) const
+    QLineEdit *lineEdit(const char *name) const
     {
-        return m_row->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
+        return m_bar->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
     }
-    QLineEdit *value() const { return line("Value"); }
-    QLineEdit *category() const { return line("Category"); }
-    QLineEdit *note() const { return line("Note"); }
-    MessageLine *error() const { return m_row->findChild<MessageLine *>(); }
+    QLineEdit *value() const { return lineEdit("Value"); }
+    QLineEdit *category() const { return lineEdit("Category"); }
+    QLineEdit *note() const { return lineEdit("Note"); }
+    InlineMessage *error() const { return m_bar->findChild<InlineMessage *>(); }
     QStringList suggestions() const
     {
         QStringList values;
@@ -347,16 +347,16 @@ private:
             values << button->text();
         return values;
     }
-    QWidget *focused() const { return m_row->window()->focusWidget(); }
+    QWidget *focused() const { return m_bar->window()->focusWidget(); }
     void press(Qt::Key key) { QTest::keyClick(focused(), key); }
     EntryFields saved() const { return m_saved->last().first().value<EntryFields>(); }
 
     FakeClock m_clock;
-    std::unique_ptr<QuickEntry> m_row;
+    std::unique_ptr<QuickEntryBar> m_bar;
     std::unique_ptr<QSignalSpy> m_saved;
 };
 
-DAYBOOK_TEST(TestQuickEntry)
+DAYBOOK_TEST(TestQuickEntryBar)
 
 } // namespace daybook::tst_quickentrybar
 

@@ -11,17 +11,17 @@
 namespace daybook::tst_entryactions {
 
 /// What can be done with an entry, from wherever it is asked for.
-class TestEntryCommands : public QObject
+class TestEntryActions : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
 
     void init()
     {
-        m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListedEntries>());
-        Entry entry = SyntheticEntries::entry(1);
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
+        Entry entry = SyntheticEntrySource::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         entry.server = ServerState{QStringLiteral("s"), 4, entry.fields, false};
         entry.server->fields.note = QStringLiteral("theirs");
@@ -30,59 +30,64 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
-    void aConflictIsDecidedFromEverywhere_data()
+    void opensConflictDialog_data()
     {
-        using Way = std::function<void(WindowFixture &)>;
-        QTest::addColumn<Way>("way");
+        using Trigger = std::function<void(WindowFixture &)>;
+        QTest::addColumn<Trigger>("trigger");
         const auto press = [](Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
-            return Way([key, modifiers](WindowFixture &f) { QTest::keyClick(&f.table(), key, modifiers); });
+            return Trigger([key, modifiers](WindowFixture &fixture) {
+                QTest::keyClick(&fixture.table(), key, modifiers);
+            });
         };
         QTest::newRow("Enter") << press(Qt::Key_Return);
         QTest::newRow("F2") << press(Qt::Key_F2);
         QTest::newRow("its own keys") << press(Qt::Key_J, Qt::ControlModifier);
-        QTest::newRow("menu") << Way([](WindowFixture &f) { f.action("decideAction").trigger(); });
-        QTest::newRow("badge") << Way([](WindowFixture &f) {
-            const QModelIndex badge = f.table().model()->index(0, EntryTableModel::Badge);
-            QTest::mouseClick(f.table().viewport(), Qt::LeftButton, {}, f.table().visualRect(badge).center());
+        QTest::newRow("menu") << Trigger(
+            [](WindowFixture &fixture) { fixture.action("decideAction").trigger(); });
+        QTest::newRow("badge") << Trigger([](WindowFixture &fixture) {
+            const QModelIndex badge = fixture.table().model()->index(0, EntryTableModel::Badge);
+            QTest::mouseClick(fixture.table().viewport(), Qt::LeftButton, {},
+                              fixture.table().visualRect(badge).center());
         });
-        QTest::newRow("Why? panel") << Way([](WindowFixture &f) {
-            childNamed<QAbstractButton>(*f.window.findChild<WhyPanel *>(), "resolveButton")->click();
+        QTest::newRow("Why? panel") << Trigger([](WindowFixture &fixture) {
+            childNamed<QAbstractButton>(*fixture.window.findChild<SyncDetailsPanel *>(), "resolveButton")
+                ->click();
         });
     }
 
-    void aConflictIsDecidedFromEverywhere()
+    void opensConflictDialog()
     {
-        QFETCH(std::function<void(WindowFixture &)>, way);
-        QSignalSpy decided(&window(), &MainWindow::decisionRequested);
-        way(*m_fixture);
+        QFETCH(std::function<void(WindowFixture &)>, trigger);
+        QSignalSpy resolveSpy(&window(), &MainWindow::resolveRequested);
+        trigger(*m_fixture);
         const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
         QVERIFY(dialog);
-        dialog->findChild<TextChoice *>()->click();
-        const ConflictDecision decision{SyntheticEntries::idOf(1), 4, {}, {}};
-        Q_EMIT dialog->decisionRequested(decision);
-        QCOMPARE(decided.size(), 1);
-        QCOMPARE(decided.first().first().value<ConflictDecision>(), decision);
-        window().conflictDecided(SyntheticEntries::idOf(1));
+        dialog->findChild<WrappingRadioButton *>()->click();
+        const ConflictResolution resolution{SyntheticEntrySource::idAt(1), 4, {}, {}};
+        Q_EMIT dialog->resolveRequested(resolution);
+        QCOMPARE(resolveSpy.size(), 1);
+        QCOMPARE(resolveSpy.first().first().value<ConflictResolution>(), resolution);
+        window().conflictResolved(SyntheticEntrySource::idAt(1));
         WAIT_VERIFY(!dialog);
     }
 
-    void whatCannotBeDecidedStaysOpen()
+    void conflictDialogStaysOpenAfterFailure()
     {
         m_fixture->action("decideAction").trigger();
         const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
-        Q_EMIT dialog->decisionRequested({SyntheticEntries::idOf(1), 4, {}, {}});
+        Q_EMIT dialog->resolveRequested({SyntheticEntrySource::idAt(1), 4, {}, {}});
         window().requestFailed({ErrorKind::DiskFull, {}});
-        auto *message = dialog->findChild<MessageLine *>();
+        auto *message = dialog->findChild<InlineMessage *>();
         QVERIFY(message->isVisible());
         QStringList texts{message->text()};
         // What others do meanwhile is shown at once.
-        Entry entry = SyntheticEntries::entry(1);
+        Entry entry = SyntheticEntrySource::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         entry.server = ServerState{QStringLiteral("s"), 5, entry.fields, false};
         put(entry);
         texts << message->text();
         QVERIFY(childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
-        put(SyntheticEntries::entry(1));
+        put(SyntheticEntrySource::entry(1));
         texts << message->text();
         QVERIFY(!childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
         QVERIFY(!texts.contains(QString()));
@@ -90,10 +95,10 @@ private Q_SLOTS:
         QVERIFY(dialog && dialog->isVisible());
     }
 
-    void whatIsNotInConflictIsEdited()
+    void skipsConflictDialogWithoutConflict()
     {
         QVERIFY(m_fixture->action("decideAction").isEnabled());
-        put(SyntheticEntries::entry(1));
+        put(SyntheticEntrySource::entry(1));
         QVERIFY(!m_fixture->action("decideAction").isEnabled());
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
         QVERIFY(!window().findChild<ConflictDialog *>());
@@ -103,13 +108,13 @@ private:
     MainWindow &window() { return m_fixture->window; }
     void put(const Entry &entry)
     {
-        m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), entry);
+        m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source), entry);
     }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-DAYBOOK_TEST(TestEntryCommands)
+DAYBOOK_TEST(TestEntryActions)
 
 } // namespace daybook::tst_entryactions
 

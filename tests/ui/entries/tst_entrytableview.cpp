@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 
 using Columns = EntryTableModel::Column;
 
-class TestEntryTable : public QObject
+class TestEntryTableView : public QObject
 {
     Q_OBJECT
 
@@ -35,40 +35,40 @@ private Q_SLOTS:
 
     void init()
     {
-        m_listed = std::make_unique<ListedEntries>();
+        m_source = std::make_unique<ListEntrySource>();
         for (int number = 0; number < 60; ++number)
-            m_listed->put(entry(number));
-        open(*m_listed);
+            m_source->put(entry(number));
+        createTable(*m_source);
     }
 
     void cleanup()
     {
         m_table.reset();
-        m_badges.reset();
+        m_proxyModel.reset();
         m_model.reset();
     }
 
-    void readsFromLeftToRight()
+    void usesDefaultColumnOrder()
     {
         const QHeaderView *header = m_table->horizontalHeader();
         const auto order = {Columns::Day,      Columns::Time, Columns::Value,
                             Columns::Category, Columns::Note, Columns::Badge};
-        int place = 0;
+        int position = 0;
         for (const Columns column : order)
-            QCOMPARE(header->visualIndex(column), place++);
-        m_badges->setSourceModel(nullptr);
-        m_badges->setSourceModel(m_model.get());
+            QCOMPARE(header->visualIndex(column), position++);
+        m_proxyModel->setSourceModel(nullptr);
+        m_proxyModel->setSourceModel(m_model.get());
         QCOMPARE(header->visualIndex(Columns::Badge), 5);
     }
 
     /// Ten entries a day.
-    void namesADayOnlyWhereItBegins()
+    void showsDayOnlyInFirstRowOfDay()
     {
         for (int row = 0; row < 21; ++row)
             QCOMPARE(isBlank(cell(row, Columns::Day)), row % 10 != 0);
     }
 
-    void theFirstWholeRowNamesItsDay()
+    void showsDayInTopVisibleRow()
     {
         const int rowHeight = m_table->rowHeight(0);
         m_table->verticalScrollBar()->setValue(3 * rowHeight);
@@ -80,24 +80,26 @@ private Q_SLOTS:
         QVERIFY(!isBlank(cell(10, Columns::Day)));
     }
 
-    void theRowTheKeysAreAtIsMarkedAsAWhole()
+    void focusIndicatorSpansCurrentRow()
     {
         m_table->activateWindow();
         m_table->setFocus();
         WAIT_VERIFY(m_table->hasFocus());
-        m_table->selectionModel()->setCurrentIndex(m_badges->index(4, Columns::Note),
+        m_table->selectionModel()->setCurrentIndex(m_proxyModel->index(4, Columns::Note),
                                                    QItemSelectionModel::NoUpdate);
-        const QImage seen = m_table->viewport()->grab().toImage();
-        const QColor mark = m_table->palette().color(QPalette::Highlight);
-        for (int column = 0; column < m_badges->columnCount(); ++column) {
-            QCOMPARE(seen.pixelColor(m_table->visualRect(m_badges->index(4, column)).bottomLeft()), mark);
-            QVERIFY(seen.pixelColor(m_table->visualRect(m_badges->index(6, column)).bottomLeft()) != mark);
+        const QImage image = m_table->viewport()->grab().toImage();
+        const QColor highlight = m_table->palette().color(QPalette::Highlight);
+        for (int column = 0; column < m_proxyModel->columnCount(); ++column) {
+            QCOMPARE(image.pixelColor(m_table->visualRect(m_proxyModel->index(4, column)).bottomLeft()),
+                     highlight);
+            QVERIFY(image.pixelColor(m_table->visualRect(m_proxyModel->index(6, column)).bottomLeft()) !=
+                    highlight);
         }
     }
 
-    void homeAndEndLeadThroughTheWholeList()
+    void homeAndEndSelectFirstAndLastRow()
     {
-        m_table->setCurrentIndex(m_badges->index(7, Columns::Note));
+        m_table->setCurrentIndex(m_proxyModel->index(7, Columns::Note));
         QTest::keyClick(m_table.get(), Qt::Key_End);
         QCOMPARE(m_table->selectedEntries().value(0).id, entry(59).id);
         QTest::keyClick(m_table.get(), Qt::Key_Home);
@@ -105,94 +107,94 @@ private Q_SLOTS:
         QCOMPARE(m_table->selectedCount(), 1);
     }
 
-    void aLineSeparatesDays()
+    void drawsLineBetweenDays()
     {
         m_table->clearFocus(); // which has lines of its own
-        const QImage seen = m_table->viewport()->grab().toImage();
-        const auto above = [&](int row) {
+        const QImage image = m_table->viewport()->grab().toImage();
+        const auto topEdgeColor = [&](int row) {
             const QRect note = cell(row, Columns::Note);
-            return seen.pixelColor(note.right() - 2, note.top());
+            return image.pixelColor(note.right() - 2, note.top());
         };
-        const QColor ground = m_table->palette().color(QPalette::Base);
-        QVERIFY(above(10) != ground);
-        QCOMPARE(above(9), ground);
-        QCOMPARE(above(11), ground);
-        QCOMPARE(above(0), ground);
+        const QColor background = m_table->palette().color(QPalette::Base);
+        QVERIFY(topEdgeColor(10) != background);
+        QCOMPARE(topEdgeColor(9), background);
+        QCOMPARE(topEdgeColor(11), background);
+        QCOMPARE(topEdgeColor(0), background);
     }
 
-    void everyRowIsReadOutWithItsDay()
+    void everyRowHasAccessibleDay()
     {
         auto *cells = QAccessible::queryAccessibleInterface(m_table.get())->tableInterface();
-        const QString named = cells->cellAt(10, Columns::Day)->text(QAccessible::Name);
-        QVERIFY(named.contains(QStringLiteral("January 12, 2026")));
-        QCOMPARE(cells->cellAt(15, Columns::Day)->text(QAccessible::Name), named);
+        const QString dayName = cells->cellAt(10, Columns::Day)->text(QAccessible::Name);
+        QVERIFY(dayName.contains(QStringLiteral("January 12, 2026")));
+        QCOMPARE(cells->cellAt(15, Columns::Day)->text(QAccessible::Name), dayName);
     }
 
-    void theBadgeIsReadOutAsASentence()
+    void badgeHasAccessibleDescription()
     {
-        Entry waiting = entry(3);
-        waiting.sync.state = SyncState::Waiting;
-        change(waiting);
+        Entry pending = entry(3);
+        pending.sync.state = SyncState::Pending;
+        putEntry(pending);
         auto *cells = QAccessible::queryAccessibleInterface(m_table.get())->tableInterface();
         QCOMPARE(cells->cellAt(3, Columns::Badge)->text(QAccessible::Name),
-                 badgeSentence(waiting.sync, m_clock.now()));
+                 badgeToolTip(pending.sync, m_clock.now()));
     }
 
-    void countsDownOnlyWhileThatIsSeen()
+    void countdownRunsOnlyWhileVisible()
     {
-        const auto *ticks = m_table->findChild<QTimer *>(QStringLiteral("countdown"));
-        QVERIFY(!ticks->isActive());
-        Entry waiting = entry(2);
-        waiting.sync = {SyncState::RetryWaiting, QStringLiteral("RATE_LIMITED"), m_clock.now() + 40s};
-        change(waiting);
-        WAIT_VERIFY(ticks->isActive());
-        QSignalSpy ticked(ticks, &QTimer::timeout);
-        WAIT_COMPARE(ticked.size(), 2); // painting one starts the next
-        QVERIFY(ticks->isActive());
+        const auto *timer = m_table->findChild<QTimer *>(QStringLiteral("countdown"));
+        QVERIFY(!timer->isActive());
+        Entry pending = entry(2);
+        pending.sync = {SyncState::RetryWaiting, QStringLiteral("RATE_LIMITED"), m_clock.now() + 40s};
+        putEntry(pending);
+        WAIT_VERIFY(timer->isActive());
+        QSignalSpy timeoutSpy(timer, &QTimer::timeout);
+        WAIT_COMPARE(timeoutSpy.size(), 2); // painting one starts the next
+        QVERIFY(timer->isActive());
         m_table->scrollToBottom();
-        WAIT_VERIFY(!ticks->isActive());
+        WAIT_VERIFY(!timer->isActive());
         m_table->scrollToTop();
-        WAIT_VERIFY(ticks->isActive());
+        WAIT_VERIFY(timer->isActive());
         m_clock.advance(41s);
-        WAIT_VERIFY(!ticks->isActive());
+        WAIT_VERIFY(!timer->isActive());
     }
 
-    void aNumberIsNeverCut()
+    void valueColumnGrowsToFit()
     {
-        const int usual = m_table->columnWidth(Columns::Value);
+        const int defaultWidth = m_table->columnWidth(Columns::Value);
         Entry large = entry(1);
-        large.fields.value = *DecimalValue::fromThousandths(999'999'999'999'999);
-        change(large);
-        WAIT_VERIFY(m_table->columnWidth(Columns::Value) > usual);
-        const int wide = m_table->columnWidth(Columns::Value);
+        large.fields.value = *Decimal::fromThousandths(999'999'999'999'999);
+        putEntry(large);
+        WAIT_VERIFY(m_table->columnWidth(Columns::Value) > defaultWidth);
+        const int grownWidth = m_table->columnWidth(Columns::Value);
         QFont bold = m_table->font();
         bold.setBold(true);
-        QVERIFY(wide > QFontMetrics(bold).horizontalAdvance(QStringLiteral("999999999999.999")));
-        change(entry(1));
+        QVERIFY(grownWidth > QFontMetrics(bold).horizontalAdvance(QStringLiteral("999999999999.999")));
+        putEntry(entry(1));
         QCoreApplication::processEvents();
-        QCOMPARE(m_table->columnWidth(Columns::Value), wide);
+        QCOMPARE(m_table->columnWidth(Columns::Value), grownWidth);
     }
 
-    void wordsOfABadgeAreNeverCut()
+    void badgeLabelsAreNotElided()
     {
-        m_table->resize(640, 400);                                   // what is left beside the Why? panel
-        const int sides = m_table->fontMetrics().averageCharWidth(); // what the delegate leaves there
+        m_table->resize(640, 400);                                     // what is left beside the Why? panel
+        const int margins = m_table->fontMetrics().averageCharWidth(); // what the delegate leaves there
         for (const SyncState state :
              {SyncState::AwaitingReply, SyncState::NeedsAttention, SyncState::LocalOnly}) {
             Entry changed = entry(1);
             changed.sync.state = state;
-            change(changed);
-            const QModelIndex badge = m_badges->index(1, Columns::Badge);
+            putEntry(changed);
+            const QModelIndex badge = m_proxyModel->index(1, Columns::Badge);
             QStyleOptionViewItem option;
             option.initFrom(m_table.get());
             option.rect = m_table->visualRect(badge);
             option.decorationSize = m_table->iconSize();
-            const int needed = m_table->itemDelegate()->sizeHint(option, badge).width() + sides;
-            QVERIFY2(option.rect.width() >= needed, qPrintable(badge.data().toString()));
+            const int requiredWidth = m_table->itemDelegate()->sizeHint(option, badge).width() + margins;
+            QVERIFY2(option.rect.width() >= requiredWidth, qPrintable(badge.data().toString()));
         }
     }
 
-    void keepsWidthsThePersonChose()
+    void keepsUserColumnWidths()
     {
         m_table->horizontalHeader()->resizeSection(Columns::Category, 77);
         m_table->resize(700, 400);
@@ -200,7 +202,7 @@ private Q_SLOTS:
         QCOMPARE(m_table->columnWidth(Columns::Category), 77);
     }
 
-    void aNarrowTableShowsWhatIsEssential()
+    void narrowTableHidesNoteColumn()
     {
         m_table->resize(340, 300);
         QCoreApplication::processEvents();
@@ -215,87 +217,87 @@ private Q_SLOTS:
         QVERIFY(!m_table->isColumnHidden(Columns::Note));
     }
 
-    void aClickOnABadgeAsksWhy()
+    void emitsBadgeClicked()
     {
-        QSignalSpy asked(m_table.get(), &EntryTable::whyRequested);
+        QSignalSpy badgeSpy(m_table.get(), &EntryTableView::badgeClicked);
         QTest::mouseClick(m_table->viewport(), Qt::LeftButton, {}, cell(4, Columns::Note).center());
-        QCOMPARE(asked.size(), 0);
+        QCOMPARE(badgeSpy.size(), 0);
         QTest::mouseClick(m_table->viewport(), Qt::LeftButton, {}, cell(4, Columns::Badge).center());
-        QCOMPARE(asked.size(), 1);
+        QCOMPARE(badgeSpy.size(), 1);
         QCOMPARE(m_table->selectedEntries().value(0).id, entry(4).id);
     }
 
-    void twoHundredChangesAboveLeaveThePlaceAlone()
+    void keepsScrollPositionWhenRowsChangeAbove()
     {
-        SyntheticEntries many(1000);
-        open(many);
+        SyntheticEntrySource source(1000);
+        createTable(source);
         WAIT_COMPARE(m_model->rowCount(), 1000);
-        m_table->setCurrentIndex(m_badges->index(500, 0));
+        m_table->setCurrentIndex(m_proxyModel->index(500, 0));
         m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtTop);
-        const int seenAt = m_table->visualRect(m_table->currentIndex()).top();
+        const int top = m_table->visualRect(m_table->currentIndex()).top();
         for (int i = 0; i < 200; ++i) {
-            Entry changed = SyntheticEntries::entry(i % 3 == 2 ? i : 0);
+            Entry changed = SyntheticEntrySource::entry(i % 3 == 2 ? i : 0);
             if (i % 3 == 0) {
                 changed.id = ClientEntryId(QUuid::createUuid());
                 changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
             }
             changed.sync.state = i % 2 == 0 ? SyncState::Sending : SyncState::Synced;
-            many.put(changed);
+            source.put(changed);
             m_model->entriesChanged({changed.id});
             if (i % 20 == 0)
                 QCoreApplication::processEvents();
         }
-        QCOMPARE(m_table->selectedEntries().value(0).id, SyntheticEntries::idOf(500));
-        QCOMPARE(m_table->visualRect(m_table->currentIndex()).top(), seenAt);
+        QCOMPARE(m_table->selectedEntries().value(0).id, SyntheticEntrySource::idAt(500));
+        QCOMPARE(m_table->visualRect(m_table->currentIndex()).top(), top);
     }
 
-    void newEntriesComeIntoViewAtTheTop()
+    void showsNewEntriesWhenScrolledToTop()
     {
-        m_table->setCurrentIndex(m_badges->index(5, Columns::Note));
+        m_table->setCurrentIndex(m_proxyModel->index(5, Columns::Note));
         Entry newest = entry(0);
         newest.id = ClientEntryId(QUuid::createUuid());
         newest.fields.recordedAt.instant += 1min;
-        change(newest);
+        putEntry(newest);
         QCOMPARE(m_table->rowAt(0), 0);
         QVERIFY(!isBlank(cell(0, Columns::Day)));
         QVERIFY(isBlank(cell(1, Columns::Day)));
     }
 
-    void theTipOfANoteIsPlainText()
+    void noteToolTipEscapesMarkup()
     {
         Entry marked = entry(0);
         marked.fields.note = QStringLiteral("<b>one</b>\ntwo");
-        change(marked);
-        const QPoint place = cell(0, Columns::Note).center();
-        QHelpEvent help(QEvent::ToolTip, place, m_table->viewport()->mapToGlobal(place));
+        putEntry(marked);
+        const QPoint position = cell(0, Columns::Note).center();
+        QHelpEvent help(QEvent::ToolTip, position, m_table->viewport()->mapToGlobal(position));
         QCoreApplication::sendEvent(m_table->viewport(), &help);
         QVERIFY2(QToolTip::text().contains(QStringLiteral("&lt;b&gt;one&lt;/b&gt;\ntwo")),
                  qPrintable(QToolTip::text()));
     }
 
     /// So that its last sign stands at its end. The marks around say the same explicitly.
-    void aNoteFromRightToLeftIsReadSo()
+    void rendersRightToLeftNote()
     {
-        const auto seen = [this](const QString &note) {
+        const auto renderNote = [this](const QString &note) {
             Entry hebrew = entry(0);
             hebrew.fields.note = note;
-            change(hebrew);
+            putEntry(hebrew);
             return m_table->viewport()->grab(cell(0, Columns::Note)).toImage();
         };
-        const QString words = QStringLiteral("שלום לך!");
-        QCOMPARE(seen(words), seen(QChar(0x200F) + words + QChar(0x200F)));
-        QVERIFY(seen(words) != seen(u'!' + words.chopped(1)));
+        const QString text = QStringLiteral("שלום לך!");
+        QCOMPARE(renderNote(text), renderNote(QChar(0x200F) + text + QChar(0x200F)));
+        QVERIFY(renderNote(text) != renderNote(u'!' + text.chopped(1)));
     }
 
 private:
-    void open(const EntrySource &source)
+    void createTable(const EntrySource &source)
     {
         cleanup();
         m_model = std::make_unique<EntryTableModel>(source, m_clock);
-        m_badges = std::make_unique<BadgeModel>(m_clock, nullptr);
-        m_badges->setSourceModel(m_model.get());
-        m_table = std::make_unique<EntryTable>();
-        m_table->setModel(m_badges.get());
+        m_proxyModel = std::make_unique<SyncBadgeProxyModel>(m_clock, nullptr);
+        m_proxyModel->setSourceModel(m_model.get());
+        m_table = std::make_unique<EntryTableView>();
+        m_table->setModel(m_proxyModel.get());
         m_table->resize(800, 600);
         m_table->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_table.get()));
@@ -304,27 +306,30 @@ private:
     /// Ten a day, newest first, all synced.
     Entry entry(int number) const
     {
-        Entry made = SyntheticEntries::entry(number);
-        made.fields.recordedAt.instant = m_clock.now() - 24h * (number / 10) - 1min * (number % 10);
-        made.sync.state = SyncState::Synced;
-        return made;
+        Entry result = SyntheticEntrySource::entry(number);
+        result.fields.recordedAt.instant = m_clock.now() - 24h * (number / 10) - 1min * (number % 10);
+        result.sync.state = SyncState::Synced;
+        return result;
     }
 
-    void change(const Entry &changed)
+    void putEntry(const Entry &changed)
     {
-        m_listed->put(changed);
+        m_source->put(changed);
         m_model->entriesChanged({changed.id});
     }
 
-    QRect cell(int row, Columns column) const { return m_table->visualRect(m_badges->index(row, column)); }
+    QRect cell(int row, Columns column) const
+    {
+        return m_table->visualRect(m_proxyModel->index(row, column));
+    }
 
     /// Nothing is painted within the cell, as seen now.
     bool isBlank(const QRect &rect) const
     {
-        const QImage seen = m_table->viewport()->grab(rect.adjusted(2, 2, -2, -2)).toImage();
-        for (int y = 0; y < seen.height(); ++y) {
-            for (int x = 0; x < seen.width(); ++x) {
-                if (seen.pixel(x, y) != seen.pixel(0, 0))
+        const QImage image = m_table->viewport()->grab(rect.adjusted(2, 2, -2, -2)).toImage();
+        for (int y = 0; y < image.height(); ++y) {
+            for (int x = 0; x < image.width(); ++x) {
+                if (image.pixel(x, y) != image.pixel(0, 0))
                     return false;
             }
         }
@@ -332,13 +337,13 @@ private:
     }
 
     FakeClock m_clock;
-    std::unique_ptr<ListedEntries> m_listed;
+    std::unique_ptr<ListEntrySource> m_source;
     std::unique_ptr<EntryTableModel> m_model;
-    std::unique_ptr<BadgeModel> m_badges;
-    std::unique_ptr<EntryTable> m_table;
+    std::unique_ptr<SyncBadgeProxyModel> m_proxyModel;
+    std::unique_ptr<EntryTableView> m_table;
 };
 
-DAYBOOK_TEST(TestEntryTable)
+DAYBOOK_TEST(TestEntryTableView)
 
 } // namespace daybook::tst_entrytableview
 

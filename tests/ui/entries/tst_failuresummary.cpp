@@ -20,7 +20,7 @@ const QString forbidden = QStringLiteral("FORBIDDEN");
 
 } // namespace
 
-class TestAttentionView : public QObject
+class TestFailureSummary : public QObject
 {
     Q_OBJECT
 
@@ -28,10 +28,10 @@ private Q_SLOTS:
     void init()
     {
         m_window = std::make_unique<QWidget>(); // since the view has no height of its own while it is empty
-        m_view = new AttentionView;
-        auto *column = new QVBoxLayout(m_window.get());
-        column->addWidget(m_view);
-        column->addStretch(1);
+        m_view = new FailureSummary;
+        auto *layout = new QVBoxLayout(m_window.get());
+        layout->addWidget(m_view);
+        layout->addStretch(1);
         m_window->resize(600, 200);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
@@ -39,110 +39,110 @@ private Q_SLOTS:
 
     void cleanup() { m_window.reset(); }
 
-    void saysWhatToDoAboutEachCause()
+    void showsAdviceForEachCause()
     {
         QCOMPARE(m_view->height(), 0);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}, {{}, 2}});
         QCOMPARE(texts().size(), 3);
-        VERIFY_CONTAINS(texts()[0], "3", problemText(invalid).what, problemText(invalid).whatToDo);
-        VERIFY_CONTAINS(texts()[1], "1", problemText(forbidden).what, problemText(forbidden).whatToDo);
+        VERIFY_CONTAINS(texts()[0], "3", problemText(invalid).reason, problemText(invalid).advice);
+        VERIFY_CONTAINS(texts()[1], "1", problemText(forbidden).reason, problemText(forbidden).advice);
         VERIFY_CONTAINS(texts()[2], "2");
         // Operations from a newer version have no error code. The advice for unknown codes does not apply.
-        QVERIFY(!texts()[2].contains(problemText({}).whatToDo));
+        QVERIFY(!texts()[2].contains(problemText({}).advice));
         QCOMPARE(buttons("showCauseButton").size(), 3);
         QCOMPARE(buttons("retryCauseButton").size(), 2); // nobody refused the last one
     }
 
-    void choosesOneCauseOrNone()
+    void selectsAtMostOneCause()
     {
-        QSignalSpy chosen(m_view, &AttentionView::causeChosen);
+        QSignalSpy selectedSpy(m_view, &FailureSummary::causeSelected);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        const auto show = buttons("showCauseButton");
-        QTest::mouseClick(show[0], Qt::LeftButton);
-        QCOMPARE(m_view->chosenCause(), invalid);
-        QVERIFY(show[0]->isChecked());
-        show[1]->setFocus();
-        QTest::keyClick(show[1], Qt::Key_Space);
-        QCOMPARE(m_view->chosenCause(), forbidden);
-        QVERIFY(!show[0]->isChecked());
-        QTest::mouseClick(show[1], Qt::LeftButton);
-        QVERIFY(!m_view->chosenCause());
-        QVERIFY(!show[1]->isChecked());
-        QCOMPARE(chosen.size(), 3);
-        QCOMPARE(chosen.last().first().value<std::optional<QString>>(), std::nullopt);
+        const auto showButtons = buttons("showCauseButton");
+        QTest::mouseClick(showButtons[0], Qt::LeftButton);
+        QCOMPARE(m_view->selectedCause(), invalid);
+        QVERIFY(showButtons[0]->isChecked());
+        showButtons[1]->setFocus();
+        QTest::keyClick(showButtons[1], Qt::Key_Space);
+        QCOMPARE(m_view->selectedCause(), forbidden);
+        QVERIFY(!showButtons[0]->isChecked());
+        QTest::mouseClick(showButtons[1], Qt::LeftButton);
+        QVERIFY(!m_view->selectedCause());
+        QVERIFY(!showButtons[1]->isChecked());
+        QCOMPARE(selectedSpy.size(), 3);
+        QCOMPARE(selectedSpy.last().first().value<std::optional<QString>>(), std::nullopt);
     }
 
-    void asksToRetryAll()
+    void retryAllEmitsErrorCode()
     {
-        QSignalSpy retried(m_view, &AttentionView::retryCauseRequested);
+        QSignalSpy retrySpy(m_view, &FailureSummary::retryCauseRequested);
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
         QTest::mouseClick(buttons("retryCauseButton")[1], Qt::LeftButton);
-        QCOMPARE(retried.size(), 1);
-        QCOMPARE(retried.first().first().toString(), forbidden);
+        QCOMPARE(retrySpy.size(), 1);
+        QCOMPARE(retrySpy.first().first().toString(), forbidden);
     }
 
-    void leadsToTheConflicts()
+    void showsConflictsRow()
     {
-        QSignalSpy asked(m_view, &AttentionView::conflictsRequested);
+        QSignalSpy conflictsSpy(m_view, &FailureSummary::conflictsRequested);
         m_view->setCauses({{invalid, 3}});
         const int height = m_view->height();
-        m_view->setConflicts(2);
+        m_view->setConflictCount(2);
         QVERIFY(m_view->height() > height);
         VERIFY_CONTAINS(childNamed<QLabel>(*m_view, "conflictsLabel")->text(), "2");
         QTest::mouseClick(buttons("showConflictsButton")[0], Qt::LeftButton);
-        QCOMPARE(asked.size(), 1);
-        m_view->setConflicts(0);
+        QCOMPARE(conflictsSpy.size(), 1);
+        m_view->setConflictCount(0);
         QCOMPARE(m_view->height(), height);
     }
 
-    void aCauseThatStaysKeepsItsPlaceAndFocus()
+    void retainedCauseKeepsPositionAndFocus()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        QAbstractButton *show = buttons("showCauseButton")[1];
-        QTest::mouseClick(show, Qt::LeftButton);
+        QAbstractButton *showButton = buttons("showCauseButton")[1];
+        QTest::mouseClick(showButton, Qt::LeftButton);
         m_window->activateWindow();
-        show->setFocus();
-        WAIT_VERIFY(show->hasFocus());
-        const int y = show->mapTo(m_view, QPoint()).y();
-        QSignalSpy chosen(m_view, &AttentionView::causeChosen);
+        showButton->setFocus();
+        WAIT_VERIFY(showButton->hasFocus());
+        const int y = showButton->mapTo(m_view, QPoint()).y();
+        QSignalSpy selectedSpy(m_view, &FailureSummary::causeSelected);
         m_view->setCauses({{{}, 7}, {forbidden, 5}, {invalid, 2}});
-        QVERIFY(show->hasFocus());
-        QVERIFY(show->isChecked());
-        QCOMPARE(buttons("showCauseButton")[1], show);
-        QCOMPARE(show->mapTo(m_view, QPoint()).y(), y);
+        QVERIFY(showButton->hasFocus());
+        QVERIFY(showButton->isChecked());
+        QCOMPARE(buttons("showCauseButton")[1], showButton);
+        QCOMPARE(showButton->mapTo(m_view, QPoint()).y(), y);
         VERIFY_CONTAINS(texts()[1], "5");
         VERIFY_CONTAINS(texts()[2], "7");
-        QVERIFY(chosen.isEmpty());
+        QVERIFY(selectedSpy.isEmpty());
     }
 
-    void theChosenCauseThatIsGoneGivesAllBack()
+    void removingSelectedCauseClearsSelection()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
-        QAbstractButton *show = buttons("showCauseButton")[0];
+        QAbstractButton *showButton = buttons("showCauseButton")[0];
         m_window->activateWindow();
-        show->setFocus();
-        QTest::mouseClick(show, Qt::LeftButton);
-        WAIT_VERIFY(show->hasFocus());
-        QSignalSpy chosen(m_view, &AttentionView::causeChosen);
+        showButton->setFocus();
+        QTest::mouseClick(showButton, Qt::LeftButton);
+        WAIT_VERIFY(showButton->hasFocus());
+        QSignalSpy selectedSpy(m_view, &FailureSummary::causeSelected);
         m_view->setCauses({{forbidden, 1}});
-        QCOMPARE(chosen.size(), 1);
-        QVERIFY(!m_view->chosenCause());
+        QCOMPARE(selectedSpy.size(), 1);
+        QVERIFY(!m_view->selectedCause());
         QVERIFY(buttons("showCauseButton")[0]->hasFocus());
         m_view->setCauses({});
         QCOMPARE(m_view->height(), 0);
     }
 
-    void manyCausesTakeTheRoomOfThree()
+    void limitsHeightToThreeRows()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}, {QStringLiteral("PAYLOAD_TOO_LARGE"), 1}});
-        const int three = m_view->height();
+        const int threeRowHeight = m_view->height();
         QCOMPARE(m_view->verticalScrollBar()->maximum(), 0);
         m_view->setCauses({{invalid, 3},
                            {forbidden, 1},
                            {QStringLiteral("PAYLOAD_TOO_LARGE"), 1},
                            {QStringLiteral("URI_TOO_LONG"), 1},
                            {{}, 1}});
-        QVERIFY(m_view->height() <= three * 3 / 2);
+        QVERIFY(m_view->height() <= threeRowHeight * 3 / 2);
         WAIT_VERIFY(m_view->verticalScrollBar()->maximum() > 0);
         // Reached by keyboard it comes into view.
         QAbstractButton *last = buttons("showCauseButton").last();
@@ -154,7 +154,7 @@ private Q_SLOTS:
         WAIT_VERIFY(m_view->viewport()->rect().contains(last->mapTo(m_view->viewport(), QPoint(2, 2))));
     }
 
-    void everythingHasAnAccessibleName()
+    void focusableWidgetsHaveAccessibleNames()
     {
         m_view->setCauses({{invalid, 3}, {forbidden, 1}});
         QCoreApplication::processEvents();
@@ -185,10 +185,10 @@ private:
     }
 
     std::unique_ptr<QWidget> m_window;
-    AttentionView *m_view = nullptr;
+    FailureSummary *m_view = nullptr;
 };
 
-DAYBOOK_TEST(TestAttentionView)
+DAYBOOK_TEST(TestFailureSummary)
 
 } // namespace daybook::tst_failuresummary
 

@@ -30,10 +30,10 @@ private Q_SLOTS:
         m_bar->show();
         m_bar->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_bar.get()));
-        m_filters = std::make_unique<QSignalSpy>(m_bar.get(), &FilterBar::filterChanged);
+        m_filterSpy = std::make_unique<QSignalSpy>(m_bar.get(), &FilterBar::filterChanged);
     }
 
-    void chipsAreExclusiveAndSayHowMany()
+    void chipsAreExclusiveAndShowCounts()
     {
         QVERIFY(areDistinct({chip("allChip")->text(), chip("notSyncedChip")->text(),
                              chip("needsAttentionChip")->text(), chip("conflictsChip")->text()}));
@@ -43,15 +43,15 @@ private Q_SLOTS:
         QCOMPARE(numbersIn(chip("needsAttentionChip")->text()), QStringLiteral("2"));
         QCOMPARE(numbersIn(chip("conflictsChip")->text()), QStringLiteral("0"));
         QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton);
-        QCOMPARE(m_filters->size(), 1);
+        QCOMPARE(m_filterSpy->size(), 1);
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::NotSynced);
         QVERIFY(chip("notSyncedChip")->isChecked() && !chip("allChip")->isChecked());
         QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton); // one is always chosen
         QVERIFY(chip("notSyncedChip")->isChecked());
-        QCOMPARE(m_filters->size(), 1);
+        QCOMPARE(m_filterSpy->size(), 1);
     }
 
-    void chipsGoByKeyboard()
+    void arrowKeysSelectChips()
     {
         chip("allChip")->setFocus();
         QTest::keyClick(chip("allChip"), Qt::Key_Right);
@@ -61,113 +61,113 @@ private Q_SLOTS:
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::All);
     }
 
-    void whatStandsBesideAChipStaysWhenNumbersFall()
+    void chipsDoNotShrinkWhenCountsDrop()
     {
         m_bar->setCounts({10'000, 10'000, 10'000});
         WAIT_VERIFY(chip("conflictsChip")->width() >= chip("conflictsChip")->sizeHint().width());
-        const int place = chip("conflictsChip")->x();
+        const int position = chip("conflictsChip")->x();
         m_bar->setCounts({});
         QCoreApplication::sendPostedEvents();
-        QCOMPARE(chip("conflictsChip")->x(), place);
+        QCOMPARE(chip("conflictsChip")->x(), position);
     }
 
     /// The last syllable of a Korean word is composed until the next one begins.
-    void searchesForWhatIsBeingComposed()
+    void searchIncludesPreeditText()
     {
         m_bar->focusSearch();
-        const QString composed = QStringLiteral("물");
-        QInputMethodEvent composing(composed, {});
-        QCoreApplication::sendEvent(search(), &composing);
-        WAIT_COMPARE(m_bar->filter().search, composed);
-        QInputMethodEvent done;
-        done.setCommitString(composed);
-        QCoreApplication::sendEvent(search(), &done);
-        QTest::keyClick(search(), Qt::Key_Return);
-        QCOMPARE(m_bar->filter().search, composed);
-        QCOMPARE(m_filters->size(), 1);
+        const QString syllable = QStringLiteral("물");
+        QInputMethodEvent preeditEvent(syllable, {});
+        QCoreApplication::sendEvent(searchEdit(), &preeditEvent);
+        WAIT_COMPARE(m_bar->filter().search, syllable);
+        QInputMethodEvent commitEvent;
+        commitEvent.setCommitString(syllable);
+        QCoreApplication::sendEvent(searchEdit(), &commitEvent);
+        QTest::keyClick(searchEdit(), Qt::Key_Return);
+        QCOMPARE(m_bar->filter().search, syllable);
+        QCOMPARE(m_filterSpy->size(), 1);
     }
 
-    void searchesSoonAfterTheLastKey()
+    void debouncesSearch()
     {
         m_bar->focusSearch();
-        QTest::keyClicks(search(), QStringLiteral("wei"));
-        QCOMPARE(m_filters->size(), 0); // no key waits for the list
+        QTest::keyClicks(searchEdit(), QStringLiteral("wei"));
+        QCOMPARE(m_filterSpy->size(), 0); // no key waits for the list
         const auto *debounce = m_bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
         QVERIFY(debounce && debounce->isActive() && debounce->interval() < 1000);
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("wei"));
-        QCOMPARE(m_filters->size(), 1);
-        QTest::keyClick(search(), Qt::Key_Space);
-        QTest::keyClick(search(), Qt::Key_Return); // at once; a space is nothing to search for
-        QCOMPARE(m_filters->size(), 1);
-        QTest::keyClick(search(), Qt::Key_A);
-        QTest::keyClick(search(), Qt::Key_Return);
+        QCOMPARE(m_filterSpy->size(), 1);
+        QTest::keyClick(searchEdit(), Qt::Key_Space);
+        QTest::keyClick(searchEdit(), Qt::Key_Return); // at once; a space is nothing to search for
+        QCOMPARE(m_filterSpy->size(), 1);
+        QTest::keyClick(searchEdit(), Qt::Key_A);
+        QTest::keyClick(searchEdit(), Qt::Key_Return);
         QCOMPARE(m_bar->filter().search, QStringLiteral("wei a"));
-        QTest::keyClick(search(), Qt::Key_Escape);
-        QCOMPARE(search()->text(), QString());
+        QTest::keyClick(searchEdit(), Qt::Key_Escape);
+        QCOMPARE(searchEdit()->text(), QString());
         WAIT_COMPARE(m_bar->filter().search, QString());
     }
 
-    void theClearButtonClears()
+    void focusSearchSelectsText()
     {
-        QVERIFY(search()->isClearButtonEnabled());
-        search()->setText(QStringLiteral("x"));
+        QVERIFY(searchEdit()->isClearButtonEnabled());
+        searchEdit()->setText(QStringLiteral("x"));
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("x"));
         m_bar->focusSearch();
-        QVERIFY(search()->hasFocus());
-        QCOMPARE(search()->selectedText(), QStringLiteral("x"));
+        QVERIFY(searchEdit()->hasFocus());
+        QCOMPARE(searchEdit()->selectedText(), QStringLiteral("x"));
     }
 
-    void theCategoryStaysChosenWhileOthersCome()
+    void keepsSelectedCategoryWhenListChanges()
     {
-        category()->setCurrentIndex(2);
+        categoryCombo()->setCurrentIndex(2);
         QCOMPARE(m_bar->filter().category, std::optional(QStringLiteral("Steps")));
         m_bar->setCategories({QStringLiteral("Glucose"), QStringLiteral("Steps"), QStringLiteral("Weight")});
-        QCOMPARE(category()->currentText(), QStringLiteral("Steps"));
+        QCOMPARE(categoryCombo()->currentText(), QStringLiteral("Steps"));
         m_bar->setCategories({QStringLiteral("Glucose")}); // it may be back with the next undo
-        QCOMPARE(category()->currentText(), QStringLiteral("Steps"));
-        QCOMPARE(m_filters->size(), 1);
-        category()->showPopup();
+        QCOMPARE(categoryCombo()->currentText(), QStringLiteral("Steps"));
+        QCOMPARE(m_filterSpy->size(), 1);
+        categoryCombo()->showPopup();
         m_bar->setCategories({QStringLiteral("Weight")}); // nothing moves while somebody chooses
-        QVERIFY(category()->findText(QStringLiteral("Glucose")) > 0);
-        category()->hidePopup();
-        category()->setCurrentIndex(0);
+        QVERIFY(categoryCombo()->findText(QStringLiteral("Glucose")) > 0);
+        categoryCombo()->hidePopup();
+        categoryCombo()->setCurrentIndex(0);
         QVERIFY(!m_bar->filter().category);
     }
 
-    void aCauseCountsOnlyAmongWhatNeedsAttention()
+    void causeAppliesOnlyToNeedsAttention()
     {
         m_bar->setCause(QStringLiteral("VALIDATION_FAILED"));
         QVERIFY(!m_bar->filter().errorCode);
-        m_bar->setSync(EntryFilter::Sync::NeedsAttention);
+        m_bar->setSyncFilter(EntryFilter::Sync::NeedsAttention);
         QCOMPARE(m_bar->filter().errorCode, std::optional(QStringLiteral("VALIDATION_FAILED")));
-        m_bar->setSync(EntryFilter::Sync::All);
+        m_bar->setSyncFilter(EntryFilter::Sync::All);
         QVERIFY(!m_bar->filter().errorCode);
     }
 
-    void resetIsOneChange()
+    void resetEmitsOneChange()
     {
-        m_bar->setSync(EntryFilter::Sync::NeedsAttention);
+        m_bar->setSyncFilter(EntryFilter::Sync::NeedsAttention);
         m_bar->setCause(QString());
-        category()->setCurrentIndex(1);
-        search()->setText(QStringLiteral("x"));
+        categoryCombo()->setCurrentIndex(1);
+        searchEdit()->setText(QStringLiteral("x"));
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("x"));
-        m_filters->clear();
+        m_filterSpy->clear();
         m_bar->reset();
         QVERIFY(m_bar->filter() == EntryFilter());
-        QCOMPARE(m_filters->size(), 1);
+        QCOMPARE(m_filterSpy->size(), 1);
         m_bar->reset();
-        QCOMPARE(m_filters->size(), 1);
+        QCOMPARE(m_filterSpy->size(), 1);
     }
 
-    void withoutAServerThereAreNoChips()
+    void hidesChipsWithoutAccount()
     {
-        m_bar->setSync(EntryFilter::Sync::NotSynced);
-        m_bar->setSyncs(false);
+        m_bar->setSyncFilter(EntryFilter::Sync::NotSynced);
+        m_bar->setSyncFiltersVisible(false);
         QVERIFY(!chip("allChip")->isVisible());
         QVERIFY(m_bar->filter() == EntryFilter());
     }
 
-    void becomesTwoRowsWhereThereIsNoRoomForOne()
+    void wrapsToTwoRowsWhenNarrow()
     {
         m_bar->setCounts({9999, 9999, 9999});
         QVERIFY(m_bar->minimumSizeHint().width() <= 620);
@@ -177,46 +177,46 @@ private Q_SLOTS:
         QVERIFY(chip("conflictsChip")->geometry().right() <= m_bar->width());
     }
 
-    void chipsThatAppearOrGrowGetTheirOwnRow()
+    void wrapsWhenChipsAppearOrGrow()
     {
         m_bar->layout()->setSizeConstraint(QLayout::SetNoConstraint); // as inside a window
         m_bar->setMinimumSize(0, 0);
-        const int oneRow = m_bar->layout()->minimumSize().width();
-        m_bar->setSyncs(false);
-        m_bar->resize(oneRow - 1, 200);
-        m_bar->setSyncs(true); // somebody signed in; the window stays as wide as it was
+        const int oneRowWidth = m_bar->layout()->minimumSize().width();
+        m_bar->setSyncFiltersVisible(false);
+        m_bar->resize(oneRowWidth - 1, 200);
+        m_bar->setSyncFiltersVisible(true); // somebody signed in; the window stays as wide as it was
         WAIT_VERIFY(hasTwoRows());
         QVERIFY(chip("conflictsChip")->geometry().right() <= m_bar->width());
-        m_bar->resize(oneRow, 200);
+        m_bar->resize(oneRowWidth, 200);
         WAIT_VERIFY(!hasTwoRows());
         m_bar->setCounts({10'000, 10'000, 10'000});
         WAIT_VERIFY(hasTwoRows());
     }
 
-    void chipsAreReadOutAsChoices()
+    void chipsHaveRadioButtonRole()
     {
         m_bar->setCounts({3, 0, 0});
-        auto *face = QAccessible::queryAccessibleInterface(chip("notSyncedChip"));
-        QCOMPARE(face->role(), QAccessible::RadioButton);
-        QCOMPARE(face->text(QAccessible::Name), chip("notSyncedChip")->text());
-        VERIFY_CONTAINS(face->text(QAccessible::Name), "3");
-        QVERIFY(!face->state().checked);
+        auto *accessible = QAccessible::queryAccessibleInterface(chip("notSyncedChip"));
+        QCOMPARE(accessible->role(), QAccessible::RadioButton);
+        QCOMPARE(accessible->text(QAccessible::Name), chip("notSyncedChip")->text());
+        VERIFY_CONTAINS(accessible->text(QAccessible::Name), "3");
+        QVERIFY(!accessible->state().checked);
         chip("notSyncedChip")->click();
-        QVERIFY(face->state().checked);
+        QVERIFY(accessible->state().checked);
     }
 
 private:
     Chip *chip(const char *name) const { return childNamed<Chip>(*m_bar, name); }
-    QLineEdit *search() const { return m_bar->findChild<QLineEdit *>(); }
-    QComboBox *category() const { return m_bar->findChild<QComboBox *>(); }
+    QLineEdit *searchEdit() const { return m_bar->findChild<QLineEdit *>(); }
+    QComboBox *categoryCombo() const { return m_bar->findChild<QComboBox *>(); }
     bool hasTwoRows() const
     {
-        return search()->mapTo(m_bar.get(), QPoint()).y() >=
+        return searchEdit()->mapTo(m_bar.get(), QPoint()).y() >=
                chip("allChip")->mapTo(m_bar.get(), chip("allChip")->rect().bottomLeft()).y();
     }
 
     std::unique_ptr<FilterBar> m_bar;
-    std::unique_ptr<QSignalSpy> m_filters;
+    std::unique_ptr<QSignalSpy> m_filterSpy;
 };
 
 DAYBOOK_TEST(TestFilterBar)

@@ -41,29 +41,29 @@ private Q_SLOTS:
     {
         m_dialog = std::make_unique<ImportDialog>(QStringLiteral("/tmp/bank.csv"),
                                                   QStringList{QStringLiteral("Food")});
-        m_asked.clear();
+        m_requests.clear();
         connect(m_dialog.get(), &ImportDialog::importRequested, this,
-                [this](const ImportRequest &request) { m_asked.append(request); });
+                [this](const ImportRequest &request) { m_requests.append(request); });
         m_stops = std::make_unique<QSignalSpy>(m_dialog.get(), &ImportDialog::stopRequested);
         m_dialog->show();
-        m_dialog->look();
+        m_dialog->requestPreview();
     }
     void cleanup() { m_dialog.reset(); }
 
-    void looksFirstAndWritesWhenTold()
+    void previewsBeforeImporting()
     {
-        QCOMPARE(m_asked.size(), 1);
-        QVERIFY(!m_asked.first().writes && m_asked.first().skipsKnown);
+        QCOMPARE(m_requests.size(), 1);
+        QVERIFY(!m_requests.first().writeEntries && m_requests.first().skipDuplicates);
         QVERIFY(!button("import")->isEnabled());
         m_dialog->setReport(report(812, 3));
         const QString preview = summary();
         QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
-        QCOMPARE(choice("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
-        VERIFY_CONTAINS(choice("valueColumnCombo")->currentText(), "2", "Amount");
+        QCOMPARE(comboBox("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
+        VERIFY_CONTAINS(comboBox("valueColumnCombo")->currentText(), "2", "Amount");
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
         QTest::mouseClick(button("import"), Qt::LeftButton);
-        QVERIFY(m_asked.last().writes);
-        QCOMPARE(m_asked.last().rules, report(0, 0).rules); // just as it was shown
+        QVERIFY(m_requests.last().writeEntries);
+        QCOMPARE(m_requests.last().format, report(0, 0).format); // just as it was shown
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
         m_dialog->setReport(report(7, 0)); // of the last look, which was on its way
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->findChild<QProgressBar *>()->value() * 2,
                  m_dialog->findChild<QProgressBar *>()->maximum());
         m_dialog->setReport(written(report(812, 3)));
-        QVERIFY(m_dialog->isDone());
+        QVERIFY(m_dialog->isFinished());
         QCOMPARE(numbersIn(summary()), QStringLiteral("812 3"));
         QVERIFY(summary() != preview);
         QVERIFY(!button("import")->isVisible());
@@ -81,44 +81,44 @@ private Q_SLOTS:
         QCOMPARE(m_stops->size(), 0); // an export may be under way by now
     }
 
-    void aRuleThatIsChangedHolds()
+    void keepsFormatOverrides()
     {
         m_dialog->setReport(report(2, 0));
-        pick("dateOrderCombo", int(DateOrder::MonthFirst));
-        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
-        QVERIFY(!m_asked.last().rules.decimalPoint); // is for the file to tell
-        pick("noteColumnCombo", 0);
-        QCOMPARE(m_asked.last().rules.columnOf(CsvPurpose::Note), 0);
-        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
+        selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
+        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
+        QVERIFY(!m_requests.last().format.decimalPoint); // is for the file to tell
+        selectItem("noteColumnCombo", 0);
+        QCOMPARE(m_requests.last().format.columnIndex(ColumnRole::Note), 0);
+        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
         QTest::keyClicks(m_dialog->findChild<QLineEdit *>(), QStringLiteral("Rent"));
-        QCOMPARE(m_asked.last().rules.category, QStringLiteral("Rent"));
+        QCOMPARE(m_requests.last().format.category, QStringLiteral("Rent"));
         button("skipKnownCheckBox")->click();
-        QVERIFY(!m_asked.last().skipsKnown);
-        pick("separatorCombo", QChar(u'\t')); // then all columns are others
-        QCOMPARE(m_asked.last().rules.separator, QLatin1Char('\t'));
-        QVERIFY(!m_asked.last().rules.column(CsvPurpose::Note));
+        QVERIFY(!m_requests.last().skipDuplicates);
+        selectItem("separatorCombo", QChar(u'\t')); // then all columns are others
+        QCOMPARE(m_requests.last().format.separator, QLatin1Char('\t'));
+        QVERIFY(!m_requests.last().format.column(ColumnRole::Note));
         m_dialog->setReport(report(2, 0));
-        pick("dateOrderCombo", int(DateOrder::MonthFirst));
+        selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
         QTest::mouseClick(button("import"), Qt::LeftButton); // before the answer is there
-        QCOMPARE(m_asked.last().rules.dateOrder, DateOrder::MonthFirst);
-        QVERIFY(m_asked.last().writes);
+        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
+        QVERIFY(m_requests.last().writeEntries);
     }
 
-    void asksWhatTheFileDoesNotTell()
+    void promptsForAmbiguousDateOrder()
     {
-        ImportReport open = report(0, 0);
-        open.rules.dateOrder.reset();
-        open.doubtfulDate = QStringLiteral("03/04/2026");
-        m_dialog->setReport(open);
-        VERIFY_CONTAINS(m_dialog->findChild<MessageLine *>()->text(), open.doubtfulDate);
-        QCOMPARE(choice("dateOrderCombo")->currentIndex(), -1);
+        ImportReport ambiguous = report(0, 0);
+        ambiguous.format.dateOrder.reset();
+        ambiguous.ambiguousDate = QStringLiteral("03/04/2026");
+        m_dialog->setReport(ambiguous);
+        VERIFY_CONTAINS(m_dialog->findChild<InlineMessage *>()->text(), ambiguous.ambiguousDate);
+        QCOMPARE(comboBox("dateOrderCombo")->currentIndex(), -1);
         QVERIFY(!button("import")->isEnabled());
         m_dialog->setReport(report(2, 0));
         QVERIFY(button("import")->isEnabled());
-        QVERIFY(!m_dialog->findChild<MessageLine *>()->isVisible());
+        QVERIFY(!m_dialog->findChild<InlineMessage *>()->isVisible());
     }
 
-    void badRowsCanBeCopied()
+    void copiesInvalidRows()
     {
         m_dialog->setReport(report(0, 1));
         QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(1)), QStringLiteral("1"));
@@ -127,28 +127,28 @@ private Q_SLOTS:
         const QString reason = list(1)->topLevelItem(0)->text(1);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("5\t%1\t31/02/2026\n").arg(reason));
         ImportReport invalidValue = report(0, 1);
-        invalidValue.badRows.first().why = ErrorKind::InvalidValue;
+        invalidValue.invalidRows.first().reason = ErrorKind::InvalidValue;
         m_dialog->setReport(invalidValue);
         QVERIFY(areDistinct({reason, list(1)->topLevelItem(0)->text(1)}));
     }
 
-    void stoppingKeepsWhatIsThere()
+    void stopReportsPartialImport()
     {
         m_dialog->setReport(report(812, 0));
         button("import")->click();
         QTest::keyClick(m_dialog.get(), Qt::Key_Escape);
         QCOMPARE(m_stops->size(), 1);
         QVERIFY(m_dialog->isVisible());
-        ImportReport partly = written(report(300, 0));
-        partly.error = Error{ErrorKind::DiskFull, {}};
-        m_dialog->setReport(partly);
-        QVERIFY(m_dialog->isDone());
+        ImportReport partial = written(report(300, 0));
+        partial.error = Error{ErrorKind::DiskFull, {}};
+        m_dialog->setReport(partial);
+        QVERIFY(m_dialog->isFinished());
         QCOMPARE(numbersIn(summary()), QStringLiteral("300"));
         // The generic message would claim that nothing was saved.
-        QVERIFY(areDistinct({m_dialog->findChild<MessageLine *>()->text(), errorText(*partly.error)}));
+        QVERIFY(areDistinct({m_dialog->findChild<InlineMessage *>()->text(), errorText(*partial.error)}));
     }
 
-    void fitsASmallScreen()
+    void fitsSmallScreen()
     {
         m_dialog->setReport(report(812, 3));
         m_dialog->resize(1, 1);
@@ -157,50 +157,51 @@ private Q_SLOTS:
     }
 
     /// Desktops that ask by themselves do so about the name as it was typed.
-    void anotherFileIsReplacedOnlyIfAgreed()
+    void overwriteRequiresConfirmation()
     {
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("daybook-ana.csv"));
-        QStringList chosen;
-        askForNewFile(m_dialog.get(), QStringLiteral("Export"), {QStringLiteral("Table (*.csv)")},
-                      QStringLiteral("daybook-ana"), [&chosen](const QString &name) { chosen += name; });
-        auto *choice = m_dialog->findChild<QFileDialog *>();
-        QCOMPARE(QFileInfo(choice->selectedFiles().value(0)).fileName(), QStringLiteral("daybook-ana.csv"));
-        Q_EMIT choice->fileSelected(path);
-        QCOMPARE(chosen, QStringList{path});
+        QStringList paths;
+        openSaveFileDialog(m_dialog.get(), QStringLiteral("Export"), {QStringLiteral("Table (*.csv)")},
+                           QStringLiteral("daybook-ana"), [&paths](const QString &name) { paths += name; });
+        auto *fileDialog = m_dialog->findChild<QFileDialog *>();
+        QCOMPARE(QFileInfo(fileDialog->selectedFiles().value(0)).fileName(),
+                 QStringLiteral("daybook-ana.csv"));
+        Q_EMIT fileDialog->fileSelected(path);
+        QCOMPARE(paths, QStringList{path});
         QVERIFY(QFile(path).open(QIODevice::WriteOnly));
-        Q_EMIT choice->fileSelected(path);
-        QCOMPARE(chosen.size(), 1);
-        auto *question = m_dialog->findChild<QMessageBox *>();
-        QVERIFY(question->text().contains(QStringLiteral("daybook-ana.csv")));
+        Q_EMIT fileDialog->fileSelected(path);
+        QCOMPARE(paths.size(), 1);
+        auto *prompt = m_dialog->findChild<QMessageBox *>();
+        QVERIFY(prompt->text().contains(QStringLiteral("daybook-ana.csv")));
         button("replaceButton")->click();
-        QCOMPARE(chosen.size(), 2);
+        QCOMPARE(paths.size(), 2);
     }
 
-    void anExportTellsHowItEnded()
+    void reportsExportResult()
     {
         QWidget window;
-        FileDialogs dialogs(&window);
-        QSignalSpy done(&dialogs, &FileDialogs::done);
-        QSignalSpy failed(&dialogs, &FileDialogs::failed);
-        QSignalSpy requested(&dialogs, &FileDialogs::exportRequested);
-        QSignalSpy stopped(&dialogs, &FileDialogs::stopRequested);
-        dialogs.askForExport(QStringLiteral("ana"));
+        ImportExportController controller(&window);
+        QSignalSpy succeeded(&controller, &ImportExportController::succeeded);
+        QSignalSpy failed(&controller, &ImportExportController::failed);
+        QSignalSpy requested(&controller, &ImportExportController::exportRequested);
+        QSignalSpy stopped(&controller, &ImportExportController::stopRequested);
+        controller.chooseExportFile(QStringLiteral("ana"));
         Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
         QCOMPARE(requested.size(), 1);
-        dialogs.exported(1200, QStringLiteral("/no/such/a.csv"));
-        VERIFY_CONTAINS(done.first().first().toString(), "1,200", "/no/such/a.csv");
-        dialogs.exportFailed({ErrorKind::Stale, {}});
+        controller.handleExportFinished(1200, QStringLiteral("/no/such/a.csv"));
+        VERIFY_CONTAINS(succeeded.first().first().toString(), "1,200", "/no/such/a.csv");
+        controller.handleExportFailed({ErrorKind::Stale, {}});
         QCOMPARE(failed.size(), 0);
-        dialogs.exportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
+        controller.handleExportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
         QCOMPARE(failed.size(), 1);
         QCOMPARE(stopped.size(), 0);
     }
 
-    void aFileThatIsDroppedIsImported()
+    void importsDroppedFile()
     {
         QWidget window;
-        FileDialogs dialogs(&window);
+        ImportExportController controller(&window);
         QMimeData dragged;
         for (const auto &[url, isFile] :
              {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
@@ -216,44 +217,45 @@ private Q_SLOTS:
         }
     }
 
-    void theNextFileTakesThePlaceOfOneThatIsDone()
+    void nextImportReplacesFinishedDialog()
     {
         QWidget window;
-        FileDialogs dialogs(&window);
-        QSignalSpy asked(&dialogs, &FileDialogs::importRequested);
-        const auto look = [&] {
-            dialogs.importFrom(QStringLiteral("/tmp/a.csv"));
-            dialogs.setImportReport(report(1, 0));
+        ImportExportController controller(&window);
+        QSignalSpy requests(&controller, &ImportExportController::importRequested);
+        const auto preview = [&] {
+            controller.importFile(QStringLiteral("/tmp/a.csv"));
+            controller.setImportReport(report(1, 0));
         };
-        look();
-        QCOMPARE(asked.size(), 1);
-        dialogs.importFrom(QStringLiteral("/tmp/b.csv"));
-        QCOMPARE(asked.size(), 1); // the first one waits for an answer
-        dialogs.askForImport();
+        preview();
+        QCOMPARE(requests.size(), 1);
+        controller.importFile(QStringLiteral("/tmp/b.csv"));
+        QCOMPARE(requests.size(), 1); // the first one waits for an answer
+        controller.chooseImportFile();
         QVERIFY(!window.findChild<QFileDialog *>());
         window.findChild<QPushButton *>(QStringLiteral("import"))->click();
-        dialogs.setImportReport(written(report(1, 0)));
-        QCOMPARE(asked.size(), 2);
-        look();
-        QCOMPARE(asked.size(), 3);
-        QCOMPARE(asked.last().first().value<ImportRequest>().path, QStringLiteral("/tmp/a.csv"));
+        controller.setImportReport(written(report(1, 0)));
+        QCOMPARE(requests.size(), 2);
+        preview();
+        QCOMPARE(requests.size(), 3);
+        QCOMPARE(requests.last().first().value<ImportRequest>().path, QStringLiteral("/tmp/a.csv"));
     }
 
 private:
-    static ImportReport report(qint64 added, qint64 bad)
+    static ImportReport report(qint64 added, qint64 invalid)
     {
-        ImportReport made;
-        made.rules = {TextEncoding::Utf8, QChar(u';'),         {1, 0, noColumn, noColumn, noColumn, noColumn},
-                      QChar(u','),        DateOrder::DayFirst, {}};
-        made.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
-        made.added = added;
-        made.bad = bad;
-        if (bad > 0)
-            made.badRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
+        ImportReport result;
+        result.format = {
+            TextEncoding::Utf8, QChar(u';'),         {1, 0, noColumn, noColumn, noColumn, noColumn},
+            QChar(u','),        DateOrder::DayFirst, {}};
+        result.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
+        result.added = added;
+        result.invalid = invalid;
+        if (invalid > 0)
+            result.invalidRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
         if (added > 0)
-            made.first = {
-                {*DecimalValue::fromThousandths(45'850), recordedHere(fromEpochMilliseconds(0)), {}, {}}};
-        return made;
+            result.preview = {
+                {*Decimal::fromThousandths(45'850), withLocalOffset(fromEpochMilliseconds(0)), {}, {}}};
+        return result;
     }
     static ImportReport written(ImportReport report)
     {
@@ -261,16 +263,16 @@ private:
         return report;
     }
     QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }
-    QComboBox *choice(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
+    QComboBox *comboBox(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
     /// By keys, as somebody does without a mouse.
-    void pick(const char *name, const QVariant &data) const
+    void selectItem(const char *name, const QVariant &data) const
     {
-        QComboBox *box = choice(name);
+        QComboBox *box = comboBox(name);
         box->setFocus();
-        const int wanted = box->findData(data);
-        QVERIFY2(wanted >= 0, name);
-        while (box->currentIndex() != wanted)
-            QTest::keyClick(box, box->currentIndex() < wanted ? Qt::Key_Down : Qt::Key_Up);
+        const int index = box->findData(data);
+        QVERIFY2(index >= 0, name);
+        while (box->currentIndex() != index)
+            QTest::keyClick(box, box->currentIndex() < index ? Qt::Key_Down : Qt::Key_Up);
     }
     QTreeWidget *list(int tab) const
     {
@@ -279,7 +281,7 @@ private:
     QAbstractButton *button(const char *name) const { return childNamed<QAbstractButton>(*m_dialog, name); }
 
     std::unique_ptr<ImportDialog> m_dialog;
-    QList<ImportRequest> m_asked;
+    QList<ImportRequest> m_requests;
     std::unique_ptr<QSignalSpy> m_stops;
 };
 

@@ -20,16 +20,16 @@ using Columns = EntryTableModel::Column;
 
 /// The window as one program among others: how it comes back, what it tells from afar, what it gives to
 /// others and takes from them.
-class TestDesktop : public QObject
+class TestDesktopIntegration : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
-    void init() { open(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
+    void init() { createWindow(); }
     void cleanup() { m_fixture.reset(); }
 
-    void comesBackAsItWasArranged()
+    void restoresSavedUiState()
     {
         QHeaderView *header = table().horizontalHeader();
         header->moveSection(header->visualIndex(Columns::Note), 0);
@@ -40,10 +40,10 @@ private Q_SLOTS:
         }
         m_fixture->action("whyAction").trigger();
         window().resize(770, 500);
-        const QVariantMap arrangement = window().arrangement();
-        open();
+        const QVariantMap state = window().saveUiState();
+        createWindow();
         QVERIFY(m_fixture->action("whyAction").isChecked());
-        window().setArrangement(arrangement);
+        window().restoreUiState(state);
         window().setEntryModel(nullptr); // another account, with columns of its own
         window().setEntryModel(&m_fixture->model);
         header = table().horizontalHeader();
@@ -52,14 +52,14 @@ private Q_SLOTS:
         QCOMPARE(header->sectionSize(Columns::Category), 77);
         QVERIFY(table().isColumnHidden(Columns::Day) && !table().isColumnHidden(Columns::Time));
         QVERIFY(!m_fixture->action("whyAction").isChecked());
-        QCOMPARE(window().arrangement().value(QStringLiteral("columns")),
-                 arrangement.value(QStringLiteral("columns")));
+        QCOMPARE(window().saveUiState().value(QStringLiteral("columns")),
+                 state.value(QStringLiteral("columns")));
     }
 
-    void columnsMoveByKeyboard()
+    void movesColumnsByKeyboard()
     {
         const QHeaderView *header = table().horizontalHeader();
-        const int place = header->visualIndex(Columns::Note);
+        const int position = header->visualIndex(Columns::Note);
         const auto mnemonicOf = [this](const char *menu) {
             return QKeySequence::mnemonic(childNamed<QMenu>(window(), menu)->title())[0].key();
         };
@@ -73,30 +73,30 @@ private Q_SLOTS:
         while (columns->activeAction()->text() != columnTitle(Columns::Note))
             QTest::keyClick(columns, Qt::Key_Down);
         QTest::keyClick(columns, Qt::Key_Return);
-        QCOMPARE(header->visualIndex(Columns::Note), place - 1);
+        QCOMPARE(header->visualIndex(Columns::Note), position - 1);
         QVERIFY(!QApplication::activePopupWidget());
     }
 
-    void fitsOnASmallerScreen()
+    void restoredGeometryFitsScreen()
     {
         window().setGeometry(3000, 2000, 5000, 4000);
-        const QVariantMap arrangement = window().arrangement();
-        open();
-        window().setArrangement(arrangement);
+        const QVariantMap state = window().saveUiState();
+        createWindow();
+        window().restoreUiState(state);
         QVERIFY(window().screen()->availableGeometry().contains(window().geometry()));
     }
 
-    void aSecondStartBringsItUpAsItWas()
+    void showAndActivateKeepsMaximizedState()
     {
         window().setWindowState(Qt::WindowMaximized | Qt::WindowMinimized);
-        window().bringUp();
+        window().showAndActivate();
         QVERIFY(window().isVisible() && window().isMaximized() && !window().isMinimized());
         window().hide();
-        window().bringUp();
+        window().showAndActivate();
         QVERIFY(window().isVisible() && window().isMaximized());
     }
 
-    void whatMakesNoSenseChangesNothing_data()
+    void ignoresInvalidSavedState_data()
     {
         QTest::addColumn<QVariant>("columns");
         QTest::newRow("text") << QVariant(QStringLiteral("?"));
@@ -106,99 +106,101 @@ private Q_SLOTS:
         QTest::newRow("no numbers") << QVariant(QStringList(6, QString()));
     }
 
-    void whatMakesNoSenseChangesNothing()
+    void ignoresInvalidSavedState()
     {
         QFETCH(QVariant, columns);
         window().resize(700, 500);
-        const QVariantMap before = window().arrangement();
-        window().setArrangement({{QStringLiteral("columns"), columns},
+        const QVariantMap before = window().saveUiState();
+        window().restoreUiState({{QStringLiteral("columns"), columns},
                                  {QStringLiteral("place"), QByteArray("?")},
                                  {QStringLiteral("why-share"), QStringLiteral("?")}});
-        QCOMPARE(window().arrangement(), before);
+        QCOMPARE(window().saveUiState(), before);
     }
 
-    void tellsEachCauseOnceWhileNobodyLooks()
+    void notifiesOncePerCauseWhileInactive()
     {
-        QSignalSpy told(&window(), &MainWindow::noticeChanged);
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.queue.permanentFailed = 1;
-        window().setFacts(facts); // is seen
-        QCOMPARE(told.size(), 0);
-        lookAway();
+        QSignalSpy notificationSpy(&window(), &MainWindow::notificationChanged);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.queue.permanentFailed = 1;
+        window().setViewState(viewState); // is seen
+        QCOMPARE(notificationSpy.size(), 0);
+        hideAllWindows();
         for (const int conflicts : {1, 2, 3}) {
-            facts.queue.conflict = conflicts;
-            facts.queue.pending = conflicts; // ordinary syncing
-            window().setFacts(facts);
+            viewState.queue.conflict = conflicts;
+            viewState.queue.pending = conflicts; // ordinary syncing
+            window().setViewState(viewState);
         }
-        QCOMPARE(told.size(), 1);
-        QCOMPARE(told.first().first().value<Notice>(), Notice::Conflict);
-        facts.connection = WindowFacts::Connection::SignInAgain;
-        window().setFacts(facts);
-        QCOMPARE(told.size(), 2);
-        facts.queue.conflict = 0;
-        window().setFacts(facts);
-        QCOMPARE(told.size(), 3);
-        QVERIFY(told.last().first().value<Notice>() == Notice::Conflict && told.last()[1] == QString());
+        QCOMPARE(notificationSpy.size(), 1);
+        QCOMPARE(notificationSpy.first().first().value<Notification>(), Notification::Conflict);
+        viewState.connection = ViewState::Connection::SignInAgain;
+        window().setViewState(viewState);
+        QCOMPARE(notificationSpy.size(), 2);
+        viewState.queue.conflict = 0;
+        window().setViewState(viewState);
+        QCOMPARE(notificationSpy.size(), 3);
+        QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::Conflict &&
+                notificationSpy.last()[1] == QString());
 
         window().diagnostics().show(); // whoever looks needs no notice
         window().diagnostics().activateWindow();
-        WAIT_COMPARE(told.size(), 4);
-        QVERIFY(told.last().first().value<Notice>() == Notice::SignInAgain && told.last()[1] == QString());
+        WAIT_COMPARE(notificationSpy.size(), 4);
+        QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::SignInAgain &&
+                notificationSpy.last()[1] == QString());
         m_fixture->action("notifyAction").trigger();
-        lookAway();
-        facts.queue.conflict = 1;
-        window().setFacts(facts);
-        QCOMPARE(told.size(), 4);
+        hideAllWindows();
+        viewState.queue.conflict = 1;
+        window().setViewState(viewState);
+        QCOMPARE(notificationSpy.size(), 4);
     }
 
-    void theTraySaysItInWords()
+    void trayToolTipMatchesStatusBar()
     {
-        WindowFacts facts = WindowFixture::signedIn();
+        ViewState viewState = WindowFixture::signedInState();
         const auto *icon = window().findChild<TrayIcon *>();
-        const auto says = [&] {
-            window().setFacts(facts);
-            return icon->text().split(QLatin1Char('\n')).mid(1);
+        const auto toolTipLines = [&] {
+            window().setViewState(viewState);
+            return icon->toolTip().split(QLatin1Char('\n')).mid(1);
         };
         const auto status = [this](const char *name) {
-            return childNamed<QLabel>(*window().findChild<FactsBar *>(), name)->text();
+            return childNamed<QLabel>(*window().findChild<SyncStatusBar *>(), name)->text();
         };
-        const QStringList synced = says();
+        const QStringList synced = toolTipLines();
         QCOMPARE(synced.size(), 2);
         QCOMPARE(synced.first(), status("connectionLabel"));
-        facts.queue.pending = 2;
-        const QStringList pending = says();
+        viewState.queue.pending = 2;
+        const QStringList pending = toolTipLines();
         QCOMPARE(pending, (QStringList{synced.first(), status("queueLabel")}));
         QVERIFY(pending.last().contains(u'2') && pending.last() != synced.last());
-        facts.connection = WindowFacts::Connection::SignInAgain;
-        facts.queue = {};
-        facts.queue.conflict = facts.entries.conflicts = 1;
-        const QStringList expired = says();
+        viewState.connection = ViewState::Connection::SignInAgain;
+        viewState.queue = {};
+        viewState.queue.conflict = viewState.entryCounts.conflicts = 1;
+        const QStringList expired = toolTipLines();
         QCOMPARE(expired, (QStringList{status("connectionLabel"), status("attentionLabel")}));
         QVERIFY(expired.first() != synced.first() && expired.last().contains(u'1'));
     }
 
     /// There is no tray here: keeping on in it would leave no way back.
-    void closedWithoutATrayIsTheEnd()
+    void closeQuitsWithoutTray()
     {
-        QSignalSpy closed(&window(), &MainWindow::closed);
-        QSignalSpy arranged(&window(), &MainWindow::arranged);
+        QSignalSpy closedSpy(&window(), &MainWindow::closed);
+        QSignalSpy uiStateSpy(&window(), &MainWindow::uiStateChanged);
         m_fixture->action("keepRunningAction").setChecked(true);
         window().close();
-        QVERIFY(closed.size() == 1 && arranged.size() == 1 && !window().isVisible());
+        QVERIFY(closedSpy.size() == 1 && uiStateSpy.size() == 1 && !window().isVisible());
     }
 
-    void copiesRowsForASpreadsheet()
+    void copiesEntriesAsTabSeparatedRows()
     {
-        Entry entry = SyntheticEntries::entry(1);
-        entry.fields = {*DecimalValue::fromThousandths(72'500),
+        Entry entry = SyntheticEntrySource::entry(1);
+        entry.fields = {*Decimal::fromThousandths(72'500),
                         {fromEpochMilliseconds(1'780'000'020'000), {}},
                         QStringLiteral("Weight"),
                         QStringLiteral("two\nlines, \"quoted\"")};
-        m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), entry);
-        entry.id = SyntheticEntries::idOf(2);
+        m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source), entry);
+        entry.id = SyntheticEntrySource::idAt(2);
         entry.fields.recordedAt.utcOffset = std::chrono::hours(9);
         entry.fields.note = QStringLiteral("=1+1");
-        m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), entry);
+        m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source), entry);
         WAIT_COMPARE(table().model()->rowCount(), 2);
         table().setFocus();
         QTest::keyClick(&table(), Qt::Key_A, Qt::ControlModifier);
@@ -213,41 +215,41 @@ private Q_SLOTS:
         QVERIFY(rows.contains(QStringLiteral("2026-05-29T05:27:00+09:00\t72.5\tWeight\t'=1+1")));
     }
 
-    void pastedRowsAreLookedThroughFirst()
+    void pasteRequestsImportPreview()
     {
-        QSignalSpy asked(&window().files(), &FileDialogs::importRequested);
+        QSignalSpy importSpy(&window().importExport(), &ImportExportController::importRequested);
         QGuiApplication::clipboard()->setText(QStringLiteral("2026-04-03\t5\n"));
         table().setFocus();
         QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-        QCOMPARE(asked.size(), 1);
-        const auto request = asked.first().first().value<ImportRequest>();
-        QVERIFY(request.path.isEmpty() && !request.writes);
-        QCOMPARE(request.text, "2026-04-03\t5\n");
-        window().files().dismiss();
+        QCOMPARE(importSpy.size(), 1);
+        const auto request = importSpy.first().first().value<ImportRequest>();
+        QVERIFY(request.path.isEmpty() && !request.writeEntries);
+        QCOMPARE(request.pastedText, "2026-04-03\t5\n");
+        window().importExport().closeDialogs();
         QGuiApplication::clipboard()->clear();
         QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-        QCOMPARE(asked.size(), 1);
+        QCOMPARE(importSpy.size(), 1);
     }
 
 private:
-    void open()
+    void createWindow()
     {
         m_fixture.reset();
-        m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListedEntries>());
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
     }
-    void lookAway()
+    void hideAllWindows()
     {
         window().diagnostics().hide();
         window().hide();
         QVERIFY(!QApplication::activeWindow());
     }
     MainWindow &window() const { return m_fixture->window; }
-    EntryTable &table() const { return m_fixture->table(); }
+    EntryTableView &table() const { return m_fixture->table(); }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-DAYBOOK_TEST(TestDesktop)
+DAYBOOK_TEST(TestDesktopIntegration)
 
 } // namespace daybook::tst_desktopintegration
 

@@ -21,23 +21,23 @@
 
 namespace daybook::tst_dialogcontroller {
 
-using Ask = std::function<void(MainWindow &)>;
+using OpenDialog = std::function<void(MainWindow &)>;
 
 /// As the window opens and closes them.
-class TestWindowDialogs : public QObject
+class TestDialogController : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
 
-    void init() { m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListedEntries>()); }
+    void init() { m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>()); }
     void cleanup() { m_fixture.reset(); }
 
-    void signInStaysOpenUntilItWorked()
+    void signInDialogStaysOpenUntilSuccess()
     {
-        window().setFacts({});
-        QSignalSpy asked(&window(), &MainWindow::signInRequested);
+        window().setViewState({});
+        QSignalSpy signInSpy(&window(), &MainWindow::signInRequested);
         m_fixture->action("signInAction").trigger();
         const QPointer<SignInDialog> dialog = signInDialog();
         QVERIFY(dialog);
@@ -45,237 +45,243 @@ private Q_SLOTS:
         childNamed<QLineEdit>(*dialog, "usernameEdit")->setText(QStringLiteral("ann"));
         childNamed<QLineEdit>(*dialog, "passwordEdit")->setText(QStringLiteral("secret"));
         childNamed<QPushButton>(*dialog, "signInButton")->click();
-        QCOMPARE(asked.size(), 1);
+        QCOMPARE(signInSpy.size(), 1);
         const Error error{ErrorKind::Credentials, {}, QStringLiteral("INVALID_CREDENTIALS")};
         window().signInFailed(error);
         QVERIFY(dialog->isVisible());
-        QCOMPARE(dialog->findChild<MessageLine *>()->text(), errorText(error));
+        QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText(error));
         QVERIFY(errorText(error) != errorText({ErrorKind::Credentials, {}}));
         window().signedIn();
         WAIT_VERIFY(!dialog);
     }
 
     /// Nobody is to think that signing in lost them.
-    void entriesWithoutAnAccountAreNotMissedUnprepared()
+    void signInDialogMentionsLocalEntries()
     {
-        const auto isTold = [this] {
+        const auto showsHint = [this] {
             m_fixture->action("signInAction").trigger();
-            const bool told = !visibleChildren<QLabel>(*signInDialog(), "localEntriesHintLabel").isEmpty();
+            const bool hasHint = !visibleChildren<QLabel>(*signInDialog(), "localEntriesHintLabel").isEmpty();
             signInDialog()->reject();
-            return told;
+            return hasHint;
         };
-        window().setFacts({});
-        QVERIFY(!isTold());
+        window().setViewState({});
+        QVERIFY(!showsHint());
         WAIT_VERIFY(!signInDialog());
-        m_fixture->change(static_cast<ListedEntries &>(*m_fixture->source), SyntheticEntries::entry(1));
-        QVERIFY(isTold());
+        m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source),
+                            SyntheticEntrySource::entry(1));
+        QVERIFY(showsHint());
     }
 
-    void closingTheSignInGivesItUp()
+    void closingSignInDialogCancelsRequest()
     {
-        window().setFacts({});
-        QSignalSpy cancelled(&window(), &MainWindow::signInCancelled);
+        window().setViewState({});
+        QSignalSpy cancelSpy(&window(), &MainWindow::signInCancelled);
         m_fixture->action("signInAction").trigger();
         signInDialog()->reject();
-        QCOMPARE(cancelled.size(), 1);
+        QCOMPARE(cancelSpy.size(), 1);
         WAIT_VERIFY(!signInDialog());
         m_fixture->action("signInAction").trigger();
         window().signedIn();
-        QCOMPARE(cancelled.size(), 1);
+        QCOMPARE(cancelSpy.size(), 1);
     }
 
-    void signingOutWithUnsyncedWorkAsks()
+    void confirmsSignOutWithUnsyncedChanges()
     {
-        QSignalSpy signedOut(&window(), &MainWindow::signOutRequested);
-        QSignalSpy tried(&window(), &MainWindow::syncNowRequested);
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.queue.pending = 2;
-        window().setFacts(facts);
+        QSignalSpy signOutSpy(&window(), &MainWindow::signOutRequested);
+        QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.queue.pending = 2;
+        window().setViewState(viewState);
         m_fixture->action("signOutAction").trigger();
         QVERIFY(window().isSigningOut());
-        QCOMPARE(tried.size(), 1); // what can be sent is, meanwhile
+        QCOMPARE(syncSpy.size(), 1); // what can be sent is, meanwhile
         signOutDialog()->reject();
         WAIT_VERIFY(!window().isSigningOut());
-        QCOMPARE(signedOut.size(), 0);
+        QCOMPARE(signOutSpy.size(), 0);
 
         m_fixture->action("signOutAction").trigger();
-        window().setFacts(WindowFixture::signedIn()); // all was sent
-        QCOMPARE(signedOut.size(), 1);
+        window().setViewState(WindowFixture::signedInState()); // all was sent
+        QCOMPARE(signOutSpy.size(), 1);
         window().setEntryModel(nullptr);
         m_fixture->action("signOutAction").trigger(); // nothing to ask
-        QCOMPARE(signedOut.size(), 2);
+        QCOMPARE(signOutSpy.size(), 2);
         QVERIFY(!window().isSigningOut());
     }
 
     /// It would end with the account's time in the window.
-    void whoeverLeavesAnAccountIsToldWhatStaysHalfDone()
+    void warnsAboutPendingWorkBeforeLeavingAccount()
     {
-        QSignalSpy signedOut(&window(), &MainWindow::signOutRequested);
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.isChangingMany = true;
-        window().setFacts(facts);
+        QSignalSpy signOutSpy(&window(), &MainWindow::signOutRequested);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.isBulkEditRunning = true;
+        window().setViewState(viewState);
         m_fixture->action("switchAccountAction").trigger();
-        QVERIFY(m_fixture->question() && !signInDialog());
+        QVERIFY(m_fixture->messageBox() && !signInDialog());
         const QString bulkChangeWarning = confirmationDetails();
         QVERIFY(!bulkChangeWarning.isEmpty());
-        m_fixture->answer(QDialogButtonBox::AcceptRole);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QVERIFY(signInDialog());
         signInDialog()->reject();
         WAIT_VERIFY(!signInDialog());
 
-        WindowFacts ended = WindowFixture::signedIn();
-        ended.connection = WindowFacts::Connection::SignInAgain;
-        window().setFacts(ended);
-        QTest::keyClicks(&m_fixture->value(), QStringLiteral("12")); // it may be somebody else who signs in
+        ViewState sessionExpired = WindowFixture::signedInState();
+        sessionExpired.connection = ViewState::Connection::SignInAgain;
+        window().setViewState(sessionExpired);
+        QTest::keyClicks(&m_fixture->valueEdit(),
+                         QStringLiteral("12")); // it may be somebody else who signs in
         m_fixture->action("signInAction").trigger();
-        QVERIFY(m_fixture->question());
+        QVERIFY(m_fixture->messageBox());
         QVERIFY(confirmationDetails() != bulkChangeWarning);
-        m_fixture->answer(QDialogButtonBox::RejectRole);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
         QVERIFY(!signInDialog());
 
-        window().setFacts(facts);
+        window().setViewState(viewState);
         m_fixture->action("signOutAction").trigger();
         QVERIFY(confirmationDetails().contains(bulkChangeWarning));
-        m_fixture->answer(QDialogButtonBox::RejectRole);
-        QCOMPARE(signedOut.size(), 0);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
+        QCOMPARE(signOutSpy.size(), 0);
         m_fixture->action("signOutAction").trigger();
-        m_fixture->answer(QDialogButtonBox::AcceptRole);
-        QCOMPARE(signedOut.size(), 1);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
+        QCOMPARE(signOutSpy.size(), 1);
     }
 
     /// The application answers a confirmed sign-out at once, while the dialog that confirmed it is still in
     /// its signal.
-    void signingOutTakesTheAccountAwayAtOnce()
+    void dismissesSignOutDialogDuringItsSignal()
     {
         connect(&window(), &MainWindow::signOutRequested, &window(),
                 [this] { window().setEntryModel(nullptr); });
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.queue.pending = 1;
-        window().setFacts(facts);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.queue.pending = 1;
+        window().setViewState(viewState);
         m_fixture->action("signOutAction").trigger();
-        const QPointer<SignOutDialog> asked = signOutDialog();
-        childNamed<QPushButton>(*asked, "signOutButton")->click();
+        const QPointer<SignOutDialog> dialog = signOutDialog();
+        childNamed<QPushButton>(*dialog, "signOutButton")->click();
         QVERIFY(!window().isSigningOut());
-        WAIT_VERIFY(!asked);
+        WAIT_VERIFY(!dialog);
     }
 
     /// Else a screen reader has the program look at what is gone.
-    void screenReadersForgetWhatIsDismissed()
+    void dismissedDialogsLeaveAccessibilityCache()
     {
         QList<QAccessible::Id> ids;
-        const auto note = [&ids](QWidget *dialog) {
+        const auto recordId = [&ids](QWidget *dialog) {
             ids += QAccessible::uniqueId(QAccessible::queryAccessibleInterface(dialog));
         };
-        window().findChild<WindowDialogs *>()->openEditor(SyntheticEntries::entry(1), {}, m_fixture->clock);
-        note(window().findChild<EntryEditor *>());
-        window().files().importFrom(QStringLiteral("bank.csv"));
-        note(window().findChild<ImportDialog *>());
+        window().findChild<DialogController *>()->openEditor(SyntheticEntrySource::entry(1), {},
+                                                             m_fixture->clock);
+        recordId(window().findChild<EntryEditDialog *>());
+        window().importExport().importFile(QStringLiteral("bank.csv"));
+        recordId(window().findChild<ImportDialog *>());
         window().setEntryModel(nullptr);
         for (const QAccessible::Id id : ids)
             WAIT_VERIFY(!QAccessible::accessibleInterface(id));
     }
 
-    void earlierEntriesAreAskedAbout()
+    void offersToMoveLocalEntries()
     {
-        QSignalSpy moved(&window(), &MainWindow::adoptLocalEntriesRequested);
-        QSignalSpy apart(&window(), &MainWindow::keepLocalEntriesApartRequested);
-        WindowFacts facts = WindowFixture::signedIn();
+        QSignalSpy moveSpy(&window(), &MainWindow::moveLocalEntriesRequested);
+        QSignalSpy keepSpy(&window(), &MainWindow::keepLocalEntriesRequested);
+        ViewState viewState = WindowFixture::signedInState();
         QVERIFY(!m_fixture->action("adoptEntriesAction").isVisible());
-        facts.localEntries = 12;
-        window().setFacts(facts);
+        viewState.localEntryCount = 12;
+        window().setViewState(viewState);
         for (const int role : {QDialogButtonBox::RejectRole, QDialogButtonBox::DestructiveRole,
                                QDialogButtonBox::AcceptRole}) {
             m_fixture->action("adoptEntriesAction").trigger();
-            QVERIFY(m_fixture->question()->text().contains(QStringLiteral("12")));
-            m_fixture->answer(role);
+            QVERIFY(m_fixture->messageBox()->text().contains(QStringLiteral("12")));
+            m_fixture->clickMessageBoxButton(role);
         }
-        QCOMPARE(moved.size(), 1);
-        QCOMPARE(apart.size(), 1);
+        QCOMPARE(moveSpy.size(), 1);
+        QCOMPARE(keepSpy.size(), 1);
         m_fixture->action("adoptEntriesAction").trigger();
-        QTest::keyClick(m_fixture->question(), Qt::Key_Return); // it was asked for
-        QCOMPARE(moved.size(), 2);
+        QTest::keyClick(m_fixture->messageBox(), Qt::Key_Return); // it was asked for
+        QCOMPARE(moveSpy.size(), 2);
     }
 
-    void whoTypesOnDecidesNothing_data()
+    void unpromptedDialogsIgnoreTyping_data()
     {
-        QTest::addColumn<Ask>("ask");
-        const auto row = [](const char *name, const Ask &ask) { QTest::newRow(name) << ask; };
+        QTest::addColumn<OpenDialog>("openDialog");
+        const auto row = [](const char *name, const OpenDialog &openDialog) {
+            QTest::newRow(name) << openDialog;
+        };
         row("earlier entries", [](MainWindow &window) { window.askAboutLocalEntries(12); });
         row("certificate", [](MainWindow &window) { window.askAboutCertificate({}); });
         row("damaged data file", [](MainWindow &window) {
-            auto *problem = new StoreProblem({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &window);
-            problem->setAttribute(Qt::WA_DeleteOnClose);
-            connect(problem, &StoreProblem::finished, problem,
-                    [problem] { QCOMPARE(problem->remedy(), StoreProblem::Remedy::None); });
-            problem->open();
+            auto *dialog =
+                new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &window);
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            connect(dialog, &DatabaseErrorDialog::finished, dialog,
+                    [dialog] { QCOMPARE(dialog->selectedAction(), DatabaseErrorDialog::Action::None); });
+            dialog->open();
         });
     }
 
     /// What comes up unasked.
-    void whoTypesOnDecidesNothing()
+    void unpromptedDialogsIgnoreTyping()
     {
-        QFETCH(const Ask, ask);
-        QSignalSpy moved(&window(), &MainWindow::adoptLocalEntriesRequested);
-        QSignalSpy apart(&window(), &MainWindow::keepLocalEntriesApartRequested);
-        QSignalSpy trusted(&window(), &MainWindow::trustRequested);
-        ask(window());
-        const QPointer<QMessageBox> question = m_fixture->question();
-        QTest::keyClicks(question, QStringLiteral("72.4,abcdefghijklmnopqrstuvwxyz"));
-        for (const QAbstractButton *button : question->buttons())
+        QFETCH(const OpenDialog, openDialog);
+        QSignalSpy moveSpy(&window(), &MainWindow::moveLocalEntriesRequested);
+        QSignalSpy keepSpy(&window(), &MainWindow::keepLocalEntriesRequested);
+        QSignalSpy trustSpy(&window(), &MainWindow::trustRequested);
+        openDialog(window());
+        const QPointer<QMessageBox> box = m_fixture->messageBox();
+        QTest::keyClicks(box, QStringLiteral("72.4,abcdefghijklmnopqrstuvwxyz"));
+        for (const QAbstractButton *button : box->buttons())
             QVERIFY(!button->isDown());
-        QTest::keyClick(question, Qt::Key_Return);
-        WAIT_VERIFY(!question);
-        QCOMPARE(moved.size() + apart.size() + trusted.size(), 0);
+        QTest::keyClick(box, Qt::Key_Return);
+        WAIT_VERIFY(!box);
+        QCOMPARE(moveSpy.size() + keepSpy.size() + trustSpy.size(), 0);
     }
 
-    void theLabGoesWithTheServer()
+    void closesNetworkLabAfterSignOut()
     {
         window().networkLab().show();
-        window().setFacts(WindowFixture::signedIn());
+        window().setViewState(WindowFixture::signedInState());
         QVERIFY(window().networkLab().isVisible());
-        window().setFacts({}); // nobody is signed in: there is no network to break
+        window().setViewState({}); // nobody is signed in: there is no network to break
         QVERIFY(!window().networkLab().isVisible());
     }
 
-    void quittingAsksAboutWhatIsTyped()
+    void confirmsQuitWithUnsavedInput()
     {
-        const QSignalSpy closed(&window(), &MainWindow::closed);
-        auto *note = window().findChild<QLineEdit *>(QStringLiteral("quickEntryNote"));
-        QTest::keyClicks(note, QStringLiteral("a long one"));
+        const QSignalSpy closedSpy(&window(), &MainWindow::closed);
+        auto *noteEdit = window().findChild<QLineEdit *>(QStringLiteral("quickEntryNote"));
+        QTest::keyClicks(noteEdit, QStringLiteral("a long one"));
         QVERIFY(!window().close());
         QVERIFY(!confirmationDetails().isEmpty());
-        m_fixture->question()->reject();
-        QVERIFY(closed.isEmpty());
-        note->clear();
+        m_fixture->messageBox()->reject();
+        QVERIFY(closedSpy.isEmpty());
+        noteEdit->clear();
         QVERIFY(window().close());
-        QCOMPARE(closed.size(), 1);
+        QCOMPARE(closedSpy.size(), 1);
     }
 
-    void whatWaitsForSomebodyStandsWhereTheySignIn()
+    void signInDialogListsUnsyncedAccounts()
     {
-        connect(&window(), &MainWindow::keptWorkRequested, &window(), [this] {
-            KeptWork work{WindowFixture::signedIn().account, 2};
-            work.account.username = QStringLiteral("ana");
-            window().setKeptWork({work});
+        connect(&window(), &MainWindow::unsyncedAccountsRequested, &window(), [this] {
+            UnsyncedAccountSummary summary{WindowFixture::signedInState().account, 2};
+            summary.account.username = QStringLiteral("ana");
+            window().setUnsyncedAccounts({summary});
         });
-        window().setFacts({});
+        window().setViewState({});
         m_fixture->action("signInAction").trigger();
         auto *button = childNamed<QPushButton>(*signInDialog(), "keptWorkButton");
         QVERIFY(button->text().contains(u'2') && button->text().contains(QStringLiteral("ana")));
         button->click();
         QStringList texts;
-        for (const QLineEdit *line : signInDialog()->findChildren<QLineEdit *>())
-            texts += line->text();
+        for (const QLineEdit *lineEdit : signInDialog()->findChildren<QLineEdit *>())
+            texts += lineEdit->text();
         QVERIFY(texts.contains(QStringLiteral("ana")));
         QVERIFY(texts.contains(QStringLiteral("http://127.0.0.1:8640")));
     }
 
-    void saysWhatItIs()
+    void aboutDialogShowsVersion()
     {
         m_fixture->action("aboutAction").trigger();
-        QVERIFY(m_fixture->question()->text().contains(
+        QVERIFY(m_fixture->messageBox()->text().contains(
             QRegularExpression(QStringLiteral("\\d+\\.\\d+")))); // the version
-        m_fixture->answer(QDialogButtonBox::AcceptRole);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
     }
 
 private:
@@ -285,13 +291,13 @@ private:
     /// Returns the text that follows the first paragraph of the open confirmation.
     QString confirmationDetails() const
     {
-        return m_fixture->question()->text().section(QStringLiteral("\n\n"), 1);
+        return m_fixture->messageBox()->text().section(QStringLiteral("\n\n"), 1);
     }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-DAYBOOK_TEST(TestWindowDialogs)
+DAYBOOK_TEST(TestDialogController)
 
 } // namespace daybook::tst_dialogcontroller
 

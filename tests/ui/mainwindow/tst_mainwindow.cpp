@@ -33,29 +33,29 @@ class TestMainWindow : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
 
-    void init() { open(1000); }
+    void init() { createWindow(1000); }
     void cleanup() { m_fixture.reset(); }
 
-    void addsByKeyboardAlone()
+    void addsEntryByKeyboard()
     {
-        QSignalSpy added(&window(), &MainWindow::addEntryRequested);
-        QVERIFY(value().hasFocus());
-        QTest::keyClicks(&value(), QStringLiteral("72.5"));
-        QTest::keyClick(&value(), Qt::Key_Return);
-        QCOMPARE(added.size(), 1);
-        QCOMPARE(added.first().first().value<EntryFields>().value.thousandths(), 72'500);
+        QSignalSpy addSpy(&window(), &MainWindow::addEntryRequested);
+        QVERIFY(valueEdit().hasFocus());
+        QTest::keyClicks(&valueEdit(), QStringLiteral("72.5"));
+        QTest::keyClick(&valueEdit(), Qt::Key_Return);
+        QCOMPARE(addSpy.size(), 1);
+        QCOMPARE(addSpy.first().first().value<EntryFields>().value.thousandths(), 72'500);
 
         window().requestFailed({ErrorKind::DiskFull, {}});
-        auto *error = window().findChild<QuickEntry *>()->findChild<MessageLine *>();
+        auto *error = window().findChild<QuickEntryBar *>()->findChild<InlineMessage *>();
         QVERIFY(error->isVisible());
-        QCOMPARE(value().text(), QStringLiteral("72.5"));
-        QTest::keyClick(&value(), Qt::Key_Return);
+        QCOMPARE(valueEdit().text(), QStringLiteral("72.5"));
+        QTest::keyClick(&valueEdit(), Qt::Key_Return);
         window().entryAdded(ClientEntryId(QUuid::createUuid()));
         QVERIFY(!error->isVisible());
-        QCOMPARE(value().text(), QString());
-        QVERIFY(value().hasFocus());
+        QCOMPARE(valueEdit().text(), QString());
+        QVERIFY(valueEdit().hasFocus());
     }
 
     void editsByKeyAndDoubleClick_data()
@@ -69,7 +69,7 @@ private Q_SLOTS:
     void editsByKeyAndDoubleClick()
     {
         QFETCH(int, key);
-        QSignalSpy edited(&window(), &MainWindow::editEntryRequested);
+        QSignalSpy editSpy(&window(), &MainWindow::editEntryRequested);
         m_fixture->select(3);
         if (key != 0) {
             QTest::keyClick(&table(), Qt::Key(key));
@@ -78,41 +78,41 @@ private Q_SLOTS:
             QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cell);
             QTest::mouseDClick(table().viewport(), Qt::LeftButton, {}, cell);
         }
-        QPointer<EntryEditor> editor = window().findChild<EntryEditor *>();
+        QPointer<EntryEditDialog> editor = window().findChild<EntryEditDialog *>();
         QVERIFY(editor);
-        QVERIFY(editor->entryId() == SyntheticEntries::idOf(3));
+        QVERIFY(editor->entryId() == SyntheticEntrySource::idAt(3));
         editor->findChild<QLineEdit *>()->setText(QStringLiteral("9"));
         editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
-        QCOMPARE(edited.size(), 1);
-        QCOMPARE(edited.first().first().value<EntryEdit>().fields.value.thousandths(), 9000);
+        QCOMPARE(editSpy.size(), 1);
+        QCOMPARE(editSpy.first().first().value<EntryEdit>().fields.value.thousandths(), 9000);
 
         window().requestFailed({ErrorKind::NotFound, {}});
-        QVERIFY(editor->findChild<MessageLine *>()->isVisible());
+        QVERIFY(editor->findChild<InlineMessage *>()->isVisible());
         QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("9"));
-        window().entryEdited(SyntheticEntries::idOf(3));
+        window().entryEdited(SyntheticEntrySource::idAt(3));
         WAIT_VERIFY(!editor);
     }
 
     void deletesOnlyWhenConfirmed()
     {
-        QSignalSpy deleted(&window(), &MainWindow::deleteEntriesRequested);
+        QSignalSpy deleteSpy(&window(), &MainWindow::deleteEntriesRequested);
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Down, Qt::ShiftModifier);
         QTest::keyClick(&table(), Qt::Key_Delete);
-        m_fixture->answer(QDialogButtonBox::RejectRole);
-        QCOMPARE(deleted.size(), 0);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
+        QCOMPARE(deleteSpy.size(), 0);
         QTest::keyClick(&table(), Qt::Key_Delete);
-        QVERIFY(m_fixture->question()->text().contains(u'2'));
-        m_fixture->answer(QDialogButtonBox::AcceptRole);
-        QCOMPARE(deleted.size(), 1);
-        const auto ids = deleted.first().first().value<QList<ClientEntryId>>();
-        QVERIFY(ids == (QList{SyntheticEntries::idOf(1), SyntheticEntries::idOf(2)}));
+        QVERIFY(m_fixture->messageBox()->text().contains(u'2'));
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
+        QCOMPARE(deleteSpy.size(), 1);
+        const auto ids = deleteSpy.first().first().value<QList<ClientEntryId>>();
+        QVERIFY(ids == (QList{SyntheticEntrySource::idAt(1), SyntheticEntrySource::idAt(2)}));
     }
 
     /// So that the next key has an entry.
-    void theNextOneIsSelectedAfterADeletion()
+    void selectsNextEntryAfterDeletion()
     {
-        auto &source = static_cast<SyntheticEntries &>(*m_fixture->source);
+        auto &source = static_cast<SyntheticEntrySource &>(*m_fixture->source);
         connect(&window(), &MainWindow::deleteEntriesRequested, &window(),
                 [&](const QList<ClientEntryId> &ids) {
                     source.remove(ids.first());
@@ -120,197 +120,198 @@ private Q_SLOTS:
                 });
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Delete);
-        m_fixture->answer(QDialogButtonBox::AcceptRole);
+        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QCOMPARE(table().selectedCount(), 1);
-        QCOMPARE(table().selectedEntries().first().id, SyntheticEntries::idOf(2));
-        QCOMPARE(m_fixture->explained, std::optional(SyntheticEntries::idOf(2)));
+        QCOMPARE(table().selectedEntries().first().id, SyntheticEntrySource::idAt(2));
+        QCOMPARE(m_fixture->detailsEntryId, std::optional(SyntheticEntrySource::idAt(2)));
     }
 
-    void deleteInAFieldDeletesACharacter()
+    void deleteKeyInLineEditKeepsEntry()
     {
         m_fixture->select(1);
-        value().setFocus();
-        value().setText(QStringLiteral("12"));
-        value().setCursorPosition(0);
-        QTest::keyClick(&value(), Qt::Key_Delete);
-        QCOMPARE(value().text(), QStringLiteral("2"));
-        QVERIFY(!m_fixture->question());
+        valueEdit().setFocus();
+        valueEdit().setText(QStringLiteral("12"));
+        valueEdit().setCursorPosition(0);
+        QTest::keyClick(&valueEdit(), Qt::Key_Delete);
+        QCOMPARE(valueEdit().text(), QStringLiteral("2"));
+        QVERIFY(!m_fixture->messageBox());
     }
 
-    void tooManyAreNotDeletedAtOnce()
+    void rejectsDeletionAboveLimit()
     {
-        open(20'000);
+        createWindow(20'000);
         WAIT_COMPARE(m_fixture->model.rowCount(), 20'000);
         table().setFocus();
         table().selectAll();
         QTest::keyClick(&table(), Qt::Key_Delete);
-        QVERIFY(!m_fixture->question());
+        QVERIFY(!m_fixture->messageBox());
         QVERIFY(message()->isVisible());
         QVERIFY(message()->text().contains(QStringLiteral("20,000")));
     }
 
-    void undoSaysWhatItWouldDo()
+    void undoAndRedoTextsNameLastChange()
     {
-        QSignalSpy undone(&window(), &MainWindow::undoRequested);
-        QSignalSpy redone(&window(), &MainWindow::redoRequested);
+        QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
+        QSignalSpy redoSpy(&window(), &MainWindow::redoRequested);
         const QAction &undo = m_fixture->action("undoAction");
         const QAction &redo = m_fixture->action("redoAction");
         QVERIFY(!undo.isEnabled() && !redo.isEnabled());
         QCOMPARE(undo.text(), undoText({}));
         QCOMPARE(redo.text(), redoText({}));
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.undo = {IntentKind::Delete, IntentKind::Edit};
-        window().setFacts(facts);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.undo = {MutationKind::Delete, MutationKind::Edit};
+        window().setViewState(viewState);
         QVERIFY(undo.isEnabled() && redo.isEnabled());
-        QCOMPARE(undo.text(), undoText(IntentKind::Delete));
-        QCOMPARE(redo.text(), redoText(IntentKind::Edit));
+        QCOMPARE(undo.text(), undoText(MutationKind::Delete));
+        QCOMPARE(redo.text(), redoText(MutationKind::Edit));
         table().setFocus();
         QTest::keyClick(&table(), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(undone.size(), 1);
+        QCOMPARE(undoSpy.size(), 1);
         QTest::keyClick(&table(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-        QCOMPARE(redone.size(), 1);
-        facts.undo = {IntentKind::Add, {}};
-        window().setFacts(facts);
+        QCOMPARE(redoSpy.size(), 1);
+        viewState.undo = {MutationKind::Add, {}};
+        window().setViewState(viewState);
         QVERIFY(undo.isEnabled() && !redo.isEnabled());
-        QCOMPARE(undo.text(), undoText(IntentKind::Add));
+        QCOMPARE(undo.text(), undoText(MutationKind::Add));
         QCOMPARE(redo.text(), redoText({}));
     }
 
     void undoAndRedoTextsAreDistinct()
     {
         QStringList texts{undoText({}), redoText({})};
-        for (const auto kind : {IntentKind::Add, IntentKind::Edit, IntentKind::Delete, IntentKind::Import})
+        for (const auto kind :
+             {MutationKind::Add, MutationKind::Edit, MutationKind::Delete, MutationKind::Import})
             texts << undoText(kind) << redoText(kind);
         QCOMPARE(texts.removeDuplicates(), 0);
     }
 
-    void aFieldUndoesItsOwnTypingFirst()
+    void lineEditUndoTakesPrecedence()
     {
-        QSignalSpy undone(&window(), &MainWindow::undoRequested);
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.undo.undo = IntentKind::Add;
-        window().setFacts(facts);
-        QTest::keyClicks(&value(), QStringLiteral("7"));
-        QTest::keyClick(&value(), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(value().text(), QString());
-        QCOMPARE(undone.size(), 0);
-        QTest::keyClicks(&value(), QStringLiteral("7"));
+        QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.undo.undo = MutationKind::Add;
+        window().setViewState(viewState);
+        QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
+        QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(valueEdit().text(), QString());
+        QCOMPARE(undoSpy.size(), 0);
+        QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
         window().entryAdded(ClientEntryId(QUuid::createUuid()));
-        QTest::keyClick(&value(), Qt::Key_Z, Qt::ControlModifier); // of what was saved, not of the field
-        QCOMPARE(value().text(), QString());
-        QCOMPARE(undone.size(), 1);
+        QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier); // of what was saved, not of the field
+        QCOMPARE(valueEdit().text(), QString());
+        QCOMPARE(undoSpy.size(), 1);
     }
 
-    void backgroundChangesTakeNothingAway()
+    void backgroundChangesKeepInputAndSelection()
     {
         WAIT_COMPARE(m_fixture->model.rowCount(), 1000);
         m_fixture->select(500);
         table().scrollTo(table().currentIndex(), QAbstractItemView::PositionAtTop);
-        const int seenAt = table().visualRect(table().currentIndex()).top();
-        value().setFocus();
+        const int top = table().visualRect(table().currentIndex()).top();
+        valueEdit().setFocus();
         const QString typed = QStringLiteral("7212");
         for (int i = 0; i < 200; ++i) {
             if (i % 50 == 0)
-                QTest::keyClicks(&value(), typed.mid(i / 50, 1));
-            Entry changed = SyntheticEntries::entry(i % 2 == 0 ? 0 : 500);
+                QTest::keyClicks(&valueEdit(), typed.mid(i / 50, 1));
+            Entry changed = SyntheticEntrySource::entry(i % 2 == 0 ? 0 : 500);
             if (i % 2 == 0) {
                 changed.id = ClientEntryId(QUuid::createUuid());
                 changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
             }
             changed.sync.state = i % 4 < 2 ? SyncState::Sending : SyncState::Synced;
-            m_fixture->change(static_cast<SyntheticEntries &>(*m_fixture->source), changed);
-            WindowFacts facts = WindowFixture::signedIn();
-            facts.busy = i % 2 == 0;
-            facts.entries.notSynced = 200 - i;
-            facts.problem = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
-            window().setFacts(facts);
+            m_fixture->putEntry(static_cast<SyntheticEntrySource &>(*m_fixture->source), changed);
+            ViewState viewState = WindowFixture::signedInState();
+            viewState.isBusy = i % 2 == 0;
+            viewState.entryCounts.notSynced = 200 - i;
+            viewState.lastErrorCode = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
+            window().setViewState(viewState);
             window().setCategories({QStringLiteral("c%1").arg(i)});
         }
-        QVERIFY(value().hasFocus());
-        QCOMPARE(value().text(), typed);
+        QVERIFY(valueEdit().hasFocus());
+        QCOMPARE(valueEdit().text(), typed);
         QCOMPARE(table().currentIndex().row(), 600);
         QVERIFY(table().selectionModel()->isRowSelected(600));
-        QCOMPARE(table().visualRect(table().currentIndex()).top(), seenAt);
+        QCOMPARE(table().visualRect(table().currentIndex()).top(), top);
     }
 
-    void faultsAreMarkedAndEndedWithOneClick()
+    void faultBannerListsAndClearsFaults()
     {
-        QSignalSpy asked(&window(), &MainWindow::faultsRequested);
-        auto *mark = window().findChild<FaultMark *>();
-        QVERIFY(!mark->isVisible());
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.faults = {QStringLiteral("lose-reply,times=1"), QStringLiteral("latency=500")};
-        window().setFacts(facts);
-        QVERIFY(mark->isVisible());
-        for (const QString &fault : std::as_const(facts.faults))
-            QVERIFY(mark->findChild<QLabel *>()->text().contains(faultWords(fault)));
-        mark->findChild<QToolButton *>()->click();
-        QCOMPARE(asked.size(), 1);
-        QCOMPARE(asked.first().first().toStringList(), QStringList());
-        QVERIFY(mark->isVisible()); // until it is so
-        window().setFacts(WindowFixture::signedIn());
-        QVERIFY(!mark->isVisible());
+        QSignalSpy faultsSpy(&window(), &MainWindow::faultsRequested);
+        auto *banner = window().findChild<FaultBanner *>();
+        QVERIFY(!banner->isVisible());
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.faults = {QStringLiteral("lose-reply,times=1"), QStringLiteral("latency=500")};
+        window().setViewState(viewState);
+        QVERIFY(banner->isVisible());
+        for (const QString &fault : std::as_const(viewState.faults))
+            QVERIFY(banner->findChild<QLabel *>()->text().contains(faultDescription(fault)));
+        banner->findChild<QToolButton *>()->click();
+        QCOMPARE(faultsSpy.size(), 1);
+        QCOMPARE(faultsSpy.first().first().toStringList(), QStringList());
+        QVERIFY(banner->isVisible()); // until it is so
+        window().setViewState(WindowFixture::signedInState());
+        QVERIFY(!banner->isVisible());
     }
 
-    void theLabIsToldAndAsks()
+    void forwardsNetworkLabRequests()
     {
-        QSignalSpy faults(&window(), &MainWindow::faultsRequested);
-        QSignalSpy offline(&window(), &MainWindow::workOfflineRequested);
+        QSignalSpy faultsSpy(&window(), &MainWindow::faultsRequested);
+        QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
         QTest::keyClick(&window(), Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-        NetworkLab &lab = window().networkLab();
+        NetworkLabDialog &lab = window().networkLab();
         QVERIFY(lab.isVisible() && !lab.isModal());
         Q_EMIT lab.faultsRequested({QStringLiteral("html")});
         Q_EMIT lab.workOfflineRequested(true);
-        QCOMPARE(faults.size(), 1);
-        QCOMPARE(offline.size(), 1);
+        QCOMPARE(faultsSpy.size(), 1);
+        QCOMPARE(offlineSpy.size(), 1);
     }
 
-    void diagnosticsAreNotInTheWay()
+    void diagnosticsDialogIsModeless()
     {
         QTest::keyClick(&window(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(window().diagnostics().isVisible() && !window().diagnostics().isModal());
     }
 
-    void aThemeIsAskedForAndMarked()
+    void themeMenuEmitsSelection()
     {
-        QSignalSpy chosen(&window(), &MainWindow::themeChosen);
+        QSignalSpy themeSpy(&window(), &MainWindow::themeSelected);
         QVERIFY(m_fixture->action("systemThemeAction").isChecked());
         m_fixture->action("darkThemeAction").trigger();
-        QCOMPARE(chosen.value(0).value(0).value<Theme>(), Theme::Dark);
+        QCOMPARE(themeSpy.value(0).value(0).value<Theme>(), Theme::Dark);
         window().setTheme(Theme::Light);
         QVERIFY(m_fixture->action("lightThemeAction").isChecked());
-        QCOMPARE(chosen.size(), 1); // being told is not asking
+        QCOMPARE(themeSpy.size(), 1); // being told is not asking
     }
 
-    void aLanguageIsAskedForAndPromised()
+    void languageChangeShowsRestartNotice()
     {
-        QSignalSpy chosen(&window(), &MainWindow::languageChosen);
+        QSignalSpy languageSpy(&window(), &MainWindow::languageSelected);
         m_fixture->action("koreanLanguageAction").trigger();
-        QCOMPARE(chosen.value(0).value(0).value<Language>(), Language::Korean);
-        QCOMPARE(m_fixture->question()->text(), nextStartText(Language::Korean));
+        QCOMPARE(languageSpy.value(0).value(0).value<Language>(), Language::Korean);
+        QCOMPARE(m_fixture->messageBox()->text(), restartNoticeText(Language::Korean));
         window().setLanguage(Language::English);
         QVERIFY(m_fixture->action("englishLanguageAction").isChecked());
     }
 
-    void anotherAccountDropsWhatBelongsToTheFormer()
+    void accountSwitchResetsWindow()
     {
         m_fixture->select(4);
         QTest::keyClick(&table(), Qt::Key_F2);
-        QVERIFY(window().findChild<EntryEditor *>());
+        QVERIFY(window().findChild<EntryEditDialog *>());
         window().syncFailed({ErrorKind::DiskFull, {}});
         auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
         search->setText(QStringLiteral("note"));
-        window().findChild<FilterBar *>()->setSync(EntryFilter::Sync::NeedsAttention);
+        window().findChild<FilterBar *>()->setSyncFilter(EntryFilter::Sync::NeedsAttention);
 
-        SyntheticEntries other(3);
+        SyntheticEntrySource other(3);
         EntryTableModel model(other, m_fixture->clock);
         window().setEntryModel(&model);
-        WAIT_VERIFY(!window().findChild<EntryEditor *>());
+        WAIT_VERIFY(!window().findChild<EntryEditDialog *>());
         QCOMPARE(table().model()->rowCount(), 3);
         QCOMPARE(table().selectedCount(), 0);
-        QVERIFY(!m_fixture->explained);
-        QVERIFY(
-            !window().findChild<WhyPanel *>()->detailsText().contains(SyntheticEntries::idOf(4).toString()));
+        QVERIFY(!m_fixture->detailsEntryId);
+        QVERIFY(!window().findChild<SyncDetailsPanel *>()->detailsText().contains(
+            SyntheticEntrySource::idAt(4).toString()));
         QVERIFY(!message()->isVisible());
         QCOMPARE(search->text(), QString());
         QVERIFY(model.filter() == EntryFilter());
@@ -321,51 +322,51 @@ private Q_SLOTS:
 
     /// What is typed goes to the account it was typed for, or, before the first sign-in, along with the
     /// person.
-    void whatIsTypedStaysWithItsAccount()
+    void accountSwitchClearsInputUnlessLocalOnly()
     {
-        window().setFacts({}); // nobody is signed in
-        value().setText(QStringLiteral("72"));
+        window().setViewState({}); // nobody is signed in
+        valueEdit().setText(QStringLiteral("72"));
         window().setEntryModel(&m_fixture->model);
-        QCOMPARE(value().text(), QStringLiteral("72"));
-        window().setFacts(WindowFixture::signedIn());
+        QCOMPARE(valueEdit().text(), QStringLiteral("72"));
+        window().setViewState(WindowFixture::signedInState());
         window().setEntryModel(nullptr);
-        QCOMPARE(value().text(), QString());
+        QCOMPARE(valueEdit().text(), QString());
     }
 
-    void syncActionsFollowTheFacts()
+    void syncActionsFollowViewState()
     {
-        QSignalSpy syncs(&window(), &MainWindow::syncNowRequested);
-        QSignalSpy offline(&window(), &MainWindow::workOfflineRequested);
-        window().setFacts({});
+        QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
+        QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
+        window().setViewState({});
         QTest::keyClick(&window(), Qt::Key_F5);
-        QCOMPARE(syncs.size(), 0); // no account, nothing to sync with
-        window().setFacts(WindowFixture::signedIn());
+        QCOMPARE(syncSpy.size(), 0); // no account, nothing to sync with
+        window().setViewState(WindowFixture::signedInState());
         QTest::keyClick(&window(), Qt::Key_F5);
-        QCOMPARE(syncs.size(), 1);
+        QCOMPARE(syncSpy.size(), 1);
         QTest::keyClick(&window(), Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
-        QCOMPARE(offline.value(0).value(0).toBool(), true);
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.connection = WindowFacts::Connection::WorkingOffline;
-        window().setFacts(facts);
-        QCOMPARE(offline.size(), 1); // being told is not asking
-        facts.connection = WindowFacts::Connection::SignInAgain;
-        window().setFacts(facts);
+        QCOMPARE(offlineSpy.value(0).value(0).toBool(), true);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.connection = ViewState::Connection::WorkingOffline;
+        window().setViewState(viewState);
+        QCOMPARE(offlineSpy.size(), 1); // being told is not asking
+        viewState.connection = ViewState::Connection::SignInAgain;
+        window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_F5);
-        QCOMPARE(syncs.size(), 1);
+        QCOMPARE(syncSpy.size(), 1);
         const QPointer<SignInDialog> dialog = window().findChild<SignInDialog *>(); // what is missing for it
         QVERIFY(dialog);
         dialog->reject();
         WAIT_VERIFY(!dialog);
         m_fixture->activate();
-        facts.connection = WindowFacts::Connection::WorkingOffline;
-        window().setFacts(facts);
+        viewState.connection = ViewState::Connection::WorkingOffline;
+        window().setViewState(viewState);
         QVERIFY(m_fixture->action("workOfflineAction").isChecked());
         table().setFocus();
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
-        QVERIFY(value().hasFocus());
+        QVERIFY(valueEdit().hasFocus());
     }
 
-    void otherFailuresAreShownInTheWindow()
+    void showsOtherErrorsInline()
     {
         window().requestFailed({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
@@ -374,20 +375,20 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
         window().syncFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(message()->text(), serviceErrorText({ErrorKind::DiskFull, {}}));
-        WindowFacts facts = WindowFixture::signedIn();
-        facts.connection = WindowFacts::Connection::Paused;
-        window().setFacts(facts);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.connection = ViewState::Connection::Paused;
+        window().setViewState(viewState);
         m_fixture->action("whyAction").trigger();
         QVERIFY(message()->isVisible());
-        window().setFacts(WindowFixture::signedIn()); // it goes on
+        window().setViewState(WindowFixture::signedInState()); // it goes on
         QVERIFY(!message()->isVisible());
     }
 
     /// As after *Retry now* where only what needs attention is listed.
-    void theKeyboardStaysWithTheListWhereItsEntryLeaves()
+    void focusReturnsToTableWhenDetailsAreCleared()
     {
         m_fixture->select(4);
-        auto *panel = window().findChild<WhyPanel *>();
+        auto *panel = window().findChild<SyncDetailsPanel *>();
         const auto buttons = panel->findChildren<QPushButton *>();
         const auto copy = std::find_if(buttons.begin(), buttons.end(),
                                        [](const QPushButton *button) { return button->isVisible(); });
@@ -398,18 +399,18 @@ private Q_SLOTS:
     }
 
 private:
-    void open(int entries)
+    void createWindow(int entries)
     {
         m_fixture.reset();
-        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntries>(entries));
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(entries));
     }
 
     MainWindow &window() const { return m_fixture->window; }
-    EntryTable &table() const { return m_fixture->table(); }
-    QLineEdit &value() const { return m_fixture->value(); }
-    MessageLine *message() const
+    EntryTableView &table() const { return m_fixture->table(); }
+    QLineEdit &valueEdit() const { return m_fixture->valueEdit(); }
+    InlineMessage *message() const
     {
-        return window().centralWidget()->findChild<MessageLine *>({}, Qt::FindDirectChildrenOnly);
+        return window().centralWidget()->findChild<InlineMessage *>({}, Qt::FindDirectChildrenOnly);
     }
 
     std::unique_ptr<WindowFixture> m_fixture;

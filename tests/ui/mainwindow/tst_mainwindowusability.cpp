@@ -9,39 +9,39 @@
 namespace daybook::tst_mainwindowusability {
 
 /// What the main window owes people besides what tst_accessibility finds out: its keys, and its room.
-class TestWindowAccess : public QObject
+class TestMainWindowUsability : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { WindowFixture::prepare(); }
+    void initTestCase() { WindowFixture::initEnvironment(); }
 
     void init()
     {
-        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntries>(30));
-        window().setFacts(m_fixture->everythingAtOnce());
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(30));
+        window().setViewState(m_fixture->crowdedState());
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         m_fixture->select(0);
         window().requestFailed({ErrorKind::StoreBusy, {}});
     }
     void cleanup() { m_fixture.reset(); }
 
-    void tabGoesTheWayOneReads()
+    void tabOrderFollowsReadingOrder()
     {
-        m_fixture->value().setFocus();
+        m_fixture->valueEdit().setFocus();
         QPoint last;
         for (int i = 0; i < 5; ++i) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-            const QPoint place = QApplication::focusWidget()->mapTo(&window(), QPoint());
-            QVERIFY2(place.x() > last.x(),
+            const QPoint position = QApplication::focusWidget()->mapTo(&window(), QPoint());
+            QVERIFY2(position.x() > last.x(),
                      qPrintable(QString::fromLatin1(QApplication::focusWidget()->metaObject()->className())));
-            last = place;
+            last = position;
         }
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(QApplication::focusWidget()->mapTo(&window(), QPoint()).y() > last.y());
     }
 
-    void everyToolAndEveryKeyStandsInAMenu()
+    void toolBarActionsAndShortcutsAreInMenus()
     {
         QSet<QAction *> inMenus;
         for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>()) {
@@ -56,29 +56,29 @@ private Q_SLOTS:
         }
     }
 
-    void noTwoActionsHaveTheSameKeys()
+    void shortcutsAreUnique()
     {
-        QSet<QString> keys;
+        QSet<QString> shortcuts;
         for (const QAction *action : window().findChildren<QAction *>()) {
             const QString shortcut = action->shortcut().toString();
             if (shortcut.isEmpty())
                 continue;
-            QVERIFY2(!keys.contains(shortcut), qPrintable(shortcut));
-            keys.insert(shortcut);
+            QVERIFY2(!shortcuts.contains(shortcut), qPrintable(shortcut));
+            shortcuts.insert(shortcut);
         }
-        QVERIFY(keys.size() > 15);
+        QVERIFY(shortcuts.size() > 15);
     }
 
-    void theMenuKeyOpensWhatCanBeDoneWithAnEntry()
+    void contextMenuHasEntryActions()
     {
-        const QList<QAction *> offered = m_fixture->table().actions();
-        for (const char *each :
+        const QList<QAction *> actions = m_fixture->table().actions();
+        for (const char *name :
              {"editAction", "removeAction", "retryAction", "discardAction", "copyDetailsAction"})
-            QVERIFY(offered.contains(&m_fixture->action(each)));
+            QVERIFY(actions.contains(&m_fixture->action(name)));
         QCOMPARE(m_fixture->table().contextMenuPolicy(), Qt::ActionsContextMenu);
     }
 
-    void fitsASmallScreen()
+    void fitsSmallScreen()
     {
         const QSize smallest = window().minimumSizeHint();
         QVERIFY2(smallest.width() <= 640 && smallest.height() <= 480,
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->table().viewport()->height() > 0);
     }
 
-    void theToolBarGivesUpItsWordsWhereThereIsNoRoom()
+    void toolBarHidesTextWhenNarrow()
     {
         const auto *bar = window().findChild<QToolBar *>();
         QCOMPARE(bar->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
@@ -103,7 +103,7 @@ private:
     std::unique_ptr<WindowFixture> m_fixture;
 };
 
-DAYBOOK_TEST(TestWindowAccess)
+DAYBOOK_TEST(TestMainWindowUsability)
 
 } // namespace daybook::tst_mainwindowusability
 

@@ -16,7 +16,7 @@ namespace daybook::tst_syncstatusbar {
 
 using namespace std::chrono_literals;
 
-class TestFactsBar : public QObject
+class TestSyncStatusBar : public QObject
 {
     Q_OBJECT
 
@@ -29,90 +29,91 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bar = std::make_unique<FactsBar>(m_clock);
-        m_facts = {};
-        m_facts.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
-        m_facts.account.username = QStringLiteral("demo");
-        m_facts.connection = WindowFacts::Connection::Online;
+        m_bar = std::make_unique<SyncStatusBar>(m_clock);
+        m_viewState = {};
+        m_viewState.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
+        m_viewState.account.username = QStringLiteral("demo");
+        m_viewState.connection = ViewState::Connection::Online;
     }
 
-    void saysWhoAndWhere()
+    void showsAccountAndServer()
     {
-        QCOMPARE(shown(), (QStringList{QStringLiteral("accountLabel"), QStringLiteral("connectionLabel")}));
+        QCOMPARE(applyState(),
+                 (QStringList{QStringLiteral("accountLabel"), QStringLiteral("connectionLabel")}));
         VERIFY_CONTAINS(labelText("accountLabel"), "demo", "127.0.0.1:8640");
-        m_facts.account = {};
-        m_facts.connection = WindowFacts::Connection::NoAccount;
-        QCOMPARE(shown(), QStringList{QStringLiteral("accountLabel")});
+        m_viewState.account = {};
+        m_viewState.connection = ViewState::Connection::NoAccount;
+        QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
         QCOMPARE(labelText("accountLabel"), accountText({}));
     }
 
-    void saysEveryConnectionInWords()
+    void everyConnectionStateHasDistinctText()
     {
-        QSet<QString> words;
-        const auto first = static_cast<int>(WindowFacts::Connection::Online);
-        const auto end = static_cast<int>(WindowFacts::Connection::NoAccount);
+        QSet<QString> texts;
+        const auto first = static_cast<int>(ViewState::Connection::Online);
+        const auto end = static_cast<int>(ViewState::Connection::NoAccount);
         for (int state = first; state < end; ++state) {
-            m_facts.connection = static_cast<WindowFacts::Connection>(state);
-            shown();
-            words.insert(labelText("connectionLabel"));
+            m_viewState.connection = static_cast<ViewState::Connection>(state);
+            applyState();
+            texts.insert(labelText("connectionLabel"));
         }
-        QCOMPARE(words.size(), end - first);
-        QVERIFY(!words.contains(QString()));
+        QCOMPARE(texts.size(), end - first);
+        QVERIFY(!texts.contains(QString()));
     }
 
     /// Whoever just signed in has been connected, though nothing had to be sent yet.
-    void saysNothingOfAConnectionNobodyTried()
+    void hidesUnknownConnectionState()
     {
-        m_facts.connection = WindowFacts::Connection::Unknown;
-        QCOMPARE(shown(), QStringList{QStringLiteral("accountLabel")});
+        m_viewState.connection = ViewState::Connection::Unknown;
+        QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
     }
 
     /// Screen readers are told of the first one, and then how many there are once all are through.
-    void doesNotCountAloud()
+    void throttlesAnnouncementsWhileBusy()
     {
-        const auto said = [this] {
-            const auto *voice = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
-            return voice ? voice->accessibleName() : QString();
+        const auto lastAnnouncement = [this] {
+            const auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
+            return announcer ? announcer->accessibleName() : QString();
         };
-        m_facts.busy = true;
-        for (int refused = 1; refused <= 500; refused += 100) {
-            m_facts.queue.permanentFailed = m_facts.entries.needAttention = refused;
-            shown();
-            QCOMPARE(numbersIn(said()), QStringLiteral("1"));
+        m_viewState.isBusy = true;
+        for (int rejected = 1; rejected <= 500; rejected += 100) {
+            m_viewState.queue.permanentFailed = m_viewState.entryCounts.needAttention = rejected;
+            applyState();
+            QCOMPARE(numbersIn(lastAnnouncement()), QStringLiteral("1"));
         }
-        m_facts.busy = false;
-        shown();
-        QCOMPARE(numbersIn(said()), QStringLiteral("401"));
+        m_viewState.isBusy = false;
+        applyState();
+        QCOMPARE(numbersIn(lastAnnouncement()), QStringLiteral("401"));
     }
 
-    void saysHowMuchWaitsAndSinceWhen()
+    void showsPendingCountAndAge()
     {
-        m_facts.queue.pending = 2;
-        m_facts.queue.sending = 1;
-        m_facts.queue.oldestWaitingAt = m_clock.now() - 5min;
-        m_facts.queue.permanentFailed = 1;
-        m_facts.queue.conflict = 2;
-        m_facts.entries = {6, 1, 2};
-        QCOMPARE(shown().mid(2),
+        m_viewState.queue.pending = 2;
+        m_viewState.queue.sending = 1;
+        m_viewState.queue.oldestQueuedAt = m_clock.now() - 5min;
+        m_viewState.queue.permanentFailed = 1;
+        m_viewState.queue.conflict = 2;
+        m_viewState.entryCounts = {6, 1, 2};
+        QCOMPARE(applyState().mid(2),
                  (QStringList{QStringLiteral("queueLabel"), QStringLiteral("attentionLabel")}));
         VERIFY_CONTAINS(labelText("queueLabel"), "3", "5", durationText(5min));
         QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("1 2"));
-        m_facts.queue = {};
-        m_facts.entries = {};
-        m_facts.queue.pending = 1;
-        QCOMPARE(shown().last(), QStringLiteral("queueLabel"));
+        m_viewState.queue = {};
+        m_viewState.entryCounts = {};
+        m_viewState.queue.pending = 1;
+        QCOMPARE(applyState().last(), QStringLiteral("queueLabel"));
         QCOMPARE(numbersIn(labelText("queueLabel")), QStringLiteral("1"));
-        m_facts.queue.oldestWaitingAt = m_clock.now() - 59s;
-        QCOMPARE(shown().last(), QStringLiteral("queueLabel"));
+        m_viewState.queue.oldestQueuedAt = m_clock.now() - 59s;
+        QCOMPARE(applyState().last(), QStringLiteral("queueLabel"));
         QCOMPARE(numbersIn(labelText("queueLabel")), QStringLiteral("1"));
-        m_facts.queue = {};
-        QCOMPARE(shown().size(), 2);
+        m_viewState.queue = {};
+        QCOMPARE(applyState().size(), 2);
     }
 
-    void countsDownToTheNextTryAndThenStops()
+    void countsDownToNextAttempt()
     {
-        m_facts.nextAttemptAt = m_clock.now() + 2min;
-        QCOMPARE(shown().value(2), QStringLiteral("nextAttemptLabel"));
+        m_viewState.nextAttemptAt = m_clock.now() + 2min;
+        QCOMPARE(applyState().value(2), QStringLiteral("nextAttemptLabel"));
         QCOMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("08:02"));
         m_clock.advance(80s);
         WAIT_COMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("40")); // by its own timer
@@ -121,154 +122,155 @@ private Q_SLOTS:
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
-    void namesNoNextTryWhileOneIsUnderWay()
+    void hidesNextAttemptWhileBusy()
     {
-        m_facts.nextAttemptAt = m_clock.now() + 30s;
-        m_facts.busy = true;
-        QCOMPARE(shown().mid(2), QStringList{QStringLiteral("activityLabel")});
+        m_viewState.nextAttemptAt = m_clock.now() + 30s;
+        m_viewState.isBusy = true;
+        QCOMPARE(applyState().mid(2), QStringList{QStringLiteral("activityLabel")});
     }
 
-    void rests()
+    void stopsTimerWhenIdle()
     {
-        m_facts.lastSyncedAt = m_clock.now() - 1min;
-        shown();
-        VERIFY_CONTAINS(labelText("lastSyncedLabel"), momentText(*m_facts.lastSyncedAt, m_clock.now()));
+        m_viewState.lastSyncedAt = m_clock.now() - 1min;
+        applyState();
+        VERIFY_CONTAINS(labelText("lastSyncedLabel"), timeText(*m_viewState.lastSyncedAt, m_clock.now()));
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
-    void anOldProblemGoesAwayWithTheNextSuccess()
+    void clearsErrorToolTipAfterSuccess()
     {
-        m_facts.problem = QStringLiteral("NOT_REACHABLE");
-        shown();
-        const ProblemText problem = problemText(m_facts.problem);
-        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), problem.what.toLower(),
-                        problem.whatToDo.toLower());
-        m_facts.problem.clear();
-        shown();
+        m_viewState.lastErrorCode = QStringLiteral("NOT_REACHABLE");
+        applyState();
+        const ProblemText description = problemText(m_viewState.lastErrorCode);
+        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), description.reason.toLower(),
+                        description.advice.toLower());
+        m_viewState.lastErrorCode.clear();
+        applyState();
         QCOMPARE(label("connectionLabel")->toolTip(), labelText("connectionLabel"));
     }
 
-    void saysWhyNothingIsSent()
+    void toolTipExplainsSyncBlocker()
     {
-        m_facts.connection = WindowFacts::Connection::WorkingOffline;
-        shown();
-        const SendingHold offline = holdOf(m_facts);
+        m_viewState.connection = ViewState::Connection::WorkingOffline;
+        applyState();
+        const SyncBlocker offline = syncBlockerFor(m_viewState);
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), offline.reason.toLower(),
-                        offline.whatToDo.toLower());
-        m_facts.connection = WindowFacts::Connection::Online;
-        m_facts.queue.blockedUntil = m_clock.now() + 1min;
-        shown();
-        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), holdOf(m_facts).reason.toLower());
+                        offline.advice.toLower());
+        m_viewState.connection = ViewState::Connection::Online;
+        m_viewState.queue.blockedUntil = m_clock.now() + 1min;
+        applyState();
+        VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(),
+                        syncBlockerFor(m_viewState).reason.toLower());
     }
 
-    void tellsApartWhatNeedsAttention()
+    void toolTipCountsFailuresByKind()
     {
-        m_facts.queue.quarantined = m_facts.entries.needAttention = 2;
-        shown();
+        m_viewState.queue.quarantined = m_viewState.entryCounts.needAttention = 2;
+        applyState();
         QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("2"));
-        const QString quarantinedHint = label("attentionLabel")->toolTip();
-        QCOMPARE(numbersIn(quarantinedHint), QStringLiteral("2"));
-        m_facts.queue.permanentFailed = 3;
-        m_facts.entries.needAttention = 6;
-        shown();
+        const QString quarantinedToolTip = label("attentionLabel")->toolTip();
+        QCOMPARE(numbersIn(quarantinedToolTip), QStringLiteral("2"));
+        m_viewState.queue.permanentFailed = 3;
+        m_viewState.entryCounts.needAttention = 6;
+        applyState();
         QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("6"));
         // Rejected, quarantined, failing for a long time.
         QCOMPARE(numbersIn(label("attentionLabel")->toolTip()), QStringLiteral("3 2 1"));
-        m_facts.queue.quarantined = 0;
-        m_facts.queue.permanentFailed = m_facts.entries.needAttention = 2;
-        shown();
-        QVERIFY(areDistinct({quarantinedHint, label("attentionLabel")->toolTip()}));
+        m_viewState.queue.quarantined = 0;
+        m_viewState.queue.permanentFailed = m_viewState.entryCounts.needAttention = 2;
+        applyState();
+        QVERIFY(areDistinct({quarantinedToolTip, label("attentionLabel")->toolTip()}));
     }
 
-    void inLittleRoomTheCountsStayWhole()
+    void doesNotElideCountsWhenNarrow()
     {
-        m_facts.connection = WindowFacts::Connection::ServerNotResponding;
-        m_facts.queue.pending = 1234;
-        m_facts.queue.oldestWaitingAt = m_clock.now() - 5min;
-        m_facts.entries.conflicts = 12;
-        m_facts.lastSyncedAt = m_clock.now();
-        m_facts.nextAttemptAt = m_clock.now() + 30s;
-        shown();
+        m_viewState.connection = ViewState::Connection::ServerNotResponding;
+        m_viewState.queue.pending = 1234;
+        m_viewState.queue.oldestQueuedAt = m_clock.now() - 5min;
+        m_viewState.entryCounts.conflicts = 12;
+        m_viewState.lastSyncedAt = m_clock.now();
+        m_viewState.nextAttemptAt = m_clock.now() + 30s;
+        applyState();
         m_bar->resize(640, m_bar->sizeHint().height());
         m_bar->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_bar.get()));
         QCOMPARE(m_bar->width(), 640);
-        for (const char *fact : {"connectionLabel", "queueLabel", "attentionLabel", "nextAttemptLabel"})
-            QVERIFY2(label(fact)->width() >= label(fact)->sizeHint().width(),
-                     qPrintable(label(fact)->text()));
+        for (const char *name : {"connectionLabel", "queueLabel", "attentionLabel", "nextAttemptLabel"})
+            QVERIFY2(label(name)->width() >= label(name)->sizeHint().width(),
+                     qPrintable(label(name)->text()));
     }
 
-    void everyFactHasAName()
+    void labelsHaveAccessibleNames()
     {
-        m_facts.queue.pending = m_facts.entries.conflicts = 1;
-        m_facts.lastSyncedAt = m_clock.now();
-        m_facts.nextAttemptAt = m_clock.now() + 1h;
-        QCOMPARE(shown().size(), 6);
-        for (const QLabel *fact : visibleChildren<QLabel>(*m_bar)) {
-            VERIFY_CONTAINS(fact->accessibleName(), fact->text());
-            QVERIFY(fact->accessibleName() != fact->text());
+        m_viewState.queue.pending = m_viewState.entryCounts.conflicts = 1;
+        m_viewState.lastSyncedAt = m_clock.now();
+        m_viewState.nextAttemptAt = m_clock.now() + 1h;
+        QCOMPARE(applyState().size(), 6);
+        for (const QLabel *statusLabel : visibleChildren<QLabel>(*m_bar)) {
+            VERIFY_CONTAINS(statusLabel->accessibleName(), statusLabel->text());
+            QVERIFY(statusLabel->accessibleName() != statusLabel->text());
         }
     }
 
     /// Once, and nothing else.
-    void screenReadersSayWhatNeedsThePerson()
+    void announcesProblemsOnce()
     {
         m_bar->show();
-        shown();
-        QCOMPARE(said(), QString());
-        m_facts.queue.pending = 1;
-        shown();
-        QCOMPARE(said(), QString());
-        m_facts.queue.permanentFailed = m_facts.entries.needAttention = 1;
-        shown();
+        applyState();
+        QCOMPARE(takeAnnouncement(), QString());
+        m_viewState.queue.pending = 1;
+        applyState();
+        QCOMPARE(takeAnnouncement(), QString());
+        m_viewState.queue.permanentFailed = m_viewState.entryCounts.needAttention = 1;
+        applyState();
         QVERIFY(label("attentionLabel")->isVisible());
-        QCOMPARE(said(), labelText("attentionLabel"));
-        shown();
-        QCOMPARE(said(), QString());
-        m_facts.connection = WindowFacts::Connection::SignInAgain;
-        shown();
+        QCOMPARE(takeAnnouncement(), labelText("attentionLabel"));
+        applyState();
+        QCOMPARE(takeAnnouncement(), QString());
+        m_viewState.connection = ViewState::Connection::SignInAgain;
+        applyState();
         QVERIFY(label("connectionLabel")->isVisible());
-        QCOMPARE(said(), labelText("connectionLabel"));
-        m_facts = {};
-        shown();
+        QCOMPARE(takeAnnouncement(), labelText("connectionLabel"));
+        m_viewState = {};
+        applyState();
         QVERIFY(label("accountLabel")->isVisible());
-        QCOMPARE(said(), labelText("accountLabel"));
+        QCOMPARE(takeAnnouncement(), labelText("accountLabel"));
     }
 
 private:
     /// Applies m_facts and returns the object names of the visible labels.
-    QStringList shown()
+    QStringList applyState()
     {
-        m_bar->setFacts(m_facts);
+        m_bar->setViewState(m_viewState);
         return visibleLabelNames();
     }
     QStringList visibleLabelNames() const
     {
         QStringList names;
-        for (const QLabel *fact : visibleChildren<QLabel>(*m_bar))
-            names << fact->objectName();
+        for (const QLabel *statusLabel : visibleChildren<QLabel>(*m_bar))
+            names << statusLabel->objectName();
         return names;
     }
     /// Since the last time, by a notification that was shown.
-    QString said() const
+    QString takeAnnouncement() const
     {
-        auto *voice = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
-        const auto *face = voice ? QAccessible::queryAccessibleInterface(voice) : nullptr;
-        if (!face || face->role() != QAccessible::Notification || !voice->isVisible())
+        auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
+        const auto *accessible = announcer ? QAccessible::queryAccessibleInterface(announcer) : nullptr;
+        if (!accessible || accessible->role() != QAccessible::Notification || !announcer->isVisible())
             return {};
-        const QString text = face->text(QAccessible::Name);
-        voice->setAccessibleName({});
+        const QString text = accessible->text(QAccessible::Name);
+        announcer->setAccessibleName({});
         return text;
     }
     QLabel *label(const char *name) const { return childNamed<QLabel>(*m_bar, name); }
     QString labelText(const char *name) const { return visibleText(*m_bar, name); }
 
     FakeClock m_clock;
-    WindowFacts m_facts;
-    std::unique_ptr<FactsBar> m_bar;
+    ViewState m_viewState;
+    std::unique_ptr<SyncStatusBar> m_bar;
 };
 
-DAYBOOK_TEST(TestFactsBar)
+DAYBOOK_TEST(TestSyncStatusBar)
 
 } // namespace daybook::tst_syncstatusbar
 

@@ -23,12 +23,12 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::array allStates = {
-    SyncState::Synced,       SyncState::Waiting,        SyncState::Sending,  SyncState::AwaitingReply,
+    SyncState::Synced,       SyncState::Pending,        SyncState::Sending,  SyncState::AwaitingReply,
     SyncState::RetryWaiting, SyncState::NeedsAttention, SyncState::Conflict, SyncState::LocalOnly,
 };
 
 /// The shape alone: what is painted and what is not.
-QByteArray shapeOf(SyncState state)
+QByteArray alphaMask(SyncState state)
 {
     const QImage image = badgeIcon(state).pixmap(32).toImage().convertToFormat(QImage::Format_ARGB32);
     QByteArray shape;
@@ -61,27 +61,27 @@ class TestSyncBadge : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyStateHasItsOwnShapeAndWords()
+    void everyStateHasDistinctIconAndText()
     {
         QSet<QByteArray> shapes;
-        QSet<QString> words;
+        QSet<QString> labels;
         QSet<QString> sentences;
         for (const SyncState state : allStates) {
-            const QByteArray shape = shapeOf(state);
+            const QByteArray shape = alphaMask(state);
             QVERIFY(shape.contains('#'));
             shapes.insert(shape);
-            words.insert(badgeWords({state, {}, {}}, m_clock.now()));
-            const QString sentence = badgeSentence({state, {}, {}}, m_clock.now());
+            labels.insert(badgeLabel({state, {}, {}}, m_clock.now()));
+            const QString sentence = badgeToolTip({state, {}, {}}, m_clock.now());
             QVERIFY(sentence.endsWith(QLatin1Char('.')));
             sentences.insert(sentence);
         }
         QCOMPARE(shapes.size(), qsizetype(allStates.size()));
-        QCOMPARE(words.size(), qsizetype(allStates.size()));
+        QCOMPARE(labels.size(), qsizetype(allStates.size()));
         QCOMPARE(sentences.size(), qsizetype(allStates.size()));
-        QVERIFY(badgeWords({SyncState::Synced, {}, {}}, m_clock.now()).isEmpty());
+        QVERIFY(badgeLabel({SyncState::Synced, {}, {}}, m_clock.now()).isEmpty());
     }
 
-    void everyToneIsLegibleOnLightAndDark()
+    void severityColorsHaveSufficientContrast()
     {
         QPalette light;
         light.setColor(QPalette::Base, Qt::white);
@@ -89,85 +89,85 @@ private Q_SLOTS:
         QPalette dark;
         dark.setColor(QPalette::Base, QColor(0x2b, 0x2d, 0x30));
         dark.setColor(QPalette::WindowText, Qt::white);
-        for (const Tone tone :
-             {Tone::Text, Tone::Quiet, Tone::Information, Tone::Caution, Tone::Alarm, Tone::Decision}) {
+        for (const Severity severity : {Severity::Normal, Severity::Muted, Severity::Information,
+                                        Severity::Warning, Severity::Error, Severity::Conflict}) {
             for (const QPalette &palette : {light, dark})
-                QVERIFY(contrast(toneColor(tone, palette), palette.color(QPalette::Base)) >= 3);
+                QVERIFY(contrast(severityColor(severity, palette), palette.color(QPalette::Base)) >= 3);
         }
     }
 
-    void sentencesSayWhatIsTrueNow()
+    void countdownFollowsClock()
     {
         const Instant now = m_clock.now();
         const SyncStatus status{SyncState::RetryWaiting, QStringLiteral("RATE_LIMITED"), now + 40s};
-        VERIFY_CONTAINS(badgeSentence(status, now), "40", countdownText(now + 40s, now),
-                        problemText(status.errorCode).what);
-        QCOMPARE(numbersIn(badgeSentence(status, now + 14500ms)), QStringLiteral("26"));
-        QCOMPARE(numbersIn(badgeSentence(status, now + 39999ms)), QStringLiteral("1"));
-        QCOMPARE(numbersIn(badgeSentence(status, now + 40s)), QString());
-        VERIFY_CONTAINS(badgeSentence(status, now + 40s), countdownText(now, now));
-        const QString retryTime = momentText(now + 40s, now - 4min);
-        VERIFY_CONTAINS(badgeSentence(status, now - 4min), "4", durationText(4min), retryTime);
-        QCOMPARE(numbersIn(badgeWords(status, now)), QStringLiteral("40"));
-        QCOMPARE(numbersIn(badgeWords(status, now + 39999ms)), QStringLiteral("1"));
-        VERIFY_CONTAINS(badgeWords(status, now - 4min), retryTime);
-        QCOMPARE(badgeWords(status, now + 41s), badgeWords({SyncState::RetryWaiting, {}, {}}, now));
+        VERIFY_CONTAINS(badgeToolTip(status, now), "40", countdownText(now + 40s, now),
+                        problemText(status.errorCode).reason);
+        QCOMPARE(numbersIn(badgeToolTip(status, now + 14500ms)), QStringLiteral("26"));
+        QCOMPARE(numbersIn(badgeToolTip(status, now + 39999ms)), QStringLiteral("1"));
+        QCOMPARE(numbersIn(badgeToolTip(status, now + 40s)), QString());
+        VERIFY_CONTAINS(badgeToolTip(status, now + 40s), countdownText(now, now));
+        const QString retryTime = timeText(now + 40s, now - 4min);
+        VERIFY_CONTAINS(badgeToolTip(status, now - 4min), "4", durationText(4min), retryTime);
+        QCOMPARE(numbersIn(badgeLabel(status, now)), QStringLiteral("40"));
+        QCOMPARE(numbersIn(badgeLabel(status, now + 39999ms)), QStringLiteral("1"));
+        VERIFY_CONTAINS(badgeLabel(status, now - 4min), retryTime);
+        QCOMPARE(badgeLabel(status, now + 41s), badgeLabel({SyncState::RetryWaiting, {}, {}}, now));
     }
 
-    void whatFailsForLongIsStillTried()
+    void longFailingEntryShowsNextAttempt()
     {
         const Instant now = m_clock.now();
         const SyncStatus status{SyncState::NeedsAttention, QStringLiteral("RATE_LIMITED"), now + 40s};
-        const QString sentence = badgeSentence(status, now);
-        VERIFY_CONTAINS(sentence, countdownText(now + 40s, now), problemText(status.errorCode).what);
-        QVERIFY(sentence != badgeSentence({SyncState::RetryWaiting, status.errorCode, now + 40s}, now));
+        const QString sentence = badgeToolTip(status, now);
+        VERIFY_CONTAINS(sentence, countdownText(now + 40s, now), problemText(status.errorCode).reason);
+        QVERIFY(sentence != badgeToolTip({SyncState::RetryWaiting, status.errorCode, now + 40s}, now));
         QVERIFY(!sentence.contains(rejectionText()));
     }
 
-    void whatWasDiscardedIsNotSaidToBeOnItsWay()
+    void cancelRequestHasDistinctText()
     {
-        const SyncStatus status{SyncState::AwaitingReply, clientcode::givenUp, {}};
+        const SyncStatus status{SyncState::AwaitingReply, clientcode::cancelRequested, {}};
         const BadgeText text = badgeText(status, m_clock.now());
-        QVERIFY(!text.what.isEmpty());
-        QVERIFY(!text.what.contains(status.errorCode));
-        QCOMPARE(text.whatToDo, QString());
+        QVERIFY(!text.description.isEmpty());
+        QVERIFY(!text.description.contains(status.errorCode));
+        QCOMPARE(text.advice, QString());
         for (const SyncState state : allStates)
-            QVERIFY(text.what != badgeText({state, {}, {}}, m_clock.now()).what);
+            QVERIFY(text.description != badgeText({state, {}, {}}, m_clock.now()).description);
     }
 
-    void refusedIsOnlyWhatTheServerRefused()
+    void onlyRejectedEntriesMentionRejection()
     {
         SyncStatus status{SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
-        const ProblemText problem = problemText(status.errorCode);
-        VERIFY_CONTAINS(badgeSentence(status, m_clock.now()), rejectionText(), problem.what,
-                        problem.whatToDo);
-        QCOMPARE(badgeText(status, m_clock.now()).whatToDo, problem.whatToDo);
+        const ProblemText description = problemText(status.errorCode);
+        VERIFY_CONTAINS(badgeToolTip(status, m_clock.now()), rejectionText(), description.reason,
+                        description.advice);
+        QCOMPARE(badgeText(status, m_clock.now()).advice, description.advice);
         status.errorCode.clear(); // no server ever saw it
-        QVERIFY(!badgeSentence(status, m_clock.now()).contains(rejectionText()));
+        QVERIFY(!badgeToolTip(status, m_clock.now()).contains(rejectionText()));
         for (const SyncState state :
-             {SyncState::Waiting, SyncState::AwaitingReply, SyncState::RetryWaiting, SyncState::Sending}) {
+             {SyncState::Pending, SyncState::AwaitingReply, SyncState::RetryWaiting, SyncState::Sending}) {
             status = {state, QStringLiteral("NO_REPLY"), {}};
-            QVERIFY(!badgeSentence(status, m_clock.now()).contains(rejectionText()));
+            QVERIFY(!badgeToolTip(status, m_clock.now()).contains(rejectionText()));
         }
     }
 
-    void aHoldSaysWhyNothingIsSent_data()
+    void textExplainsSyncBlocker_data()
     {
-        QTest::addColumn<WindowFacts>("facts");
-        QTest::addColumn<bool>("isHeld");
+        QTest::addColumn<ViewState>("viewState");
+        QTest::addColumn<bool>("isBlocked");
         QTest::addColumn<QString>("cause"); // the error code whose text and advice are shown
         QTest::addColumn<QString>("seconds");
         const Instant now = m_clock.now();
-        using Connection = WindowFacts::Connection;
+        using Connection = ViewState::Connection;
         const auto row = [](const char *name, Connection connection, std::optional<Instant> nextAttemptAt,
-                            std::optional<Instant> blockedUntil, const char *problem, bool isHeld,
+                            std::optional<Instant> blockedUntil, const char *errorCode, bool isBlocked,
                             const char *cause, const char *seconds) {
-            WindowFacts facts;
-            facts.connection = connection;
-            facts.nextAttemptAt = nextAttemptAt;
-            facts.queue.blockedUntil = blockedUntil;
-            facts.problem = QString::fromLatin1(problem);
-            QTest::newRow(name) << facts << isHeld << QString::fromLatin1(cause)
+            ViewState viewState;
+            viewState.connection = connection;
+            viewState.nextAttemptAt = nextAttemptAt;
+            viewState.queue.blockedUntil = blockedUntil;
+            viewState.lastErrorCode = QString::fromLatin1(errorCode);
+            QTest::newRow(name) << viewState << isBlocked << QString::fromLatin1(cause)
                                 << QString::fromLatin1(seconds);
         };
         row("online", Connection::Online, now + 3s, {}, "", false, "", "");
@@ -185,83 +185,84 @@ private Q_SLOTS:
             "UNEXPECTED_REPLY", "2");
     }
 
-    void aHoldSaysWhyNothingIsSent()
+    void textExplainsSyncBlocker()
     {
-        QFETCH(WindowFacts, facts);
-        QFETCH(bool, isHeld);
+        QFETCH(ViewState, viewState);
+        QFETCH(bool, isBlocked);
         QFETCH(QString, cause);
         const Instant now = m_clock.now();
-        const SendingHold hold = holdOf(facts);
-        const SyncStatus waiting{SyncState::Waiting, {}, {}};
-        const BadgeText text = badgeText(waiting, now, hold);
-        QTEST(numbersIn(text.what), "seconds");
-        QCOMPARE(text.whatToDo, hold.whatToDo);
-        if (isHeld)
-            VERIFY_CONTAINS(text.what, hold.reason);
+        const SyncBlocker blocker = syncBlockerFor(viewState);
+        const SyncStatus pending{SyncState::Pending, {}, {}};
+        const BadgeText text = badgeText(pending, now, blocker);
+        QTEST(numbersIn(text.description), "seconds");
+        QCOMPARE(text.advice, blocker.advice);
+        if (isBlocked)
+            VERIFY_CONTAINS(text.description, blocker.reason);
         else
-            QCOMPARE(badgeSentence(waiting, now, hold), badgeSentence(waiting, now));
+            QCOMPARE(badgeToolTip(pending, now, blocker), badgeToolTip(pending, now));
         if (!cause.isEmpty()) {
-            VERIFY_CONTAINS(text.what, problemText(cause).what);
-            QCOMPARE(text.whatToDo, problemText(cause).whatToDo);
+            VERIFY_CONTAINS(text.description, problemText(cause).reason);
+            QCOMPARE(text.advice, problemText(cause).advice);
         }
         for (const SyncState state : {SyncState::Synced, SyncState::Sending, SyncState::NeedsAttention,
                                       SyncState::Conflict, SyncState::LocalOnly}) {
-            const SyncStatus notWaiting{state, QStringLiteral("FORBIDDEN"), {}};
-            QCOMPARE(badgeSentence(notWaiting, now, hold), badgeSentence(notWaiting, now));
+            const SyncStatus notPending{state, QStringLiteral("FORBIDDEN"), {}};
+            QCOMPARE(badgeToolTip(notPending, now, blocker), badgeToolTip(notPending, now));
         }
     }
 
-    void holdsHaveDistinctReasons()
+    void blockersHaveDistinctReasons()
     {
-        using Connection = WindowFacts::Connection;
-        WindowFacts facts;
-        facts.queue.blockedUntil = m_clock.now() + 40s;
+        using Connection = ViewState::Connection;
+        ViewState viewState;
+        viewState.queue.blockedUntil = m_clock.now() + 40s;
         QStringList reasons;
         for (const Connection connection :
              {Connection::Online, Connection::SignInAgain, Connection::Paused, Connection::WorkingOffline}) {
-            facts.connection = connection;
-            reasons << holdOf(facts).reason;
+            viewState.connection = connection;
+            reasons << syncBlockerFor(viewState).reason;
         }
         QVERIFY(areDistinct(reasons));
     }
 
-    void theLaterOfHoldAndOwnWaitCounts()
+    void nextAttemptIsLaterOfBlockerAndBackoff()
     {
         const Instant now = m_clock.now();
         const SyncStatus status{SyncState::RetryWaiting, QStringLiteral("INTERNAL_ERROR"), now + 40s};
-        QCOMPARE(nextTryAt(status, {QStringLiteral("held"), {}, now + 10s, false}), now + 40s);
-        QCOMPARE(nextTryAt(status, {QStringLiteral("held"), {}, now + 50s, false}), now + 50s);
-        const SendingHold lasting{QStringLiteral("held"), {}, {}, true};
-        QVERIFY(!nextTryAt(status, lasting));
-        QCOMPARE(badgeWords(status, now, lasting), badgeWords({SyncState::RetryWaiting, {}, {}}, now));
-        VERIFY_CONTAINS(badgeSentence(status, now, lasting), lasting.reason,
-                        problemText(status.errorCode).what);
-        QCOMPARE(numbersIn(badgeSentence(status, now, lasting)), QString());
-        QVERIFY(!nextTryAt({SyncState::Sending, {}, now + 40s}));
+        QCOMPARE(nextAttemptTime(status, {QStringLiteral("held"), {}, now + 10s, false}), now + 40s);
+        QCOMPARE(nextAttemptTime(status, {QStringLiteral("held"), {}, now + 50s, false}), now + 50s);
+        const SyncBlocker indefinite{QStringLiteral("held"), {}, {}, true};
+        QVERIFY(!nextAttemptTime(status, indefinite));
+        QCOMPARE(badgeLabel(status, now, indefinite), badgeLabel({SyncState::RetryWaiting, {}, {}}, now));
+        VERIFY_CONTAINS(badgeToolTip(status, now, indefinite), indefinite.reason,
+                        problemText(status.errorCode).reason);
+        QCOMPARE(numbersIn(badgeToolTip(status, now, indefinite)), QString());
+        QVERIFY(!nextAttemptTime({SyncState::Sending, {}, now + 40s}));
     }
 
-    void whatTheHoldSaysIsNotSaidTwice()
+    void doesNotRepeatBlockerReason()
     {
-        WindowFacts facts;
-        facts.connection = WindowFacts::Connection::Offline;
-        const QString sentence = badgeSentence({SyncState::Waiting, QString(clientcode::notReachable), {}},
-                                               m_clock.now(), holdOf(facts));
-        QCOMPARE(sentence.count(problemText(clientcode::notReachable).what), 1);
-        QCOMPARE(sentence, badgeSentence({SyncState::Waiting, {}, {}}, m_clock.now(), holdOf(facts)));
+        ViewState viewState;
+        viewState.connection = ViewState::Connection::Offline;
+        const QString sentence = badgeToolTip({SyncState::Pending, QString(clientcode::notReachable), {}},
+                                              m_clock.now(), syncBlockerFor(viewState));
+        QCOMPARE(sentence.count(problemText(clientcode::notReachable).reason), 1);
+        QCOMPARE(sentence,
+                 badgeToolTip({SyncState::Pending, {}, {}}, m_clock.now(), syncBlockerFor(viewState)));
     }
 
     /// No state with any code leaves a placeholder, a dangling colon or a second full stop.
-    void everySentenceIsWhole()
+    void everyToolTipIsWellFormed()
     {
-        WindowFacts facts;
-        facts.connection = WindowFacts::Connection::ServerNotResponding;
-        facts.nextAttemptAt = m_clock.now() + 5s;
+        ViewState viewState;
+        viewState.connection = ViewState::Connection::ServerNotResponding;
+        viewState.nextAttemptAt = m_clock.now() + 5s;
         const QStringList codes = allCodes() << QString();
         for (const SyncState state : allStates) {
             for (const QString &code : codes) {
-                for (const SendingHold &hold : {SendingHold(), holdOf(facts)}) {
+                for (const SyncBlocker &blocker : {SyncBlocker(), syncBlockerFor(viewState)}) {
                     const QString sentence =
-                        badgeSentence({state, code, m_clock.now() + 90s}, m_clock.now(), hold);
+                        badgeToolTip({state, code, m_clock.now() + 90s}, m_clock.now(), blocker);
                     QVERIFY2(sentence.endsWith(QLatin1Char('.')), qPrintable(sentence));
                     QVERIFY2(!sentence.contains(QLatin1Char('%')), qPrintable(sentence));
                     QVERIFY2(!sentence.contains(QStringLiteral("..")), qPrintable(sentence));
@@ -271,46 +272,46 @@ private Q_SLOTS:
         }
     }
 
-    void everyCodeHasWords_data()
+    void everyErrorCodeHasText_data()
     {
         QTest::addColumn<QString>("code");
         for (const QString &code : allCodes())
             QTest::newRow(qPrintable(code)) << code;
     }
 
-    void everyCodeHasWords()
+    void everyErrorCodeHasText()
     {
         QFETCH(QString, code);
-        const QString what = problemText(code).what;
-        QVERIFY(!what.isEmpty());
-        QVERIFY(what != code);
-        QVERIFY(!what.contains(QLatin1Char('_')));
-        QVERIFY(what.front().isLower());
-        QVERIFY(!what.endsWith(QLatin1Char('.')));
+        const QString description = problemText(code).reason;
+        QVERIFY(!description.isEmpty());
+        QVERIFY(description != code);
+        QVERIFY(!description.contains(QLatin1Char('_')));
+        QVERIFY(description.front().isLower());
+        QVERIFY(!description.endsWith(QLatin1Char('.')));
     }
 
-    void whatIsRefusedForGoodSaysWhatToDo()
+    void permanentErrorsHaveAdvice()
     {
         // Those that are waited out, or that no operation on an entry meets.
-        const QSet<QString> others{
+        const QSet<QString> exemptCodes{
             QStringLiteral("INVALID_CURSOR"),    QStringLiteral("UNAUTHENTICATED"),
             QStringLiteral("TOKEN_EXPIRED"),     QStringLiteral("OPERATION_UNKNOWN"),
             QStringLiteral("REQUEST_TIMEOUT"),   QStringLiteral("OPERATION_IN_PROGRESS"),
             QStringLiteral("CURSOR_EXPIRED"),    QStringLiteral("OPERATION_RESULT_EXPIRED"),
             QStringLiteral("DEPENDENCY_FAILED"), QStringLiteral("RATE_LIMITED")};
         for (const QString &code : allCodes()) {
-            const std::optional<ProblemCode> known = problemCodeFromName(code);
-            if (known && info(*known).status < 500 && !others.contains(code))
-                QVERIFY2(problemText(code).whatToDo.endsWith(QLatin1Char('.')), qPrintable(code));
+            const std::optional<ProblemCode> problemCode = problemCodeFromName(code);
+            if (problemCode && problemInfo(*problemCode).status < 500 && !exemptCodes.contains(code))
+                QVERIFY2(problemText(code).advice.endsWith(QLatin1Char('.')), qPrintable(code));
         }
     }
 
-    void anUnknownCodeIsShownAsItIs()
+    void showsUnknownCodeVerbatim()
     {
-        QCOMPARE(problemText(QStringLiteral("FROM_TOMORROW")).what, QStringLiteral("FROM_TOMORROW"));
+        QCOMPARE(problemText(QStringLiteral("FROM_TOMORROW")).reason, QStringLiteral("FROM_TOMORROW"));
     }
 
-    void everyErrorHasASentence()
+    void everyErrorKindHasDistinctText()
     {
         QSet<QString> sentences;
         for (int kind = 0; kind <= static_cast<int>(ErrorKind::Internal); ++kind) {
@@ -321,7 +322,7 @@ private Q_SLOTS:
         QCOMPARE(sentences.size(), qsizetype(ErrorKind::Internal) + 1);
     }
 
-    void refusalsAreToldInOwnWords_data()
+    void errorTextOmitsServerDetail_data()
     {
         QTest::addColumn<ErrorKind>("kind");
         QTest::addColumn<QString>("code");
@@ -329,21 +330,21 @@ private Q_SLOTS:
         const auto row = [](ErrorKind kind, const char *code, bool usesProblemText) {
             QTest::newRow(code) << kind << QString::fromLatin1(code) << usesProblemText;
         };
-        row(ErrorKind::Refused, "USERNAME_TAKEN", true);
-        row(ErrorKind::Refused, "REGISTRATION_CLOSED", true);
-        row(ErrorKind::Refused, "VALIDATION_FAILED", false);
+        row(ErrorKind::Rejected, "USERNAME_TAKEN", true);
+        row(ErrorKind::Rejected, "REGISTRATION_CLOSED", true);
+        row(ErrorKind::Rejected, "VALIDATION_FAILED", false);
         row(ErrorKind::Credentials, "INVALID_CREDENTIALS", false);
         row(ErrorKind::Network, "UNEXPECTED_REPLY", false);
     }
 
-    void refusalsAreToldInOwnWords()
+    void errorTextOmitsServerDetail()
     {
         QFETCH(ErrorKind, kind);
         QFETCH(QString, code);
         const QString text = errorText({kind, QStringLiteral("No. /password: too short"), code});
         QCOMPARE(text, errorText({kind, {}, code})); // the server's detail is not shown
         QVERIFY(areDistinct({text, errorText({kind, {}})}));
-        QTEST(containsAll(text, {problemText(code).what, problemText(code).whatToDo}), "usesProblemText");
+        QTEST(containsAll(text, {problemText(code).reason, problemText(code).advice}), "usesProblemText");
     }
 
     void readErrorsDoNotReuseWriteErrorTexts()
@@ -376,7 +377,7 @@ private:
     {
         const QString code = QStringLiteral("FORBIDDEN");
         return badgeText({SyncState::NeedsAttention, code, {}}, m_clock.now())
-            .what.section(problemText(code).what, 0, 0)
+            .description.section(problemText(code).reason, 0, 0)
             .remove(QRegularExpression(QStringLiteral("^\\P{L}+|\\P{L}+$")));
     }
 
@@ -384,7 +385,7 @@ private:
     {
         QStringList codes;
         for (int code = 0; code <= static_cast<int>(ProblemCode::StorageUnavailable); ++code)
-            codes << info(static_cast<ProblemCode>(code)).name;
+            codes << problemInfo(static_cast<ProblemCode>(code)).name;
         for (const QLatin1StringView name : {clientcode::noReply, clientcode::unexpectedReply,
                                              clientcode::notReachable, clientcode::aborted})
             codes << name;

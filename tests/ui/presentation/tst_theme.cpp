@@ -25,23 +25,23 @@ double luminance(const QColor &color)
     return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF()) + 0.0722 * linear(color.blueF());
 }
 
-double contrast(const QColor &one, const QColor &other)
+double contrast(const QColor &first, const QColor &second)
 {
-    const auto [darker, lighter] = std::minmax(luminance(one), luminance(other));
+    const auto [darker, lighter] = std::minmax(luminance(first), luminance(second));
     return (lighter + 0.05) / (darker + 0.05);
 }
 
-constexpr double legible = 4.5;
-constexpr double visible = 3; ///< of what is no text
+constexpr double minTextContrast = 4.5;
+constexpr double minGraphicsContrast = 3; ///< of what is no text
 
 /// Of the pixel that stands out most.
-double strongestContrast(const QImage &drawn, const QColor &ground)
+double maxContrast(const QImage &image, const QColor &background)
 {
     double best = 0;
-    for (int y = 0; y < drawn.height(); ++y) {
-        for (int x = 0; x < drawn.width(); ++x) {
-            if (drawn.pixelColor(x, y).alpha() == 255)
-                best = std::max(best, contrast(drawn.pixelColor(x, y), ground));
+    for (int y = 0; y < image.height(); ++y) {
+        for (int x = 0; x < image.width(); ++x) {
+            if (image.pixelColor(x, y).alpha() == 255)
+                best = std::max(best, contrast(image.pixelColor(x, y), background));
         }
     }
     return best;
@@ -54,7 +54,7 @@ class TestTheme : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void textIsLegible_data() { themes(); }
+    void textIsLegible_data() { addPaletteRows(); }
 
     void textIsLegible()
     {
@@ -76,128 +76,131 @@ private Q_SLOTS:
             {Role::LinkVisited, Role::Window},
         };
         for (const auto group : {QPalette::Active, QPalette::Inactive}) {
-            for (const auto &[text, ground] : pairs) {
-                const double reached = contrast(palette.color(group, text), palette.color(group, ground));
-                QVERIFY2(reached >= legible,
-                         qPrintable(QStringLiteral("role %1 on %2: %3").arg(text).arg(ground).arg(reached)));
+            for (const auto &[text, background] : pairs) {
+                const double ratio = contrast(palette.color(group, text), palette.color(group, background));
+                QVERIFY2(
+                    ratio >= minTextContrast,
+                    qPrintable(QStringLiteral("role %1 on %2: %3").arg(text).arg(background).arg(ratio)));
             }
         }
     }
 
     /// What cannot be chosen now may still say something.
-    void disabledTextCanBeMadeOut_data() { themes(); }
+    void disabledTextIsDimmedButVisible_data() { addPaletteRows(); }
 
-    void disabledTextCanBeMadeOut()
+    void disabledTextIsDimmedButVisible()
     {
         QFETCH(QPalette, palette);
-        for (const auto &[text, ground] :
+        for (const auto &[text, background] :
              {std::pair(QPalette::WindowText, QPalette::Window), std::pair(QPalette::Text, QPalette::Base),
               std::pair(QPalette::ButtonText, QPalette::Button)}) {
-            const double reached =
-                contrast(palette.color(QPalette::Disabled, text), palette.color(QPalette::Disabled, ground));
-            QVERIFY2(reached >= visible && reached < legible, qPrintable(QString::number(reached)));
+            const double ratio = contrast(palette.color(QPalette::Disabled, text),
+                                          palette.color(QPalette::Disabled, background));
+            QVERIFY2(ratio >= minGraphicsContrast && ratio < minTextContrast,
+                     qPrintable(QString::number(ratio)));
         }
     }
 
-    void tonesAreLegible_data() { themes(); }
+    void severityColorsAreLegible_data() { addPaletteRows(); }
 
-    void tonesAreLegible()
+    void severityColorsAreLegible()
     {
         QFETCH(QPalette, palette);
-        for (const Tone tone :
-             {Tone::Text, Tone::Quiet, Tone::Information, Tone::Caution, Tone::Alarm, Tone::Decision}) {
-            for (const auto ground : {QPalette::Base, QPalette::AlternateBase, QPalette::Window}) {
-                const double reached = contrast(toneColor(tone, palette), palette.color(ground));
-                QVERIFY2(reached >= legible, qPrintable(QStringLiteral("tone %1 on %2: %3")
-                                                            .arg(static_cast<int>(tone))
-                                                            .arg(ground)
-                                                            .arg(reached)));
+        for (const Severity severity : {Severity::Normal, Severity::Muted, Severity::Information,
+                                        Severity::Warning, Severity::Error, Severity::Conflict}) {
+            for (const auto background : {QPalette::Base, QPalette::AlternateBase, QPalette::Window}) {
+                const double ratio = contrast(severityColor(severity, palette), palette.color(background));
+                QVERIFY2(ratio >= minTextContrast, qPrintable(QStringLiteral("tone %1 on %2: %3")
+                                                                  .arg(static_cast<int>(severity))
+                                                                  .arg(background)
+                                                                  .arg(ratio)));
             }
         }
     }
 
     /// On a selected row the shape alone speaks, in the colour of the text there.
-    void glyphsAreLegibleWhereSelected_data() { themes(); }
+    void selectedIconsAreLegible_data() { addPaletteRows(); }
 
-    void glyphsAreLegibleWhereSelected()
+    void selectedIconsAreLegible()
     {
         QFETCH(QPalette, palette);
         QApplication::setPalette(palette);
-        const QImage drawn =
-            glyph(QLatin1StringView("needs-attention"), Tone::Alarm).pixmap(32, QIcon::Selected).toImage();
-        const double best = strongestContrast(drawn, palette.color(QPalette::Highlight));
-        QVERIFY2(best >= legible, qPrintable(QString::number(best)));
+        const QImage image = themedIcon(QLatin1StringView("needs-attention"), Severity::Error)
+                                 .pixmap(32, QIcon::Selected)
+                                 .toImage();
+        const double best = maxContrast(image, palette.color(QPalette::Highlight));
+        QVERIFY2(best >= minTextContrast, qPrintable(QString::number(best)));
     }
 
-    void uncheckedBoxesAreSeen()
+    void uncheckedIndicatorsAreVisible()
     {
         for (const Theme theme : {Theme::Light, Theme::Dark}) {
             applyTheme(theme);
-            QCheckBox box;
-            QRadioButton circle;
-            for (QWidget *each : {static_cast<QWidget *>(&box), static_cast<QWidget *>(&circle)}) {
-                const double reached =
-                    strongestContrast(each->grab().toImage(), each->palette().color(QPalette::Window));
-                QVERIFY2(reached >= visible,
+            QCheckBox checkBox;
+            QRadioButton radioButton;
+            for (QWidget *widget :
+                 {static_cast<QWidget *>(&checkBox), static_cast<QWidget *>(&radioButton)}) {
+                const double ratio =
+                    maxContrast(widget->grab().toImage(), widget->palette().color(QPalette::Window));
+                QVERIFY2(ratio >= minGraphicsContrast,
                          qPrintable(QStringLiteral("%1 in theme %2: %3")
-                                        .arg(QLatin1StringView(each->metaObject()->className()))
+                                        .arg(QLatin1StringView(widget->metaObject()->className()))
                                         .arg(static_cast<int>(theme))
-                                        .arg(reached)));
+                                        .arg(ratio)));
             }
         }
     }
 
-    void picturesOfTheStyleAreSeen()
+    void standardIconsAreVisible()
     {
         for (const Theme theme : {Theme::Light, Theme::Dark}) {
             applyTheme(theme);
-            for (const auto picture :
+            for (const auto icon :
                  {QStyle::SP_LineEditClearButton, QStyle::SP_ToolBarHorizontalExtensionButton}) {
-                const QImage drawn = QApplication::style()->standardIcon(picture).pixmap(32).toImage();
-                const double reached =
-                    strongestContrast(drawn, QApplication::palette().color(QPalette::Window));
-                QVERIFY2(reached >= visible, qPrintable(QStringLiteral("picture %1 in theme %2: %3")
-                                                            .arg(picture)
-                                                            .arg(static_cast<int>(theme))
-                                                            .arg(reached)));
+                const QImage image = QApplication::style()->standardIcon(icon).pixmap(32).toImage();
+                const double ratio = maxContrast(image, QApplication::palette().color(QPalette::Window));
+                QVERIFY2(ratio >= minGraphicsContrast, qPrintable(QStringLiteral("picture %1 in theme %2: %3")
+                                                                      .arg(icon)
+                                                                      .arg(static_cast<int>(theme))
+                                                                      .arg(ratio)));
             }
         }
     }
 
-    void aThemeColoursWhatIsOpenAndWhatComes()
+    void appliesToExistingAndNewWidgets()
     {
-        QWidget open;
-        open.show();
+        QWidget existing;
+        existing.show();
         applyTheme(Theme::Dark);
-        WAIT_COMPARE(open.palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
+        WAIT_COMPARE(existing.palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
         QCOMPARE(QWidget().palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
         applyTheme(Theme::Light);
-        WAIT_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+        WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
         applyTheme(Theme::Dark);
         applyTheme(Theme::System); // which is light where nobody chose otherwise
-        WAIT_COMPARE(open.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+        WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
     }
 
     /// Pictures of another decade would stand beside the program's own.
-    void questionsWearThePalette()
+    void messageBoxesUseThemedIcons()
     {
         applyTheme(Theme::Light);
-        QMessageBox question(QMessageBox::Question, {}, QStringLiteral("Delete?"), QMessageBox::Cancel);
-        question.show();
-        QVERIFY(question.button(QMessageBox::Cancel)->icon().isNull());
-        const QImage drawn = question.iconPixmap().toImage().convertToFormat(QImage::Format_ARGB32);
+        QMessageBox box(QMessageBox::Question, {}, QStringLiteral("Delete?"), QMessageBox::Cancel);
+        box.show();
+        QVERIFY(box.button(QMessageBox::Cancel)->icon().isNull());
+        const QImage image = box.iconPixmap().toImage().convertToFormat(QImage::Format_ARGB32);
         QSet<QRgb> colors;
-        for (int y = 0; y < drawn.height(); ++y) {
-            for (int x = 0; x < drawn.width(); ++x) {
-                if (qAlpha(drawn.pixel(x, y)) == 255)
-                    colors.insert(drawn.pixel(x, y));
+        for (int y = 0; y < image.height(); ++y) {
+            for (int x = 0; x < image.width(); ++x) {
+                if (qAlpha(image.pixel(x, y)) == 255)
+                    colors.insert(image.pixel(x, y));
             }
         }
-        QCOMPARE(colors, QSet{toneColor(Tone::Information, lightPalette()).rgb()});
+        QCOMPARE(colors, QSet{severityColor(Severity::Information, lightPalette()).rgb()});
     }
 
 private:
-    static void themes()
+    static void addPaletteRows()
     {
         QTest::addColumn<QPalette>("palette");
         QTest::newRow("light") << lightPalette();

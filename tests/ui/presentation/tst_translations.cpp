@@ -22,7 +22,7 @@ struct Message
 
 QList<Message> koreanMessages()
 {
-    QFile file(QFINDTESTDATA("../../../resources/translations/daybook_ko.ts"));
+    QFile file(QFINDTESTDATA("../../resources/translations/daybook_ko.ts"));
     QList<Message> messages;
     if (!file.open(QIODevice::ReadOnly))
         return messages;
@@ -53,18 +53,18 @@ Message firstMessageIn(const char *context)
 }
 
 /// Sorted: another language has another order.
-QStringList found(const QString &pattern, const QString &text)
+QStringList sortedMatches(const QString &pattern, const QString &text)
 {
-    QStringList all;
-    for (auto each = QRegularExpression(pattern).globalMatch(text); each.hasNext();)
-        all.append(each.next().captured());
-    all.sort();
-    return all;
+    QStringList result;
+    for (auto matches = QRegularExpression(pattern).globalMatch(text); matches.hasNext();)
+        result.append(matches.next().captured());
+    result.sort();
+    return result;
 }
 
 } // namespace
 
-class TestLanguage : public QObject
+class TestTranslations : public QObject
 {
     Q_OBJECT
 
@@ -82,23 +82,24 @@ private Q_SLOTS:
         QCOMPARE(missing, QStringList());
     }
 
-    void noPlaceholderIsLost()
+    void placeholdersMatchSource()
     {
         const QString placeholder = QStringLiteral("%(?:L?[1-9]|L?n)");
         for (const Message &message : koreanMessages())
-            QVERIFY2(found(placeholder, message.source) == found(placeholder, message.translation),
+            QVERIFY2(sortedMatches(placeholder, message.source) ==
+                         sortedMatches(placeholder, message.translation),
                      qPrintable(message.source));
     }
 
     /// Those of the code are told apart where they meet, so these are, too.
-    void theKeysOfMenusAndFieldsAreTheSame()
+    void mnemonicsMatchSource()
     {
         for (const Message &message : koreanMessages())
             QVERIFY2(QKeySequence::mnemonic(message.source) == QKeySequence::mnemonic(message.translation),
                      qPrintable(message.source));
     }
 
-    void theWindowIsInTheChosenLanguage()
+    void appliesSelectedLanguage()
     {
         const Message message = firstMessageIn("Menus");
         const auto text = [&message] {
@@ -119,27 +120,27 @@ private Q_SLOTS:
     }
 
     /// Somebody chooses another language because this one says little to them.
-    void theNextLanguageSpeaksForItself()
+    void restartNoticeUsesNewLanguage()
     {
         const Message message = firstMessageIn("Language");
-        QCOMPARE(nextStartText(Language::Korean), message.translation);
+        QCOMPARE(restartNoticeText(Language::Korean), message.translation);
         applyLanguage(Language::Korean);
-        QCOMPARE(nextStartText(Language::English), message.source);
+        QCOMPARE(restartNoticeText(Language::English), message.source);
     }
 
-    void theFirstKnownLanguageOfTheSystemIsTaken()
+    void prefersFirstAvailableSystemLanguage()
     {
-        const auto among = [](const char *names) {
-            return languageAmong(QString::fromLatin1(names).split(QLatin1Char(' ')));
+        const auto preferred = [](const char *names) {
+            return preferredLanguage(QString::fromLatin1(names).split(QLatin1Char(' ')));
         };
-        QCOMPARE(among("ko-KR ko en-US"), Language::Korean);
-        QCOMPARE(among("is-IS ko-KR en-US"), Language::Korean);
-        QCOMPARE(among("en-GB ko-KR"), Language::English);
-        QCOMPARE(among("is-IS C"), Language::English);
+        QCOMPARE(preferred("ko-KR ko en-US"), Language::Korean);
+        QCOMPARE(preferred("is-IS ko-KR en-US"), Language::Korean);
+        QCOMPARE(preferred("en-GB ko-KR"), Language::English);
+        QCOMPARE(preferred("is-IS C"), Language::English);
     }
 };
 
-DAYBOOK_TEST(TestLanguage)
+DAYBOOK_TEST(TestTranslations)
 
 } // namespace daybook::tst_translations
 

@@ -16,33 +16,33 @@ const QString password = QStringLiteral("correct horse");
 
 TransportReply sessionReply()
 {
-    return ownReply(201, encodeSession({QStringLiteral("access-1"), std::chrono::seconds(900),
-                                        QStringLiteral("refresh-1"), kim}));
+    return serverReply(201, encodeSession({QStringLiteral("access-1"), std::chrono::seconds(900),
+                                           QStringLiteral("refresh-1"), kim}));
 }
 
 /// A sign-in over a fake network, and what it said.
-struct Desk
+struct AuthFixture
 {
-    explicit Desk(std::unique_ptr<FakeTransport> real = std::make_unique<FakeTransport>())
-        : network(*real),
-          signIn(std::move(real))
+    explicit AuthFixture(std::unique_ptr<FakeTransport> transport = std::make_unique<FakeTransport>())
+        : network(*transport),
+          client(std::move(transport))
     {
-        QObject::connect(&signIn, &SignIn::signedUp, [this](const Account &a) { accounts.append(a); });
-        QObject::connect(&signIn, &SignIn::signedIn,
-                         [this](const SignIn::Outcome &o) { outcomes.append(o); });
-        QObject::connect(&signIn, &SignIn::failed, [this](const Error &e) { errors.append(e); });
+        QObject::connect(&client, &AuthClient::signedUp, [this](const Account &a) { accounts.append(a); });
+        QObject::connect(&client, &AuthClient::signedIn,
+                         [this](const AuthClient::SignInResult &o) { results.append(o); });
+        QObject::connect(&client, &AuthClient::failed, [this](const Error &e) { errors.append(e); });
     }
 
     FakeTransport &network;
-    SignIn signIn;
+    AuthClient client;
     QList<Account> accounts;
-    QList<SignIn::Outcome> outcomes;
+    QList<AuthClient::SignInResult> results;
     QList<Error> errors;
 };
 
 } // namespace
 
-class TestSignIn : public QObject
+class TestAuthClient : public QObject
 {
     Q_OBJECT
 
@@ -51,51 +51,51 @@ private Q_SLOTS:
     void signsIn();
     void signOutReportsResult_data();
     void signOutReportsResult();
-    void origins_data();
-    void origins();
-    void failures_data();
-    void failures();
-    void cancelling();
-    void destroyingAborts();
+    void normalizesServerOrigin_data();
+    void normalizesServerOrigin();
+    void reportsFailures_data();
+    void reportsFailures();
+    void cancelAbortsRequest();
+    void destructorAbortsRequest();
 };
 
-void TestSignIn::signsUp()
+void TestAuthClient::signsUp()
 {
-    Desk desk;
-    desk.signIn.signUp(server, username, password, kim.displayName);
-    QCOMPARE(desk.network.last().url, QUrl(server + QStringLiteral("/v1/accounts")));
-    desk.network.answerLast(ownReply(201, encodeAccount(kim)));
-    QCOMPARE(desk.accounts.size(), 1);
-    QCOMPARE(desk.accounts[0].serverOrigin, server);
-    QCOMPARE(desk.accounts[0].serverAccountId, kim.accountId);
-    QCOMPARE(desk.accounts[0].displayName, kim.displayName);
+    AuthFixture fixture;
+    fixture.client.signUp(server, username, password, kim.displayName);
+    QCOMPARE(fixture.network.lastRequest().url, QUrl(server + QStringLiteral("/v1/accounts")));
+    fixture.network.respondToLast(serverReply(201, encodeAccount(kim)));
+    QCOMPARE(fixture.accounts.size(), 1);
+    QCOMPARE(fixture.accounts[0].serverOrigin, server);
+    QCOMPARE(fixture.accounts[0].serverAccountId, kim.accountId);
+    QCOMPARE(fixture.accounts[0].displayName, kim.displayName);
 
-    desk.signIn.signUp(server, username, password, kim.displayName);
-    desk.network.answerLast(ownReply(200, encodeAccount(kim))); // the first reply was lost
-    QCOMPARE(desk.accounts.size(), 2);
-    QVERIFY(desk.errors.isEmpty());
+    fixture.client.signUp(server, username, password, kim.displayName);
+    fixture.network.respondToLast(serverReply(200, encodeAccount(kim))); // the first reply was lost
+    QCOMPARE(fixture.accounts.size(), 2);
+    QVERIFY(fixture.errors.isEmpty());
 }
 
-void TestSignIn::signsIn()
+void TestAuthClient::signsIn()
 {
-    Desk desk;
-    desk.signIn.signIn(server, username, password);
-    desk.network.answerLast(sessionReply());
-    QCOMPARE(desk.outcomes.size(), 1);
-    QCOMPARE(desk.outcomes[0].account.serverAccountId, kim.accountId);
-    QCOMPARE(desk.outcomes[0].account.username, kim.username);
-    QCOMPARE(desk.outcomes[0].tokens, (TokenPair{QStringLiteral("access-1"), QStringLiteral("refresh-1")}));
+    AuthFixture fixture;
+    fixture.client.signIn(server, username, password);
+    fixture.network.respondToLast(sessionReply());
+    QCOMPARE(fixture.results.size(), 1);
+    QCOMPARE(fixture.results[0].account.serverAccountId, kim.accountId);
+    QCOMPARE(fixture.results[0].account.username, kim.username);
+    QCOMPARE(fixture.results[0].tokens, (TokenPair{QStringLiteral("access-1"), QStringLiteral("refresh-1")}));
 }
 
-void TestSignIn::signOutReportsResult_data()
+void TestAuthClient::signOutReportsResult_data()
 {
     using Replies = QList<TransportReply>;
     QTest::addColumn<Replies>("replies");
     QTest::addColumn<bool>("isRevoked");
     const TransportReply rejected = problemReply(401, "UNAUTHENTICATED");
-    const TransportReply refreshed = ownReply(200, sessionReply().body);
-    QTest::newRow("valid token") << Replies{ownReply(204)} << true;
-    QTest::newRow("expired token") << Replies{rejected, refreshed, ownReply(204)} << true;
+    const TransportReply refreshed = serverReply(200, sessionReply().body);
+    QTest::newRow("valid token") << Replies{serverReply(204)} << true;
+    QTest::newRow("expired token") << Replies{rejected, refreshed, serverReply(204)} << true;
     QTest::newRow("already revoked") << Replies{rejected, rejected} << true;
     QTest::newRow("no response") << Replies{TransportReply()} << false;
     QTest::newRow("no response to refresh") << Replies{rejected, TransportReply()} << false;
@@ -103,26 +103,26 @@ void TestSignIn::signOutReportsResult_data()
     QTest::newRow("new token rejected") << Replies{rejected, refreshed, rejected} << false;
 }
 
-void TestSignIn::signOutReportsResult()
+void TestAuthClient::signOutReportsResult()
 {
     QFETCH(QList<TransportReply>, replies);
     QFETCH(bool, isRevoked);
-    Desk desk;
-    QSignalSpy signedOut(&desk.signIn, &SignIn::signedOut);
-    desk.signIn.signOut(server, {QStringLiteral("access-0"), QStringLiteral("refresh-0")});
+    AuthFixture fixture;
+    QSignalSpy signedOut(&fixture.client, &AuthClient::signedOut);
+    fixture.client.signOut(server, {QStringLiteral("access-0"), QStringLiteral("refresh-0")});
     for (const TransportReply &reply : replies) {
-        QVERIFY(signedOut.isEmpty() && desk.errors.isEmpty());
-        desk.network.answerLast(reply);
+        QVERIFY(signedOut.isEmpty() && fixture.errors.isEmpty());
+        fixture.network.respondToLast(reply);
     }
     QCOMPARE(signedOut.size(), isRevoked ? 1 : 0);
-    QCOMPARE(desk.errors.size(), isRevoked ? 0 : 1);
+    QCOMPARE(fixture.errors.size(), isRevoked ? 0 : 1);
 }
 
-void TestSignIn::origins_data()
+void TestAuthClient::normalizesServerOrigin_data()
 {
     QTest::addColumn<QString>("origin"); // empty: refused
-    const auto row = [](const char *typed, const char *origin) {
-        QTest::newRow(typed) << QString::fromLatin1(origin);
+    const auto row = [](const char *input, const char *origin) {
+        QTest::newRow(input) << QString::fromLatin1(origin);
     };
     row("http://127.0.0.1:8080", "http://127.0.0.1:8080");
     row("http://127.0.0.1:8080/", "http://127.0.0.1:8080");
@@ -131,35 +131,35 @@ void TestSignIn::origins_data()
     row("http://example.org:80", "http://example.org");
     row("https://example.org:8443", "https://example.org:8443");
     row("http://[::1]:8080", "http://[::1]:8080");
-    for (const char *refused : {"example.org", "ftp://example.org", "https://", "https://kim:pw@example.org",
+    for (const char *invalid : {"example.org", "ftp://example.org", "https://", "https://kim:pw@example.org",
                                 "https://example.org/daybook", "https://example.org?x=1",
                                 "https://example.org#x", "https://exa mple.org", "http://example.org:99999"})
-        row(refused, "");
+        row(invalid, "");
 }
 
-void TestSignIn::origins()
+void TestAuthClient::normalizesServerOrigin()
 {
     QFETCH(const QString, origin);
-    Desk desk;
-    desk.signIn.signIn(QString::fromLatin1(QTest::currentDataTag()), username, password);
-    QVERIFY(desk.errors.isEmpty()); // an answer never comes from inside the call
+    AuthFixture fixture;
+    fixture.client.signIn(QString::fromLatin1(QTest::currentDataTag()), username, password);
+    QVERIFY(fixture.errors.isEmpty()); // an answer never comes from inside the call
     if (!origin.isEmpty()) {
-        desk.network.answerLast(sessionReply());
-        QCOMPARE(desk.outcomes.at(0).account.serverOrigin, origin);
+        fixture.network.respondToLast(sessionReply());
+        QCOMPARE(fixture.results.at(0).account.serverOrigin, origin);
         return;
     }
-    WAIT_COMPARE(desk.errors.size(), 1);
-    QCOMPARE(desk.errors[0].kind, ErrorKind::InvalidArgument);
-    QCOMPARE(desk.network.count(), 0U);
+    WAIT_COMPARE(fixture.errors.size(), 1);
+    QCOMPARE(fixture.errors[0].kind, ErrorKind::InvalidArgument);
+    QCOMPARE(fixture.network.requestCount(), 0U);
 }
 
-void TestSignIn::failures_data()
+void TestAuthClient::reportsFailures_data()
 {
     QTest::addColumn<TransportReply>("reply");
     QTest::addColumn<ErrorKind>("kind");
     QTest::addColumn<QString>("code");
     TransportReply notConnected;
-    notConnected.end = TransportReply::End::NotConnected;
+    notConnected.completion = TransportReply::Completion::NotConnected;
     notConnected.errorText = QStringLiteral("Connection refused");
     const auto row = [](const char *name, const TransportReply &reply, ErrorKind kind, const char *code) {
         QTest::newRow(name) << reply << kind << QString::fromLatin1(code);
@@ -168,53 +168,53 @@ void TestSignIn::failures_data()
     row("sign-in page", foreignReply(200, "<html>"), ErrorKind::Network, "UNEXPECTED_REPLY");
     row("session of a stranger", foreignReply(201, sessionReply().body), ErrorKind::Network,
         "UNEXPECTED_REPLY");
-    row("other JSON", ownReply(201, "{}"), ErrorKind::Network, "UNEXPECTED_REPLY");
+    row("other JSON", serverReply(201, "{}"), ErrorKind::Network, "UNEXPECTED_REPLY");
     row("503", problemReply(503, "STORAGE_UNAVAILABLE"), ErrorKind::Network, "STORAGE_UNAVAILABLE");
     row("wrong password", problemReply(401, "INVALID_CREDENTIALS"), ErrorKind::Credentials,
         "INVALID_CREDENTIALS");
-    row("name taken", problemReply(409, "USERNAME_TAKEN"), ErrorKind::Refused, "USERNAME_TAKEN");
-    row("closed", problemReply(403, "REGISTRATION_CLOSED"), ErrorKind::Refused, "REGISTRATION_CLOSED");
+    row("name taken", problemReply(409, "USERNAME_TAKEN"), ErrorKind::Rejected, "USERNAME_TAKEN");
+    row("closed", problemReply(403, "REGISTRATION_CLOSED"), ErrorKind::Rejected, "REGISTRATION_CLOSED");
 }
 
-void TestSignIn::failures()
+void TestAuthClient::reportsFailures()
 {
     QFETCH(const TransportReply, reply);
-    Desk desk;
-    desk.signIn.signIn(server, username, password);
-    desk.network.answerLast(reply);
-    desk.signIn.signUp(server, username, password, {});
-    desk.network.answerLast(reply);
-    QCOMPARE(desk.errors.size(), 2);
-    for (const Error &error : desk.errors) {
+    AuthFixture fixture;
+    fixture.client.signIn(server, username, password);
+    fixture.network.respondToLast(reply);
+    fixture.client.signUp(server, username, password, {});
+    fixture.network.respondToLast(reply);
+    QCOMPARE(fixture.errors.size(), 2);
+    for (const Error &error : fixture.errors) {
         QTEST(error.kind, "kind");
         QTEST(error.code, "code");
         QVERIFY(!error.detail.isEmpty());
         QVERIFY(!error.detail.contains(password));
     }
-    QVERIFY(desk.outcomes.isEmpty());
-    QVERIFY(desk.accounts.isEmpty());
+    QVERIFY(fixture.results.isEmpty());
+    QVERIFY(fixture.accounts.isEmpty());
 }
 
-void TestSignIn::cancelling()
+void TestAuthClient::cancelAbortsRequest()
 {
-    Desk desk;
-    desk.signIn.cancel(); // nothing is under way
-    desk.signIn.signIn(server, username, password);
-    desk.signIn.cancel();
-    QVERIFY(!desk.network.isOpen(0));
-    desk.signIn.signIn(server, username, password);
-    desk.network.answerLast(sessionReply());
-    QCOMPARE(desk.outcomes.size(), 1);
-    QVERIFY(desk.errors.isEmpty());
+    AuthFixture fixture;
+    fixture.client.cancel(); // nothing is under way
+    fixture.client.signIn(server, username, password);
+    fixture.client.cancel();
+    QVERIFY(!fixture.network.isInFlight(0));
+    fixture.client.signIn(server, username, password);
+    fixture.network.respondToLast(sessionReply());
+    QCOMPARE(fixture.results.size(), 1);
+    QVERIFY(fixture.errors.isEmpty());
 }
 
-void TestSignIn::destroyingAborts()
+void TestAuthClient::destructorAbortsRequest()
 {
     // The fake must outlive the sign-in to be asked, so it is reached through a decorator.
-    class Borrowed final : public Transport
+    class BorrowedTransport final : public Transport
     {
     public:
-        explicit Borrowed(FakeTransport &network) : m_network(network) {}
+        explicit BorrowedTransport(FakeTransport &network) : m_network(network) {}
         std::unique_ptr<TransportCall> send(const TransportRequest &request, Handler handler) override
         {
             return m_network.send(request, std::move(handler));
@@ -224,14 +224,14 @@ void TestSignIn::destroyingAborts()
         FakeTransport &m_network;
     };
     FakeTransport network;
-    auto signIn = std::make_unique<SignIn>(std::make_unique<Borrowed>(network));
-    signIn->signIn(server, username, password);
-    QVERIFY(network.isOpen(0));
-    signIn.reset();
-    QVERIFY(!network.isOpen(0));
+    auto client = std::make_unique<AuthClient>(std::make_unique<BorrowedTransport>(network));
+    client->signIn(server, username, password);
+    QVERIFY(network.isInFlight(0));
+    client.reset();
+    QVERIFY(!network.isInFlight(0));
 }
 
-DAYBOOK_TEST(TestSignIn)
+DAYBOOK_TEST(TestAuthClient)
 
 } // namespace daybook::tst_authclient
 

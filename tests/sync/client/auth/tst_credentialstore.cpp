@@ -18,22 +18,22 @@ class TestCredentialStore : public QObject
 private Q_SLOTS:
     void init();
     void keepsTokensInMemoryUnlessAllowed();
-    void keepsTokensInAPrivateFileWhereAllowed();
-    void goesOnWithTheFileThatIsThere();
-    void keepsAccountsApart();
-    void anotherAccountsSessionIsNotUsed();
-    void forgets();
+    void storesTokensInPrivateFileIfAllowed();
+    void reusesExistingTokenFile();
+    void isolatesAccounts();
+    void ignoresTokensOfOtherAccount();
+    void clearRemovesTokens();
     void clearFailsUntilKeychainIsUnlocked_data();
     void clearFailsUntilKeychainIsUnlocked();
     void clearSucceedsIfUserDeletedKeychainEntry();
     void clearIgnoresLockedKeychainThatWasNeverUsed();
-    void saysWhyTheFileCannotBeWritten();
-    void answersSeveralThreadsAtOnce();
+    void reportsUnwritableTokenFile();
+    void supportsConcurrentLoads();
 
 private:
-    CredentialPlace place(const char *accountId, bool fileAllowed) const;
+    CredentialScope scope(const char *accountId, bool fileAllowed) const;
     static std::optional<TokenPair> load(CredentialStore &store);
-    static Result<void> keep(CredentialStore &store, const TokenPair &tokens);
+    static Result<void> save(CredentialStore &store, const TokenPair &tokens);
     static Result<void> clear(CredentialStore &store);
     QStringList files() const;
 
@@ -42,8 +42,8 @@ private:
 
 namespace {
 
-const TokenPair first{QStringLiteral("access-1"), QStringLiteral("refresh-1")};
-const TokenPair second{QStringLiteral("access-2"), QStringLiteral("refresh-2")};
+const TokenPair firstTokens{QStringLiteral("access-1"), QStringLiteral("refresh-1")};
+const TokenPair secondTokens{QStringLiteral("access-2"), QStringLiteral("refresh-2")};
 
 /// Behaves like QtKeychain with GNOME Keyring. While the keychain is locked, reading finds nothing, writing
 /// fails, and removing reports success without removing the secret.
@@ -52,23 +52,23 @@ struct FakeKeychain
     bool isLocked = false;
     QHash<QString, QByteArray> secrets;
 
-    CredentialPlace attachTo(CredentialPlace place)
+    CredentialScope attachTo(CredentialScope scope)
     {
-        place.keychain.read = [this](QObject *, const QString &key, const KeychainHandler &done) {
-            done(isLocked ? KeychainAnswer{} : KeychainAnswer{secrets.contains(key), secrets.value(key)});
+        scope.keychain.read = [this](QObject *, const QString &key, const KeychainCallback &done) {
+            done(isLocked ? KeychainResult{} : KeychainResult{secrets.contains(key), secrets.value(key)});
         };
-        place.keychain.write = [this](QObject *, const QString &key, const QByteArray &secret,
-                                      const KeychainHandler &done) {
+        scope.keychain.write = [this](QObject *, const QString &key, const QByteArray &secret,
+                                      const KeychainCallback &done) {
             if (!isLocked)
                 secrets.insert(key, secret);
             done({!isLocked, {}});
         };
-        place.keychain.remove = [this](QObject *, const QString &key, const KeychainHandler &done) {
+        scope.keychain.remove = [this](QObject *, const QString &key, const KeychainCallback &done) {
             if (!isLocked)
                 secrets.remove(key);
             done({true, {}});
         };
-        return place;
+        return scope;
     }
 };
 
@@ -81,7 +81,7 @@ void TestCredentialStore::init()
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
 }
 
-CredentialPlace TestCredentialStore::place(const char *accountId, bool fileAllowed) const
+CredentialScope TestCredentialStore::scope(const char *accountId, bool fileAllowed) const
 {
     return {QStringLiteral("/somewhere/daybook"), QStringLiteral("http://127.0.0.1:1"),
             QString::fromLatin1(accountId), fileAllowed, std::make_shared<TokenMemory>()};
@@ -89,18 +89,18 @@ CredentialPlace TestCredentialStore::place(const char *accountId, bool fileAllow
 
 std::optional<TokenPair> TestCredentialStore::load(CredentialStore &store)
 {
-    std::optional<Result<std::optional<TokenPair>>> answer;
-    store.load([&answer](const Result<std::optional<TokenPair>> &loaded) { answer = loaded; });
-    [&answer] { WAIT_VERIFY(answer.has_value()); }();
-    return answer && *answer ? **answer : std::nullopt;
+    std::optional<Result<std::optional<TokenPair>>> result;
+    store.load([&result](const Result<std::optional<TokenPair>> &loaded) { result = loaded; });
+    [&result] { WAIT_VERIFY(result.has_value()); }();
+    return result && *result ? **result : std::nullopt;
 }
 
-Result<void> TestCredentialStore::keep(CredentialStore &store, const TokenPair &tokens)
+Result<void> TestCredentialStore::save(CredentialStore &store, const TokenPair &tokens)
 {
-    std::optional<Result<void>> answer;
-    store.store(tokens, [&answer](const Result<void> &stored) { answer = stored; });
-    [&answer] { WAIT_VERIFY(answer.has_value()); }();
-    return answer.value_or(Result<void>(Error{}));
+    std::optional<Result<void>> result;
+    store.store(tokens, [&result](const Result<void> &stored) { result = stored; });
+    [&result] { WAIT_VERIFY(result.has_value()); }();
+    return result.value_or(Result<void>(Error{}));
 }
 
 Result<void> TestCredentialStore::clear(CredentialStore &store)
@@ -113,30 +113,30 @@ Result<void> TestCredentialStore::clear(CredentialStore &store)
 
 QStringList TestCredentialStore::files() const
 {
-    QStringList found;
+    QStringList paths;
     for (QDirIterator it(m_home->path(), QDir::Files, QDirIterator::Subdirectories); it.hasNext();)
-        found += it.next();
-    return found;
+        paths += it.next();
+    return paths;
 }
 
 void TestCredentialStore::keepsTokensInMemoryUnlessAllowed()
 {
-    const CredentialPlace here = place("a", false);
-    CredentialStore store(here);
-    QVERIFY(keep(store, first));
+    const CredentialScope sharedScope = scope("a", false);
+    CredentialStore store(sharedScope);
+    QVERIFY(save(store, firstTokens));
     QVERIFY(!store.isPersistent());
     QVERIFY(files().isEmpty());
-    QCOMPARE(load(store), first);
-    CredentialStore sameProgram(here);
-    QCOMPARE(load(sameProgram), first);
-    CredentialStore otherProgram(place("a", false));
-    QCOMPARE(load(otherProgram), std::nullopt);
+    QCOMPARE(load(store), firstTokens);
+    CredentialStore sameProcess(sharedScope);
+    QCOMPARE(load(sameProcess), firstTokens);
+    CredentialStore otherProcess(scope("a", false));
+    QCOMPARE(load(otherProcess), std::nullopt);
 }
 
-void TestCredentialStore::keepsTokensInAPrivateFileWhereAllowed()
+void TestCredentialStore::storesTokensInPrivateFileIfAllowed()
 {
-    CredentialStore store(place("a", true));
-    QVERIFY(keep(store, first));
+    CredentialStore store(scope("a", true));
+    QVERIFY(save(store, firstTokens));
     QVERIFY(store.isPersistent());
     QCOMPARE(files().size(), 1);
     const QFileInfo file(files().first());
@@ -146,51 +146,51 @@ void TestCredentialStore::keepsTokensInAPrivateFileWhereAllowed()
     QCOMPARE(QFileInfo(file.absolutePath()).permissions() &
                  (QFile::ExeGroup | QFile::ReadGroup | QFile::ReadOther | QFile::ExeOther),
              QFile::Permissions());
-    CredentialStore later(place("a", false));
-    QCOMPARE(load(later), first);
+    CredentialStore later(scope("a", false));
+    QCOMPARE(load(later), firstTokens);
 }
 
-void TestCredentialStore::goesOnWithTheFileThatIsThere()
+void TestCredentialStore::reusesExistingTokenFile()
 {
-    CredentialStore store(place("a", true));
-    QVERIFY(keep(store, first));
-    CredentialStore refreshing(place("a", false)); // the agreement is remembered by the file
-    QVERIFY(keep(refreshing, second));
+    CredentialStore store(scope("a", true));
+    QVERIFY(save(store, firstTokens));
+    CredentialStore refreshing(scope("a", false)); // the agreement is remembered by the file
+    QVERIFY(save(refreshing, secondTokens));
     QVERIFY(refreshing.isPersistent());
-    CredentialStore later(place("a", false));
-    QCOMPARE(load(later), second);
+    CredentialStore later(scope("a", false));
+    QCOMPARE(load(later), secondTokens);
 }
 
-void TestCredentialStore::keepsAccountsApart()
+void TestCredentialStore::isolatesAccounts()
 {
-    CredentialStore a(place("a", true));
-    CredentialStore b(place("b", true));
-    QVERIFY(keep(a, first));
+    CredentialStore a(scope("a", true));
+    CredentialStore b(scope("b", true));
+    QVERIFY(save(a, firstTokens));
     QCOMPARE(load(b), std::nullopt);
-    QVERIFY(keep(b, second));
-    QCOMPARE(load(a), first);
+    QVERIFY(save(b, secondTokens));
+    QCOMPARE(load(a), firstTokens);
     QVERIFY(a.refreshLockPath() != b.refreshLockPath());
 }
 
 /// Wherever it was copied to.
-void TestCredentialStore::anotherAccountsSessionIsNotUsed()
+void TestCredentialStore::ignoresTokensOfOtherAccount()
 {
-    CredentialStore a(place("a", true));
-    QVERIFY(keep(a, first));
-    const QString ofA = files().first();
-    CredentialStore b(place("b", true));
-    QVERIFY(keep(b, second));
+    CredentialStore a(scope("a", true));
+    QVERIFY(save(a, firstTokens));
+    const QString fileA = files().first();
+    CredentialStore b(scope("b", true));
+    QVERIFY(save(b, secondTokens));
     const QStringList both = files();
-    const QString ofB = both.first() == ofA ? both.last() : both.first();
-    QVERIFY(QFile::remove(ofB) && QFile::copy(ofA, ofB));
+    const QString fileB = both.first() == fileA ? both.last() : both.first();
+    QVERIFY(QFile::remove(fileB) && QFile::copy(fileA, fileB));
     QCOMPARE(load(b), std::nullopt);
-    QCOMPARE(load(a), first);
+    QCOMPARE(load(a), firstTokens);
 }
 
-void TestCredentialStore::forgets()
+void TestCredentialStore::clearRemovesTokens()
 {
-    CredentialStore store(place("a", true));
-    QVERIFY(keep(store, first));
+    CredentialStore store(scope("a", true));
+    QVERIFY(save(store, firstTokens));
     QVERIFY(clear(store));
     QCOMPARE(load(store), std::nullopt);
     QVERIFY(files().isEmpty());
@@ -207,21 +207,21 @@ void TestCredentialStore::clearFailsUntilKeychainIsUnlocked()
 {
     QFETCH(bool, hasMarker);
     FakeKeychain keychain;
-    CredentialStore store(keychain.attachTo(place("a", false)));
-    QVERIFY(keep(store, first));
+    CredentialStore store(keychain.attachTo(scope("a", false)));
+    QVERIFY(save(store, firstTokens));
     if (!hasMarker) {
         QVERIFY(QDir(m_home->path()).removeRecursively());
-        QCOMPARE(load(store), first);
+        QCOMPARE(load(store), firstTokens);
     }
 
     keychain.isLocked = true;
-    CredentialStore restarted(keychain.attachTo(place("a", false)));
+    CredentialStore restarted(keychain.attachTo(scope("a", false)));
     QCOMPARE(load(restarted), std::nullopt);
     QVERIFY(!clear(restarted));
     QVERIFY(!clear(restarted));
 
     keychain.isLocked = false;
-    QCOMPARE(load(restarted), first);
+    QCOMPARE(load(restarted), firstTokens);
     QVERIFY(clear(restarted));
     QVERIFY(keychain.secrets.isEmpty());
     QVERIFY(files().isEmpty());
@@ -230,8 +230,8 @@ void TestCredentialStore::clearFailsUntilKeychainIsUnlocked()
 void TestCredentialStore::clearSucceedsIfUserDeletedKeychainEntry()
 {
     FakeKeychain keychain;
-    CredentialStore store(keychain.attachTo(place("a", false)));
-    QVERIFY(keep(store, first));
+    CredentialStore store(keychain.attachTo(scope("a", false)));
+    QVERIFY(save(store, firstTokens));
     keychain.secrets.clear();
     QVERIFY(clear(store));
     QVERIFY(keychain.secrets.isEmpty());
@@ -241,52 +241,52 @@ void TestCredentialStore::clearIgnoresLockedKeychainThatWasNeverUsed()
 {
     FakeKeychain keychain;
     keychain.isLocked = true;
-    CredentialStore store(keychain.attachTo(place("a", true)));
-    QVERIFY(keep(store, first));
+    CredentialStore store(keychain.attachTo(scope("a", true)));
+    QVERIFY(save(store, firstTokens));
     QVERIFY(clear(store));
     QVERIFY(files().isEmpty());
 }
 
-void TestCredentialStore::saysWhyTheFileCannotBeWritten()
+void TestCredentialStore::reportsUnwritableTokenFile()
 {
     QFile blocked(m_home->filePath(QStringLiteral("daybook"))); // a file where the folder has to be
     QVERIFY(blocked.open(QIODevice::WriteOnly));
-    CredentialStore store(place("a", true));
-    const auto stored = keep(store, first);
+    CredentialStore store(scope("a", true));
+    const auto stored = save(store, firstTokens);
     QVERIFY(!stored);
     QCOMPARE(stored.error().kind, ErrorKind::Credentials);
     QVERIFY(stored.error().detail.contains(m_home->path()));
-    QVERIFY(!stored.error().detail.contains(first.accessToken));
+    QVERIFY(!stored.error().detail.contains(firstTokens.accessToken));
 }
 
-void TestCredentialStore::answersSeveralThreadsAtOnce()
+void TestCredentialStore::supportsConcurrentLoads()
 {
     constexpr int rounds = 25;
-    const CredentialPlace here = place("a", true);
-    CredentialStore store(here);
-    QVERIFY(keep(store, first));
+    const CredentialScope sharedScope = scope("a", true);
+    CredentialStore store(sharedScope);
+    QVERIFY(save(store, firstTokens));
 
     QThread thread;
     QObject worker;
     worker.moveToThread(&thread);
     thread.start();
-    std::atomic<int> inTheOther = 0;
-    const auto ask = [&inTheOther, here, &thread] {
-        auto *mine = new CredentialStore(here);
-        QObject::connect(&thread, &QThread::finished, mine, &QObject::deleteLater);
+    std::atomic<int> workerLoads = 0;
+    const auto loadInWorker = [&workerLoads, sharedScope, &thread] {
+        auto *workerStore = new CredentialStore(sharedScope);
+        QObject::connect(&thread, &QThread::finished, workerStore, &QObject::deleteLater);
         for (int i = 0; i < rounds; ++i)
-            mine->load([&inTheOther](const Result<std::optional<TokenPair>> &loaded) {
-                inTheOther += loaded && *loaded == first ? 1 : 0;
+            workerStore->load([&workerLoads](const Result<std::optional<TokenPair>> &loaded) {
+                workerLoads += loaded && *loaded == firstTokens ? 1 : 0;
             });
     };
-    QMetaObject::invokeMethod(&worker, ask, Qt::QueuedConnection);
-    int inThisThread = 0;
+    QMetaObject::invokeMethod(&worker, loadInWorker, Qt::QueuedConnection);
+    int mainLoads = 0;
     for (int i = 0; i < rounds; ++i)
-        store.load([&inThisThread](const Result<std::optional<TokenPair>> &loaded) {
-            inThisThread += loaded && *loaded == first ? 1 : 0;
+        store.load([&mainLoads](const Result<std::optional<TokenPair>> &loaded) {
+            mainLoads += loaded && *loaded == firstTokens ? 1 : 0;
         });
-    WAIT_COMPARE(inThisThread, rounds);
-    WAIT_COMPARE(inTheOther.load(), rounds);
+    WAIT_COMPARE(mainLoads, rounds);
+    WAIT_COMPARE(workerLoads.load(), rounds);
     thread.quit();
     QVERIFY(thread.wait());
 }

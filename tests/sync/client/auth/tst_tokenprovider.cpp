@@ -11,7 +11,7 @@
 
 namespace daybook::tst_tokenprovider {
 
-using Kind = SessionAnswer::Kind;
+using Kind = TokenResult::Kind;
 
 namespace {
 
@@ -26,230 +26,231 @@ Account account()
     return account;
 }
 
-TransportReply renewal(const TokenPair &pair, const QString &accountId = QStringLiteral("account-1"))
+TransportReply refreshReply(const TokenPair &pair, const QString &accountId = QStringLiteral("account-1"))
 {
-    return ownReply(200, encodeSession({pair.accessToken,
-                                        std::chrono::seconds(900),
-                                        pair.refreshToken,
-                                        {accountId, QStringLiteral("kim"), {}}}));
+    return serverReply(200, encodeSession({pair.accessToken,
+                                           std::chrono::seconds(900),
+                                           pair.refreshToken,
+                                           {accountId, QStringLiteral("kim"), {}}}));
 }
 
-TransportReply ended(TransportReply::End end)
+TransportReply incompleteReply(TransportReply::Completion completion)
 {
     TransportReply reply;
-    reply.end = end;
+    reply.completion = completion;
     return reply;
 }
 
 /// A session with all it needs, and the answers it gave.
-struct World
+struct TokenFixture
 {
-    explicit World(std::optional<TokenPair> stored = oldPair) { place->tokens = std::move(stored); }
+    explicit TokenFixture(std::optional<TokenPair> stored = oldPair) { storage->tokens = std::move(stored); }
 
-    std::unique_ptr<Session> open()
+    std::unique_ptr<TokenProvider> createProvider()
     {
-        auto ownedWakeup = std::make_unique<FakeWakeup>();
-        wakeup = ownedWakeup.get();
-        return std::make_unique<Session>(account(), transport, tokens, std::move(ownedWakeup), clock);
+        auto ownedTimer = std::make_unique<FakeTimer>();
+        timer = ownedTimer.get();
+        return std::make_unique<TokenProvider>(account(), transport, tokenStore, std::move(ownedTimer),
+                                               clock);
     }
-    Session::Handler handler()
+    TokenProvider::Handler handler()
     {
-        return [this](const SessionAnswer &answer) { answers.append(answer); };
+        return [this](const TokenResult &result) { results.append(result); };
     }
     /// Asks and lets the event loop come round once.
-    void ask(Session &session)
+    void requestToken(TokenProvider &provider)
     {
-        session.withToken(handler());
-        wakeup->fire();
+        provider.requestToken(handler());
+        timer->fire();
     }
-    void refuse(Session &session, const QString &accessToken)
+    void rejectToken(TokenProvider &provider, const QString &accessToken)
     {
-        session.withTokenAfterRefusal(accessToken, handler());
-        if (wakeup->pending())
-            wakeup->fire();
+        provider.requestTokenAfterRejection(accessToken, handler());
+        if (timer->remainingTime())
+            timer->fire();
     }
 
-    std::shared_ptr<MemoryTokenStore::Place> place = std::make_shared<MemoryTokenStore::Place>();
-    MemoryTokenStore tokens{place};
+    std::shared_ptr<MemoryTokenStore::Storage> storage = std::make_shared<MemoryTokenStore::Storage>();
+    MemoryTokenStore tokenStore{storage};
     FakeTransport transport;
     FakeClock clock;
-    FakeWakeup *wakeup = nullptr;
-    QList<SessionAnswer> answers;
+    FakeTimer *timer = nullptr;
+    QList<TokenResult> results;
 };
 
 } // namespace
 
-class TestSession : public QObject
+class TestTokenProvider : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void givesTheStoredToken();
-    void answersFromTheEventLoopOnly();
-    void nothingStoredIsTheEnd();
-    void refreshesOnceForAll();
-    void lateRefusalOfTheOldTokenIsNoRefusalOfTheNew();
-    void storesTheNewPairBeforeUsingIt();
-    void takesWhatAnotherProcessStored();
-    void freshTokenRefusedEndsTheSession();
-    void acceptedTokenMayExpireAgain();
-    void unusedTokenMayExpire();
-    void failedRefresh_data();
-    void failedRefresh();
-    void refusedRefreshClearsWhatIsStored();
-    void refusedRefreshTakesWhatAnotherProcessStored();
-    void renewalOfAnotherAccountIsNotUsed();
-    void storeThatFails();
-    void waitsForAnotherProcess();
-    void lockThatCannotBeMade();
-    void renewedForgetsTheEnd();
-    void renewedDuringARefreshAbortsIt();
-    void destroyingAborts();
+    void returnsStoredToken();
+    void callsHandlersFromEventLoop();
+    void missingTokensEndSession();
+    void coalescesConcurrentRefreshes();
+    void ignoresLateRejectionOfOldToken();
+    void storesNewTokensBeforeUse();
+    void usesTokensStoredByOtherProcess();
+    void rejectedFreshTokenEndsSession();
+    void refreshesAcceptedTokenAgain();
+    void refreshesTokenThatExpiredUnused();
+    void failedRefreshCanBeRetried_data();
+    void failedRefreshCanBeRetried();
+    void rejectedRefreshClearsStoredTokens();
+    void rejectedRefreshUsesTokensOfOtherProcess();
+    void ignoresTokensOfOtherAccount();
+    void reportsTokenStoreFailure();
+    void waitsForRefreshLock();
+    void reportsLockFileFailure();
+    void resetRevivesEndedSession();
+    void resetAbortsRefresh();
+    void destructorAbortsRequest();
 };
 
-void TestSession::givesTheStoredToken()
+void TestTokenProvider::returnsStoredToken()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.ask(*session);
-    QCOMPARE(world.answers.size(), 2);
-    for (const SessionAnswer &answer : world.answers)
-        QCOMPARE(answer, (SessionAnswer{Kind::Token, oldPair.accessToken, {}}));
-    QCOMPARE(world.transport.count(), 0U);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.results.size(), 2);
+    for (const TokenResult &result : fixture.results)
+        QCOMPARE(result, (TokenResult{Kind::Token, oldPair.accessToken, {}}));
+    QCOMPARE(fixture.transport.requestCount(), 0U);
 }
 
-void TestSession::answersFromTheEventLoopOnly()
+void TestTokenProvider::callsHandlersFromEventLoop()
 {
-    World world;
-    const auto session = world.open();
-    session->withToken(world.handler());
-    session->withToken(world.handler());
-    QVERIFY(world.answers.isEmpty());
-    QCOMPARE(world.wakeup->pending(), Milliseconds(0));
-    world.wakeup->fire();
-    QCOMPARE(world.answers.size(), 2);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    provider->requestToken(fixture.handler());
+    provider->requestToken(fixture.handler());
+    QVERIFY(fixture.results.isEmpty());
+    QCOMPARE(fixture.timer->remainingTime(), Milliseconds(0));
+    fixture.timer->fire();
+    QCOMPARE(fixture.results.size(), 2);
 }
 
-void TestSession::nothingStoredIsTheEnd()
+void TestTokenProvider::missingTokensEndSession()
 {
-    World world(std::nullopt);
-    const auto session = world.open();
-    world.ask(*session);
-    QCOMPARE(world.answers.last().kind, Kind::Ended);
-    QCOMPARE(world.answers.last().error.kind, ErrorKind::Credentials);
+    TokenFixture fixture(std::nullopt);
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.results.last().kind, Kind::SessionEnded);
+    QCOMPARE(fixture.results.last().error.kind, ErrorKind::Credentials);
 }
 
-void TestSession::refreshesOnceForAll()
+void TestTokenProvider::coalescesConcurrentRefreshes()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
     for (int i = 0; i < 6; ++i)
-        world.refuse(*session, oldPair.accessToken);
-    session->withToken(world.handler()); // somebody new meanwhile
-    QCOMPARE(world.transport.count(), 1U);
-    QCOMPARE(world.transport.last().method, QByteArray("POST"));
-    QCOMPARE(world.transport.last().url, QUrl(QStringLiteral("http://server/v1/sessions/refresh")));
-    QCOMPARE(world.transport.last().body, encodeRefresh(oldPair.refreshToken));
-    QCOMPARE(world.answers.size(), 1);
+        fixture.rejectToken(*provider, oldPair.accessToken);
+    provider->requestToken(fixture.handler()); // somebody new meanwhile
+    QCOMPARE(fixture.transport.requestCount(), 1U);
+    QCOMPARE(fixture.transport.lastRequest().method, QByteArray("POST"));
+    QCOMPARE(fixture.transport.lastRequest().url, QUrl(QStringLiteral("http://server/v1/sessions/refresh")));
+    QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(oldPair.refreshToken));
+    QCOMPARE(fixture.results.size(), 1);
 
-    world.transport.answerLast(renewal(newPair));
-    QCOMPARE(world.answers.size(), 8);
-    for (const SessionAnswer &answer : world.answers.mid(1))
-        QCOMPARE(answer, (SessionAnswer{Kind::Token, newPair.accessToken, {}}));
-    QCOMPARE(world.place->stored, 1);
+    fixture.transport.respondToLast(refreshReply(newPair));
+    QCOMPARE(fixture.results.size(), 8);
+    for (const TokenResult &result : fixture.results.mid(1))
+        QCOMPARE(result, (TokenResult{Kind::Token, newPair.accessToken, {}}));
+    QCOMPARE(fixture.storage->storeCount, 1);
 }
 
-void TestSession::lateRefusalOfTheOldTokenIsNoRefusalOfTheNew()
+void TestTokenProvider::ignoresLateRejectionOfOldToken()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(renewal(newPair));
-    world.refuse(*session, oldPair.accessToken);
-    QCOMPARE(world.answers.last().accessToken, newPair.accessToken);
-    QCOMPARE(world.transport.count(), 1U);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(refreshReply(newPair));
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    QCOMPARE(fixture.results.last().accessToken, newPair.accessToken);
+    QCOMPARE(fixture.transport.requestCount(), 1U);
 }
 
-void TestSession::storesTheNewPairBeforeUsingIt()
+void TestTokenProvider::storesNewTokensBeforeUse()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
     std::optional<TokenPair> storedWhenUsed;
-    session->withTokenAfterRefusal(oldPair.accessToken,
-                                   [&](const SessionAnswer &) { storedWhenUsed = world.place->tokens; });
-    world.wakeup->fire();
-    world.transport.answerLast(renewal(newPair));
+    provider->requestTokenAfterRejection(
+        oldPair.accessToken, [&](const TokenResult &) { storedWhenUsed = fixture.storage->tokens; });
+    fixture.timer->fire();
+    fixture.transport.respondToLast(refreshReply(newPair));
     QCOMPARE(storedWhenUsed, newPair);
 }
 
-void TestSession::takesWhatAnotherProcessStored()
+void TestTokenProvider::usesTokensStoredByOtherProcess()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.place->tokens = newPair;
-    world.refuse(*session, oldPair.accessToken);
-    QCOMPARE(world.answers.last(), (SessionAnswer{Kind::Token, newPair.accessToken, {}}));
-    QCOMPARE(world.transport.count(), 0U);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.storage->tokens = newPair;
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::Token, newPair.accessToken, {}}));
+    QCOMPARE(fixture.transport.requestCount(), 0U);
 }
 
-void TestSession::freshTokenRefusedEndsTheSession()
+void TestTokenProvider::rejectedFreshTokenEndsSession()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(renewal(newPair));
-    world.refuse(*session, newPair.accessToken);
-    QCOMPARE(world.answers.last().kind, Kind::Ended);
-    world.ask(*session);
-    QCOMPARE(world.answers.last().kind, Kind::Ended);
-    QCOMPARE(world.transport.count(), 1U);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(refreshReply(newPair));
+    fixture.rejectToken(*provider, newPair.accessToken);
+    QCOMPARE(fixture.results.last().kind, Kind::SessionEnded);
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.results.last().kind, Kind::SessionEnded);
+    QCOMPARE(fixture.transport.requestCount(), 1U);
 }
 
-void TestSession::acceptedTokenMayExpireAgain()
+void TestTokenProvider::refreshesAcceptedTokenAgain()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(renewal(newPair));
-    session->accepted(newPair.accessToken);
-    world.refuse(*session, newPair.accessToken);
-    QCOMPARE(world.transport.count(), 2U);
-    QCOMPARE(world.transport.last().body, encodeRefresh(newPair.refreshToken));
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(refreshReply(newPair));
+    provider->markAccepted(newPair.accessToken);
+    fixture.rejectToken(*provider, newPair.accessToken);
+    QCOMPARE(fixture.transport.requestCount(), 2U);
+    QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(newPair.refreshToken));
 }
 
 /// The computer fell asleep before the first answer to it.
-void TestSession::unusedTokenMayExpire()
+void TestTokenProvider::refreshesTokenThatExpiredUnused()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(renewal(newPair));
-    world.clock.advance(std::chrono::hours(2));
-    world.refuse(*session, newPair.accessToken);
-    QCOMPARE(world.transport.count(), 2U);
-    QCOMPARE(world.transport.last().body, encodeRefresh(newPair.refreshToken));
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(refreshReply(newPair));
+    fixture.clock.advance(std::chrono::hours(2));
+    fixture.rejectToken(*provider, newPair.accessToken);
+    QCOMPARE(fixture.transport.requestCount(), 2U);
+    QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(newPair.refreshToken));
 }
 
-void TestSession::failedRefresh_data()
+void TestTokenProvider::failedRefreshCanBeRetried_data()
 {
-    using End = TransportReply::End;
+    using Completion = TransportReply::Completion;
     QTest::addColumn<TransportReply>("reply");
     QTest::addColumn<Kind>("kind");
     QTest::addColumn<int>("retryAfter");
-    QTest::newRow("no connection") << ended(End::NotConnected) << Kind::NotReachable << 0;
+    QTest::newRow("no connection") << incompleteReply(Completion::NotConnected) << Kind::NotReachable << 0;
     QTest::newRow("proxy") << foreignReply(407, {}) << Kind::NotReachable << 0;
-    QTest::newRow("no reply") << ended(End::NoReply) << Kind::Unavailable << 0;
+    QTest::newRow("no reply") << incompleteReply(Completion::NoReply) << Kind::Unavailable << 0;
     QTest::newRow("sign-in page") << foreignReply(200, "<html>") << Kind::Unavailable << 0;
     QTest::newRow("renewal of a stranger")
-        << foreignReply(200, renewal(newPair).body) << Kind::Unavailable << 0;
+        << foreignReply(200, refreshReply(newPair).body) << Kind::Unavailable << 0;
     QTest::newRow("foreign 401") << foreignReply(401, "<html>") << Kind::Unavailable << 0;
     QTest::newRow("500") << problemReply(500, "INTERNAL_ERROR") << Kind::Unavailable << 0;
     QTest::newRow("429") << problemReply(429, "RATE_LIMITED", {{"Retry-After", "7"}}) << Kind::Unavailable
@@ -257,160 +258,160 @@ void TestSession::failedRefresh_data()
     QTest::newRow("503") << foreignReply(503, {}, {{"Retry-After", "9"}}) << Kind::Unavailable << 9;
 }
 
-void TestSession::failedRefresh()
+void TestTokenProvider::failedRefreshCanBeRetried()
 {
     QFETCH(const TransportReply, reply);
     QFETCH(const Kind, kind);
     QFETCH(const int, retryAfter);
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(reply);
-    QCOMPARE(world.answers.last().kind, kind);
-    QCOMPARE(world.answers.last().retryAfter.value_or(Milliseconds(0)), std::chrono::seconds(retryAfter));
-    QCOMPARE(world.place->tokens, oldPair);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(reply);
+    QCOMPARE(fixture.results.last().kind, kind);
+    QCOMPARE(fixture.results.last().retryAfter.value_or(Milliseconds(0)), std::chrono::seconds(retryAfter));
+    QCOMPARE(fixture.storage->tokens, oldPair);
 
     // Nothing is lost: asked again later, it tries again with the same refresh token.
-    world.ask(*session);
-    QCOMPARE(world.transport.count(), 2U);
-    QCOMPARE(world.transport.last().body, encodeRefresh(oldPair.refreshToken));
-    world.transport.answerLast(renewal(newPair));
-    QCOMPARE(world.answers.last().accessToken, newPair.accessToken);
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.transport.requestCount(), 2U);
+    QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(oldPair.refreshToken));
+    fixture.transport.respondToLast(refreshReply(newPair));
+    QCOMPARE(fixture.results.last().accessToken, newPair.accessToken);
 }
 
-void TestSession::refusedRefreshClearsWhatIsStored()
+void TestTokenProvider::rejectedRefreshClearsStoredTokens()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(problemReply(401, "UNAUTHENTICATED"));
-    QCOMPARE(world.answers.last().kind, Kind::Ended);
-    QCOMPARE(world.place->tokens, std::nullopt);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(problemReply(401, "UNAUTHENTICATED"));
+    QCOMPARE(fixture.results.last().kind, Kind::SessionEnded);
+    QCOMPARE(fixture.storage->tokens, std::nullopt);
     for (int i = 0; i < 10; ++i)
-        world.ask(*session);
-    QCOMPARE(world.transport.count(), 1U);
+        fixture.requestToken(*provider);
+    QCOMPARE(fixture.transport.requestCount(), 1U);
 }
 
-void TestSession::refusedRefreshTakesWhatAnotherProcessStored()
+void TestTokenProvider::rejectedRefreshUsesTokensOfOtherProcess()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.place->tokens = newPair;
-    world.transport.answerLast(problemReply(401, "UNAUTHENTICATED"));
-    QCOMPARE(world.answers.last(), (SessionAnswer{Kind::Token, newPair.accessToken, {}}));
-    QCOMPARE(world.place->tokens, newPair);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.storage->tokens = newPair;
+    fixture.transport.respondToLast(problemReply(401, "UNAUTHENTICATED"));
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::Token, newPair.accessToken, {}}));
+    QCOMPARE(fixture.storage->tokens, newPair);
 }
 
-void TestSession::renewalOfAnotherAccountIsNotUsed()
+void TestTokenProvider::ignoresTokensOfOtherAccount()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.transport.answerLast(renewal(newPair, QStringLiteral("account-2")));
-    QCOMPARE(world.answers.last().kind, Kind::Ended);
-    QCOMPARE(world.place->tokens, oldPair);
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.transport.respondToLast(refreshReply(newPair, QStringLiteral("account-2")));
+    QCOMPARE(fixture.results.last().kind, Kind::SessionEnded);
+    QCOMPARE(fixture.storage->tokens, oldPair);
 }
 
-void TestSession::storeThatFails()
+void TestTokenProvider::reportsTokenStoreFailure()
 {
-    World world;
-    const auto session = world.open();
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
     const Error locked{ErrorKind::Credentials, QStringLiteral("the keychain is locked")};
-    world.place->error = locked;
-    world.ask(*session);
-    QCOMPARE(world.answers.last(), (SessionAnswer{Kind::StoreFailed, {}, {}, locked}));
+    fixture.storage->error = locked;
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::StoreFailed, {}, {}, locked}));
 
-    world.place->error.reset();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.place->error = locked;
-    world.transport.answerLast(renewal(newPair));
-    QCOMPARE(world.answers.last().kind, Kind::StoreFailed); // kept nowhere, so never used
+    fixture.storage->error.reset();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.storage->error = locked;
+    fixture.transport.respondToLast(refreshReply(newPair));
+    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed); // kept nowhere, so never used
 
-    world.place->error.reset();
-    world.ask(*session);
-    QCOMPARE(world.transport.last().body, encodeRefresh(oldPair.refreshToken));
+    fixture.storage->error.reset();
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(oldPair.refreshToken));
 }
 
-void TestSession::waitsForAnotherProcess()
+void TestTokenProvider::waitsForRefreshLock()
 {
     const QTemporaryDir folder;
-    World world;
-    world.place->lockPath = folder.filePath(QStringLiteral("refresh.lock"));
-    const auto session = world.open();
-    world.ask(*session);
+    TokenFixture fixture;
+    fixture.storage->lockPath = folder.filePath(QStringLiteral("refresh.lock"));
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
     {
-        QLockFile other(world.place->lockPath);
+        QLockFile other(fixture.storage->lockPath);
         QVERIFY(other.tryLock());
-        world.refuse(*session, oldPair.accessToken);
+        fixture.rejectToken(*provider, oldPair.accessToken);
         for (int i = 0; i < 3; ++i) {
-            QVERIFY(world.wakeup->pending() > Milliseconds(0));
-            world.wakeup->fire();
+            QVERIFY(fixture.timer->remainingTime() > Milliseconds(0));
+            fixture.timer->fire();
         }
-        QCOMPARE(world.transport.count(), 0U);
+        QCOMPARE(fixture.transport.requestCount(), 0U);
     }
-    world.wakeup->fire();
-    QCOMPARE(world.transport.count(), 1U);
-    QVERIFY(!QLockFile(world.place->lockPath).tryLock());
-    world.transport.answerLast(renewal(newPair));
-    QCOMPARE(world.answers.last().accessToken, newPair.accessToken);
-    QVERIFY(QLockFile(world.place->lockPath).tryLock());
+    fixture.timer->fire();
+    QCOMPARE(fixture.transport.requestCount(), 1U);
+    QVERIFY(!QLockFile(fixture.storage->lockPath).tryLock());
+    fixture.transport.respondToLast(refreshReply(newPair));
+    QCOMPARE(fixture.results.last().accessToken, newPair.accessToken);
+    QVERIFY(QLockFile(fixture.storage->lockPath).tryLock());
 }
 
-void TestSession::lockThatCannotBeMade()
+void TestTokenProvider::reportsLockFileFailure()
 {
     const QTemporaryDir folder;
-    World world;
-    world.place->lockPath = folder.filePath(QStringLiteral("missing/refresh.lock"));
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    QCOMPARE(world.answers.last().kind, Kind::StoreFailed);
-    QCOMPARE(world.transport.count(), 0U);
+    TokenFixture fixture;
+    fixture.storage->lockPath = folder.filePath(QStringLiteral("missing/refresh.lock"));
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed);
+    QCOMPARE(fixture.transport.requestCount(), 0U);
 }
 
-void TestSession::renewedForgetsTheEnd()
+void TestTokenProvider::resetRevivesEndedSession()
 {
-    World world(std::nullopt);
-    const auto session = world.open();
-    world.ask(*session);
-    world.place->tokens = newPair;
-    session->renewed();
-    world.ask(*session);
-    QCOMPARE(world.answers.last(), (SessionAnswer{Kind::Token, newPair.accessToken, {}}));
+    TokenFixture fixture(std::nullopt);
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.storage->tokens = newPair;
+    provider->reset();
+    fixture.requestToken(*provider);
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::Token, newPair.accessToken, {}}));
 }
 
-void TestSession::renewedDuringARefreshAbortsIt()
+void TestTokenProvider::resetAbortsRefresh()
 {
-    World world;
-    const auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    world.place->tokens = newPair;
-    session->renewed();
-    QVERIFY(!world.transport.isOpen(0));
-    QCOMPARE(world.answers.size(), 1);
-    world.wakeup->fire();
-    QCOMPARE(world.answers.last(), (SessionAnswer{Kind::Token, newPair.accessToken, {}}));
+    TokenFixture fixture;
+    const auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    fixture.storage->tokens = newPair;
+    provider->reset();
+    QVERIFY(!fixture.transport.isInFlight(0));
+    QCOMPARE(fixture.results.size(), 1);
+    fixture.timer->fire();
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::Token, newPair.accessToken, {}}));
 }
 
-void TestSession::destroyingAborts()
+void TestTokenProvider::destructorAbortsRequest()
 {
-    World world;
-    auto session = world.open();
-    world.ask(*session);
-    world.refuse(*session, oldPair.accessToken);
-    session.reset();
-    QVERIFY(!world.transport.isOpen(0));
-    QCOMPARE(world.answers.size(), 1);
+    TokenFixture fixture;
+    auto provider = fixture.createProvider();
+    fixture.requestToken(*provider);
+    fixture.rejectToken(*provider, oldPair.accessToken);
+    provider.reset();
+    QVERIFY(!fixture.transport.isInFlight(0));
+    QCOMPARE(fixture.results.size(), 1);
 }
 
-DAYBOOK_TEST(TestSession)
+DAYBOOK_TEST(TestTokenProvider)
 
 } // namespace daybook::tst_tokenprovider
 

@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-inline Fault fault(const char *text) { return Fault::fromText(QString::fromLatin1(text)).value(); }
+inline Fault parseFault(const char *text) { return Fault::fromText(QString::fromLatin1(text)).value(); }
 
 inline TransportRequest requestTo(const QString &path)
 {
@@ -20,15 +20,19 @@ inline TransportRequest requestTo(const QString &path)
 }
 
 /// A fake network behind faults, and what came back through them.
-struct FaultLab
+struct FaultFixture
 {
-    explicit FaultLab(const QList<Fault> &faults) : FaultLab(std::make_unique<FakeTransport>(), faults) {}
-    FaultLab(std::unique_ptr<FakeTransport> real, const QList<Fault> &faults)
-        : network(*real),
-          faulty(std::move(real), faults, clock, [this](const FaultHit &hit, const QList<Fault> &still) {
-              hits.append(hit);
-              left = still;
-          })
+    explicit FaultFixture(const QList<Fault> &faults)
+        : FaultFixture(std::make_unique<FakeTransport>(), faults)
+    {
+    }
+    FaultFixture(std::unique_ptr<FakeTransport> transport, const QList<Fault> &faults)
+        : network(*transport),
+          injector(std::move(transport), faults, clock,
+                   [this](const FaultHit &hit, const QList<Fault> &remainingFaults) {
+                       hits.append(hit);
+                       remaining = remainingFaults;
+                   })
     {
     }
 
@@ -36,32 +40,33 @@ struct FaultLab
               Milliseconds deadline = std::chrono::seconds(30))
     {
         TransportRequest request = requestTo(path);
-        request.deadline = deadline;
+        request.timeout = deadline;
         send(request);
     }
     void send(const TransportRequest &request)
     {
-        calls.push_back(faulty.send(request, [this](const TransportReply &reply) { replies.append(reply); }));
+        calls.push_back(
+            injector.send(request, [this](const TransportReply &reply) { replies.append(reply); }));
     }
-    QStringList faultsThatHit() const
+    QStringList hitFaults() const
     {
         QStringList texts;
         for (const FaultHit &hit : hits)
             texts.append(hit.fault);
         return texts;
     }
-    Verdict::Kind verdict() const
+    ClassifiedResponse::Kind lastResponseKind() const
     {
         Operation operation;
         operation.type = OperationType::UpdateEntry;
-        return classify(operation, replies.last(), {}).kind;
+        return classifyResponse(operation, replies.last(), {}).kind;
     }
 
     FakeClock clock;
     QList<FaultHit> hits;
-    QList<Fault> left;
+    QList<Fault> remaining;
     FakeTransport &network;
-    FaultyTransport faulty;
+    FaultInjectingTransport injector;
     std::vector<std::unique_ptr<TransportCall>> calls;
     QList<TransportReply> replies;
 };

@@ -11,78 +11,78 @@ class TestFault : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void grammar_data();
-    void grammar();
-    void textAndBack();
-    void badGrammar_data();
-    void badGrammar();
+    void parsesFault_data();
+    void parsesFault();
+    void roundTripsThroughText();
+    void rejectsInvalidFault_data();
+    void rejectsInvalidFault();
 };
 
-void TestFault::grammar_data()
+void TestFault::parsesFault_data()
 {
     QTest::addColumn<Fault>("expected");
-    using Fk = Fault::Kind;
+    using Kind = Fault::Kind;
     using std::chrono::seconds;
-    QTest::newRow("lose-request") << Fault{.kind = Fk::LoseRequest};
-    QTest::newRow("lose-reply") << Fault{.kind = Fk::LoseReply};
-    QTest::newRow("lose-reply,times=1") << Fault{.kind = Fk::LoseReply, .times = 1};
-    QTest::newRow("latency=250") << Fault{.kind = Fk::Latency, .latency = Milliseconds(250)};
+    QTest::newRow("lose-request") << Fault{.kind = Kind::LoseRequest};
+    QTest::newRow("lose-reply") << Fault{.kind = Kind::LoseReply};
+    QTest::newRow("lose-reply,times=1") << Fault{.kind = Kind::LoseReply, .remainingHits = 1};
+    QTest::newRow("latency=250") << Fault{.kind = Kind::Latency, .latency = Milliseconds(250)};
     QTest::newRow("latency=250,times=3")
-        << Fault{.kind = Fk::Latency, .latency = Milliseconds(250), .times = 3};
-    QTest::newRow("status=503") << Fault{.kind = Fk::Status, .status = 503};
+        << Fault{.kind = Kind::Latency, .latency = Milliseconds(250), .remainingHits = 3};
+    QTest::newRow("status=503") << Fault{.kind = Kind::Status, .status = 503};
     QTest::newRow("status=429,retry-after=2")
-        << Fault{.kind = Fk::Status, .status = 429, .retryAfter = seconds(2)};
+        << Fault{.kind = Kind::Status, .status = 429, .retryAfter = seconds(2)};
     QTest::newRow("status=429,times=4,retry-after=0")
-        << Fault{.kind = Fk::Status, .status = 429, .retryAfter = seconds(0), .times = 4};
-    QTest::newRow("html") << Fault{.kind = Fk::Html};
-    QTest::newRow("cut-reply,seed=7,percent=1") << Fault{.kind = Fk::CutReply, .percent = 1, .seed = 7};
-    QTest::newRow("endless-reply,percent=100") << Fault{.kind = Fk::EndlessReply};
-    QTest::newRow("status=412,times=2") << Fault{.kind = Fk::Status, .status = 412, .times = 2};
-    QTest::newRow("mix") << Fault{.kind = Fk::Mix, .seed = 1};
+        << Fault{.kind = Kind::Status, .status = 429, .retryAfter = seconds(0), .remainingHits = 4};
+    QTest::newRow("html") << Fault{.kind = Kind::Html};
+    QTest::newRow("cut-reply,seed=7,percent=1") << Fault{.kind = Kind::CutReply, .percent = 1, .seed = 7};
+    QTest::newRow("endless-reply,percent=100") << Fault{.kind = Kind::EndlessReply};
+    QTest::newRow("status=412,times=2") << Fault{.kind = Kind::Status, .status = 412, .remainingHits = 2};
+    QTest::newRow("mix") << Fault{.kind = Kind::Mix, .seed = 1};
     QTest::newRow("mix,percent=30,times=5,seed=9223372036854775807")
-        << Fault{.kind = Fk::Mix, .times = 5, .percent = 30, .seed = 9'223'372'036'854'775'807};
+        << Fault{.kind = Kind::Mix, .remainingHits = 5, .percent = 30, .seed = 9'223'372'036'854'775'807};
 }
 
-void TestFault::grammar()
+void TestFault::parsesFault()
 {
     QFETCH(const Fault, expected);
-    const Result<Fault> read = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
-    QVERIFY2(read, read ? "" : qPrintable(read.error().detail));
-    QCOMPARE(*read, expected);
+    const Result<Fault> parsed = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY2(parsed, parsed ? "" : qPrintable(parsed.error().detail));
+    QCOMPARE(*parsed, expected);
 }
 
-void TestFault::textAndBack()
+void TestFault::roundTripsThroughText()
 {
     SeededRandom random(11);
-    const auto below = [&random](quint64 bound) { return static_cast<int>(random.bits() % bound); };
+    const auto randomBelow = [&random](quint64 bound) { return static_cast<int>(random.next64() % bound); };
     const QList<int> statuses = {400, 401, 403, 404, 409, 410, 412, 413, 422, 429, 500, 502, 503, 504};
     for (int i = 0; i < 2000; ++i) {
         Fault fault;
-        fault.kind = static_cast<Fault::Kind>(below(8));
+        fault.kind = static_cast<Fault::Kind>(randomBelow(8));
         if (fault.kind == Fault::Kind::Latency)
-            fault.latency = Milliseconds(1 + below(600'000));
+            fault.latency = Milliseconds(1 + randomBelow(600'000));
         if (fault.kind == Fault::Kind::Status)
-            fault.status = statuses[below(static_cast<quint64>(statuses.size()))];
-        if (fault.kind == Fault::Kind::Status && fault.status != 412 && below(2) == 0)
-            fault.retryAfter = std::chrono::seconds(below(86'401));
-        if (below(2) == 0)
-            fault.times = 1 + below(1'000'000);
-        if (below(2) == 0)
-            fault.percent = 1 + below(100);
-        if (below(2) == 0)
-            fault.seed = random.bits() >> 1U;
+            fault.status = statuses[randomBelow(static_cast<quint64>(statuses.size()))];
+        if (fault.kind == Fault::Kind::Status && fault.status != 412 && randomBelow(2) == 0)
+            fault.retryAfter = std::chrono::seconds(randomBelow(86'401));
+        if (randomBelow(2) == 0)
+            fault.remainingHits = 1 + randomBelow(1'000'000);
+        if (randomBelow(2) == 0)
+            fault.percent = 1 + randomBelow(100);
+        if (randomBelow(2) == 0)
+            fault.seed = random.next64() >> 1U;
         const QString text = fault.toText();
-        const Result<Fault> read = Fault::fromText(text);
-        QVERIFY2(read && *read == fault, qPrintable(text));
-        QCOMPARE(read->toText(), text);
+        const Result<Fault> parsed = Fault::fromText(text);
+        QVERIFY2(parsed && *parsed == fault, qPrintable(text));
+        QCOMPARE(parsed->toText(), text);
     }
 }
 
-void TestFault::badGrammar_data()
+void TestFault::rejectsInvalidFault_data()
 {
-    QTest::addColumn<QString>("named"); // what the error must name
-    const auto row = [](const char *text, const char *named) {
-        QTest::newRow(text) << QString::fromLatin1(named);
+    QTest::addColumn<QString>("expectedInError"); // what the error must name
+    const auto row = [](const char *text, const char *expectedInError) {
+        QTest::newRow(text) << QString::fromLatin1(expectedInError);
     };
     row("", "\"\"");
     row("lose", "\"lose\"");
@@ -115,13 +115,13 @@ void TestFault::badGrammar_data()
     row("status=412,retry-after=1", "\"retry-after=1\"");
 }
 
-void TestFault::badGrammar()
+void TestFault::rejectsInvalidFault()
 {
-    QFETCH(const QString, named);
-    const Result<Fault> read = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
-    QVERIFY(!read);
-    QCOMPARE(read.error().kind, ErrorKind::InvalidArgument);
-    QVERIFY2(read.error().detail.contains(named), qPrintable(read.error().detail));
+    QFETCH(const QString, expectedInError);
+    const Result<Fault> parsed = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY(!parsed);
+    QCOMPARE(parsed.error().kind, ErrorKind::InvalidArgument);
+    QVERIFY2(parsed.error().detail.contains(expectedInError), qPrintable(parsed.error().detail));
 }
 
 DAYBOOK_TEST(TestFault)

@@ -11,19 +11,19 @@ class TestFaultHits : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void hitsEntriesOnly_data();
-    void hitsEntriesOnly();
-    void timesAreCounted();
-    void faultsAreReplaced();
-    void theSameSeedHitsTheSame_data();
-    void theSameSeedHitsTheSame();
-    void diceKeepTheirPercentage();
-    void aMixHasEverything();
-    void tellsEveryHit();
-    void spoilsEachEntrysIfMatchOnce();
+    void affectsOnlyEntryRequests_data();
+    void affectsOnlyEntryRequests();
+    void stopsAfterHitLimit();
+    void replacesFaults();
+    void sameSeedHitsSameRequests_data();
+    void sameSeedHitsSameRequests();
+    void hitRateMatchesPercentage();
+    void mixInjectsEveryKind();
+    void reportsEveryHit();
+    void corruptsIfMatchOncePerEntry();
 };
 
-void TestFaultHits::hitsEntriesOnly_data()
+void TestFaultHits::affectsOnlyEntryRequests_data()
 {
     QTest::addColumn<bool>("hit");
     QTest::newRow("/v1/entries") << true;
@@ -35,38 +35,38 @@ void TestFaultHits::hitsEntriesOnly_data()
     QTest::newRow("/v1/entriesx") << false;
 }
 
-void TestFaultHits::hitsEntriesOnly()
+void TestFaultHits::affectsOnlyEntryRequests()
 {
     QFETCH(const bool, hit);
-    FaultLab lab({fault("lose-request")});
-    lab.send(QString::fromLatin1(QTest::currentDataTag()));
-    QCOMPARE(lab.network.count(), hit ? 0U : 1U);
+    FaultFixture fixture({parseFault("lose-request")});
+    fixture.send(QString::fromLatin1(QTest::currentDataTag()));
+    QCOMPARE(fixture.network.requestCount(), hit ? 0U : 1U);
 }
 
-void TestFaultHits::timesAreCounted()
+void TestFaultHits::stopsAfterHitLimit()
 {
-    FaultLab lab({fault("lose-request,times=2"), fault("html,times=1")});
+    FaultFixture fixture({parseFault("lose-request,times=2"), parseFault("html,times=1")});
     for (int i = 0; i < 5; ++i)
-        lab.send();
-    QCOMPARE(lab.network.count(), 2U);
-    WAIT_COMPARE(lab.replies.size(), 3);
-    QCOMPARE(lab.replies[0].status, 0);
-    QCOMPARE(lab.replies[1].status, 0);
-    QCOMPARE(lab.replies[2].status, 200);
+        fixture.send();
+    QCOMPARE(fixture.network.requestCount(), 2U);
+    WAIT_COMPARE(fixture.replies.size(), 3);
+    QCOMPARE(fixture.replies[0].status, 0);
+    QCOMPARE(fixture.replies[1].status, 0);
+    QCOMPARE(fixture.replies[2].status, 200);
 }
 
-void TestFaultHits::faultsAreReplaced()
+void TestFaultHits::replacesFaults()
 {
-    FaultLab lab({fault("lose-request")});
-    lab.faulty.setFaults({});
-    lab.send();
-    QCOMPARE(lab.network.count(), 1U);
-    lab.faulty.setFaults({fault("html")});
-    lab.send();
-    QCOMPARE(lab.network.count(), 1U);
+    FaultFixture fixture({parseFault("lose-request")});
+    fixture.injector.setFaults({});
+    fixture.send();
+    QCOMPARE(fixture.network.requestCount(), 1U);
+    fixture.injector.setFaults({parseFault("html")});
+    fixture.send();
+    QCOMPARE(fixture.network.requestCount(), 1U);
 }
 
-void TestFaultHits::theSameSeedHitsTheSame_data()
+void TestFaultHits::sameSeedHitsSameRequests_data()
 {
     QTest::addColumn<QString>("faults");
     QTest::newRow("per cent") << QStringLiteral("lose-request,percent=40,seed=5");
@@ -74,39 +74,39 @@ void TestFaultHits::theSameSeedHitsTheSame_data()
     QTest::newRow("mix, per cent, times") << QStringLiteral("mix,percent=40,seed=5,times=20");
 }
 
-void TestFaultHits::theSameSeedHitsTheSame()
+void TestFaultHits::sameSeedHitsSameRequests()
 {
     QFETCH(const QString, faults);
     const auto run = [](const QString &text) {
-        FaultLab lab({Fault::fromText(text).value()});
-        QStringList whatHit;
+        FaultFixture fixture({Fault::fromText(text).value()});
+        QStringList hitFaults;
         for (int i = 0; i < 100; ++i) {
-            lab.hits.clear();
-            lab.send();
-            whatHit.append(lab.faultsThatHit().join(QLatin1Char(' ')));
+            fixture.hits.clear();
+            fixture.send();
+            hitFaults.append(fixture.hitFaults().join(QLatin1Char(' ')));
         }
-        return whatHit;
+        return hitFaults;
     };
     const QStringList first = run(faults);
     QCOMPARE(run(faults), first);
     QVERIFY(run(QString(faults).replace(QStringLiteral("seed=5"), QStringLiteral("seed=6"))) != first);
 }
 
-void TestFaultHits::diceKeepTheirPercentage()
+void TestFaultHits::hitRateMatchesPercentage()
 {
-    FaultLab lab({fault("html,percent=30")});
+    FaultFixture fixture({parseFault("html,percent=30")});
     for (int i = 0; i < 2000; ++i)
-        lab.send();
-    QVERIFY2(lab.hits.size() > 520 && lab.hits.size() < 680, QByteArray::number(lab.hits.size()));
-    QCOMPARE(lab.network.count(), 2000U - static_cast<size_t>(lab.hits.size()));
+        fixture.send();
+    QVERIFY2(fixture.hits.size() > 520 && fixture.hits.size() < 680, QByteArray::number(fixture.hits.size()));
+    QCOMPARE(fixture.network.requestCount(), 2000U - static_cast<size_t>(fixture.hits.size()));
 }
 
-void TestFaultHits::aMixHasEverything()
+void TestFaultHits::mixInjectsEveryKind()
 {
-    FaultLab lab({fault("mix")});
+    FaultFixture fixture({parseFault("mix")});
     for (int i = 0; i < 200; ++i)
-        lab.send();
-    const QStringList all = lab.faultsThatHit();
+        fixture.send();
+    const QStringList all = fixture.hitFaults();
     QCOMPARE(all.size(), 200);
     const QSet<QString> kinds(all.begin(), all.end());
     for (const char *kind : {"lose-request", "lose-reply", "cut-reply", "html", "status=500",
@@ -115,46 +115,47 @@ void TestFaultHits::aMixHasEverything()
     QVERIFY(!all.filter(QStringLiteral("latency=")).isEmpty());
 }
 
-void TestFaultHits::tellsEveryHit()
+void TestFaultHits::reportsEveryHit()
 {
-    FaultLab lab({fault("latency=5"), fault("lose-reply,times=1,percent=100"), fault("status=403,times=2")});
+    FaultFixture fixture({parseFault("latency=5"), parseFault("lose-reply,times=1,percent=100"),
+                          parseFault("status=403,times=2")});
     TransportRequest request = requestTo(QStringLiteral("/v1/entries"));
     request.headers = {{"Idempotency-Key", "an-operation"}};
-    lab.send(request);
-    const FaultHit delayed{lab.clock.now(), QStringLiteral("latency=5"), QStringLiteral("POST /v1/entries"),
-                           QStringLiteral("an-operation")};
+    fixture.send(request);
+    const FaultHit delayed{fixture.clock.now(), QStringLiteral("latency=5"),
+                           QStringLiteral("POST /v1/entries"), QStringLiteral("an-operation")};
     FaultHit lost = delayed;
     lost.fault = QStringLiteral("lose-reply");
-    QCOMPARE(lab.hits, QList({delayed, lost}));
-    const QList<Fault> left = {fault("latency=5"), fault("status=403,times=2")};
-    QCOMPARE(lab.left, left); // what is used up is gone
+    QCOMPARE(fixture.hits, QList({delayed, lost}));
+    const QList<Fault> remaining = {parseFault("latency=5"), parseFault("status=403,times=2")};
+    QCOMPARE(fixture.remaining, remaining); // what is used up is gone
 
-    lab.hits.clear();
-    lab.send(QStringLiteral("/v1/entries/x"));
-    QCOMPARE(lab.hits.size(), 2);
-    QCOMPARE(lab.hits[1].fault, QStringLiteral("status=403"));
-    QCOMPARE(lab.hits[1].request, QStringLiteral("POST /v1/entries/x"));
-    QCOMPARE(lab.hits[1].operationId, QString());
-    lab.hits.clear();
-    lab.send(QStringLiteral("/v1/sessions"));
-    QVERIFY(lab.hits.isEmpty());
+    fixture.hits.clear();
+    fixture.send(QStringLiteral("/v1/entries/x"));
+    QCOMPARE(fixture.hits.size(), 2);
+    QCOMPARE(fixture.hits[1].fault, QStringLiteral("status=403"));
+    QCOMPARE(fixture.hits[1].request, QStringLiteral("POST /v1/entries/x"));
+    QCOMPARE(fixture.hits[1].operationId, QString());
+    fixture.hits.clear();
+    fixture.send(QStringLiteral("/v1/sessions"));
+    QVERIFY(fixture.hits.isEmpty());
 }
 
 /// The merged operation that follows would meet it again, without end.
-void TestFaultHits::spoilsEachEntrysIfMatchOnce()
+void TestFaultHits::corruptsIfMatchOncePerEntry()
 {
-    FaultLab lab({fault("status=412,times=3")});
-    const auto put = [&lab](const char *path) {
+    FaultFixture fixture({parseFault("status=412,times=3")});
+    const auto put = [&fixture](const char *path) {
         TransportRequest update = requestTo(QString::fromLatin1(path));
         update.headers = {{"If-Match", "\"3\""}};
-        lab.send(update);
-        return headerOf(lab.network.last(), "If-Match");
+        fixture.send(update);
+        return headerValue(fixture.network.lastRequest(), "If-Match");
     };
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"3\""));
     QCOMPARE(put("/v1/entries/y"), QByteArray("\"0\""));
-    QCOMPARE(lab.left, QList{fault("status=412,times=1")});
-    lab.faulty.setFaults({fault("status=412")});
+    QCOMPARE(fixture.remaining, QList{parseFault("status=412,times=1")});
+    fixture.injector.setFaults({parseFault("status=412")});
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
 }
 

@@ -9,7 +9,7 @@
 
 namespace daybook::tst_httpjob {
 
-using End = TransportReply::End;
+using Completion = TransportReply::Completion;
 using Step = ScriptedServer::Step;
 
 namespace {
@@ -22,147 +22,150 @@ TransportRequest requestTo(const QUrl &url, const QByteArray &method = "POST")
     request.headers = {{"Idempotency-Key", "k"}, {"Content-Type", "application/json"}};
     if (method == "POST" || method == "PUT")
         request.body = "{\"value\":1}";
-    request.deadline = std::chrono::hours(1); // never reached
+    request.timeout = std::chrono::hours(1); // never reached
     return request;
 }
 
 /// One exchange from its start to its end.
-struct Exchange
+struct SentRequest
 {
-    Exchange(Transport &transport, const TransportRequest &request)
+    SentRequest(Transport &transport, const TransportRequest &request)
     {
         call = transport.send(request, [this](const TransportReply &r) {
             reply = r;
-            ++ends;
+            ++completionCount;
         });
     }
 
     std::unique_ptr<TransportCall> call;
     TransportReply reply;
-    int ends = 0;
+    int completionCount = 0;
 };
 
 } // namespace
 
-class TestNetworkRequest : public QObject
+class TestHttpJob : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void ends_data();
-    void ends();
-    void aCutChunkIsNoWholeReply();
-    void sendsExactlyWhatItIsGiven_data();
-    void sendsExactlyWhatItIsGiven();
-    void keepsHeadAndBody();
+    void reportsCompletion_data();
+    void reportsCompletion();
+    void truncatedChunkIsNotValidResponse();
+    void sendsRequestUnchanged_data();
+    void sendsRequestUnchanged();
+    void returnsHeadersAndBody();
     void refusedPortIsNotConnected();
     void unreachableNetworkIsNotConnected();
     void failedHandshakeIsNotConnected();
-    void refusalAfterSendingIsNoReply();
-    void deadlineEndsSilence();
-    void deadlineBeforeAnythingLeftIsNotConnected();
-    void deadlineEndsADrip();
-    void destroyingTheCallAborts();
-    void callMayEndInItsHandler();
-    void transportMayEndFirst();
-    void cookiesAreNotKept();
-    void managerRepeatsByItself_data();
-    void managerRepeatsByItself();
+    void refusedConnectionAfterSendingIsNoReply();
+    void timesOutOnSilentServer();
+    void timeoutBeforeSendingIsNotConnected();
+    void timesOutOnSlowBody();
+    void destroyingCallAbortsRequest();
+    void handlerCanDestroyCall();
+    void callCanOutliveTransport();
+    void doesNotStoreCookies();
+    void networkManagerResendsAfterDisconnect_data();
+    void networkManagerResendsAfterDisconnect();
 };
 
-void TestNetworkRequest::ends_data()
+void TestHttpJob::reportsCompletion_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<bool>("closes");
-    QTest::addColumn<End>("end");
+    QTest::addColumn<Completion>("end");
     QTest::addColumn<int>("status");
     QTest::addColumn<qsizetype>("bodySize");
 
-    const auto whole = [](int status, const QByteArray &body, const QByteArray &more = {}) {
-        return ScriptedServer::reply(status, body, more);
+    const auto response = [](int status, const QByteArray &body, const QByteArray &headers = {}) {
+        return ScriptedServer::reply(status, body, headers);
     };
-    const QByteArray cut = "HTTP/1.1 201 Created\r\nContent-Length: 100\r\n\r\n{\"entryId\":";
+    const QByteArray truncated = "HTTP/1.1 201 Created\r\nContent-Length: 100\r\n\r\n{\"entryId\":";
     const QByteArray big(maximumReplyBytes, 'x');
 
-    QTest::newRow("201") << whole(201, "{}") << false << End::Complete << 201 << qsizetype(2);
+    QTest::newRow("201") << response(201, "{}") << false << Completion::Complete << 201 << qsizetype(2);
     QTest::newRow("204") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5\"\r\n\r\n") << false
-                         << End::Complete << 204 << qsizetype(0);
+                         << Completion::Complete << 204 << qsizetype(0);
     QTest::newRow("closes behind the reply")
-        << whole(201, "{}") << true << End::Complete << 201 << qsizetype(2);
-    QTest::newRow("empty 200") << whole(200, "") << false << End::Complete << 200 << qsizetype(0);
-    QTest::newRow("HTML") << whole(200, "<html>", "Content-Type: text/html\r\n") << false << End::Complete
-                          << 200 << qsizetype(6);
+        << response(201, "{}") << true << Completion::Complete << 201 << qsizetype(2);
+    QTest::newRow("empty 200") << response(200, "") << false << Completion::Complete << 200 << qsizetype(0);
+    QTest::newRow("HTML") << response(200, "<html>", "Content-Type: text/html\r\n") << false
+                          << Completion::Complete << 200 << qsizetype(6);
     for (const int status : {301, 302, 303, 307, 308}) {
-        QTest::addRow("redirect %d", status) << whole(status, "", "Location: /elsewhere\r\n") << false
-                                             << End::Complete << status << qsizetype(0);
+        QTest::addRow("redirect %d", status) << response(status, "", "Location: /elsewhere\r\n") << false
+                                             << Completion::Complete << status << qsizetype(0);
     }
     for (const int status : {400, 401, 403, 404, 409, 410, 412, 413, 422, 429, 500, 502, 503, 504}) {
-        QTest::addRow("refusal %d", status) << whole(status, "{}", "WWW-Authenticate: Bearer\r\n") << false
-                                            << End::Complete << status << qsizetype(2);
+        QTest::addRow("refusal %d", status) << response(status, "{}", "WWW-Authenticate: Bearer\r\n") << false
+                                            << Completion::Complete << status << qsizetype(2);
     }
-    QTest::newRow("refusal 407") << whole(407, "{}") << false << End::Complete << 407 << qsizetype(2);
+    QTest::newRow("refusal 407") << response(407, "{}") << false << Completion::Complete << 407
+                                 << qsizetype(2);
     QTest::newRow("refusal 407 with a challenge")
-        << whole(407, "{}", "Proxy-Authenticate: Basic realm=\"proxy\"\r\n") << false << End::Complete << 407
-        << qsizetype(2);
-    QTest::newRow("closes before the reply") << QByteArray() << true << End::NoReply << 0 << qsizetype(0);
-    QTest::newRow("status line cut") << QByteArray("HTTP/1.1 20") << true << End::NoReply << 0
+        << response(407, "{}", "Proxy-Authenticate: Basic realm=\"proxy\"\r\n") << false
+        << Completion::Complete << 407 << qsizetype(2);
+    QTest::newRow("closes before the reply")
+        << QByteArray() << true << Completion::NoReply << 0 << qsizetype(0);
+    QTest::newRow("status line cut") << QByteArray("HTTP/1.1 20") << true << Completion::NoReply << 0
                                      << qsizetype(0);
-    QTest::newRow("headers cut") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5") << true << End::NoReply
-                                 << 0 << qsizetype(0);
-    QTest::newRow("body cut") << cut << true << End::NoReply << 201 << qsizetype(0);
-    QTest::newRow("not HTTP") << QByteArray("SSH-2.0-server\r\n\r\n") << true << End::NoReply << 0
+    QTest::newRow("headers cut") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5") << true
+                                 << Completion::NoReply << 0 << qsizetype(0);
+    QTest::newRow("body cut") << truncated << true << Completion::NoReply << 201 << qsizetype(0);
+    QTest::newRow("not HTTP") << QByteArray("SSH-2.0-server\r\n\r\n") << true << Completion::NoReply << 0
                               << qsizetype(0);
-    QTest::newRow("1 MiB") << whole(200, big) << false << End::Complete << 200 << big.size();
-    QTest::newRow("over 1 MiB") << whole(200, big + 'x') << false << End::NoReply << 200 << qsizetype(0);
+    QTest::newRow("1 MiB") << response(200, big) << false << Completion::Complete << 200 << big.size();
+    QTest::newRow("over 1 MiB") << response(200, big + 'x') << false << Completion::NoReply << 200
+                                << qsizetype(0);
 }
 
-void TestNetworkRequest::ends()
+void TestHttpJob::reportsCompletion()
 {
     QFETCH(const QByteArray, bytes);
     QFETCH(const bool, closes);
-    ScriptedServer server({Step{.bytes = bytes, .closes = closes}});
+    ScriptedServer server({Step{.bytes = bytes, .closeConnection = closes}});
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url()));
-    QCOMPARE(exchange.ends, 0);
-    WAIT_COMPARE(exchange.ends, 1);
-    QTEST(exchange.reply.end, "end");
-    QTEST(exchange.reply.status, "status");
-    QTEST(exchange.reply.body.size(), "bodySize");
+    SentRequest sentRequest(transport, requestTo(server.url()));
+    QCOMPARE(sentRequest.completionCount, 0);
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QTEST(sentRequest.reply.completion, "end");
+    QTEST(sentRequest.reply.status, "status");
+    QTEST(sentRequest.reply.body.size(), "bodySize");
     for (const QByteArray &request : server.requests())
         QVERIFY2(request.startsWith("POST /v1/entries HTTP/1.1\r\n"), request.constData());
 }
 
-void TestNetworkRequest::aCutChunkIsNoWholeReply()
+void TestHttpJob::truncatedChunkIsNotValidResponse()
 {
-    const QByteArray cut = "HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n10\r\n{\"entry";
-    ScriptedServer server({Step{.bytes = cut, .closes = true}});
+    const QByteArray truncated = "HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n10\r\n{\"entry";
+    ScriptedServer server({Step{.bytes = truncated, .closeConnection = true}});
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url()));
-    WAIT_COMPARE(exchange.ends, 1);
+    SentRequest sentRequest(transport, requestTo(server.url()));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
     // Where the connection has ended before Qt 6.4 looks at the chunk, it calls the reply finished. What came
     // is no JSON then, and is never taken for the server's answer.
-    if (exchange.reply.end == End::Complete)
-        QVERIFY(!QJsonDocument::fromJson(exchange.reply.body).isObject());
+    if (sentRequest.reply.completion == Completion::Complete)
+        QVERIFY(!QJsonDocument::fromJson(sentRequest.reply.body).isObject());
     else
-        QCOMPARE(exchange.reply.end, End::NoReply);
+        QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
 }
 
-void TestNetworkRequest::sendsExactlyWhatItIsGiven_data()
+void TestHttpJob::sendsRequestUnchanged_data()
 {
     QTest::addColumn<QByteArray>("method");
     for (const char *method : {"GET", "POST", "PUT", "DELETE"})
         QTest::newRow(method) << QByteArray(method);
 }
 
-void TestNetworkRequest::sendsExactlyWhatItIsGiven()
+void TestHttpJob::sendsRequestUnchanged()
 {
     QFETCH(const QByteArray, method);
     ScriptedServer server({Step{.bytes = ScriptedServer::reply(200, "{}")}});
     NetworkTransport transport;
     TransportRequest request = requestTo(server.url(QStringLiteral("/v1/entries/x")), method);
     request.headers.emplaceBack("If-Match", "\"3\"");
-    Exchange exchange(transport, request);
-    WAIT_COMPARE(exchange.ends, 1);
+    SentRequest sentRequest(transport, request);
+    WAIT_COMPARE(sentRequest.completionCount, 1);
     QCOMPARE(server.requests().size(), 1);
     const QByteArray sent = server.requests().first();
     QVERIFY(sent.startsWith(method + " /v1/entries/x HTTP/1.1\r\n"));
@@ -172,166 +175,169 @@ void TestNetworkRequest::sendsExactlyWhatItIsGiven()
     QVERIFY(sent.endsWith("\r\n\r\n" + request.body));
 }
 
-void TestNetworkRequest::keepsHeadAndBody()
+void TestHttpJob::returnsHeadersAndBody()
 {
     ScriptedServer server(
         {Step{.bytes = ScriptedServer::reply(200, "{\"a\":1}", "ETag: \"7\"\r\nDaybook-Protocol: 1\r\n")}});
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url()));
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.body, QByteArray("{\"a\":1}"));
-    QCOMPARE(exchange.reply.header("etag"), QByteArray("\"7\""));
-    QCOMPARE(exchange.reply.header("daybook-protocol"), QByteArray("1"));
-    QVERIFY(!exchange.reply.header("Retry-After"));
+    SentRequest sentRequest(transport, requestTo(server.url()));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.body, QByteArray("{\"a\":1}"));
+    QCOMPARE(sentRequest.reply.header("etag"), QByteArray("\"7\""));
+    QCOMPARE(sentRequest.reply.header("daybook-protocol"), QByteArray("1"));
+    QVERIFY(!sentRequest.reply.header("Retry-After"));
 }
 
-void TestNetworkRequest::refusedPortIsNotConnected()
+void TestHttpJob::refusedPortIsNotConnected()
 {
     ScriptedServer server({Step{}});
     server.stopListening();
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url()));
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.end, End::NotConnected);
-    QVERIFY(!exchange.reply.errorText.isEmpty());
+    SentRequest sentRequest(transport, requestTo(server.url()));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.completion, Completion::NotConnected);
+    QVERIFY(!sentRequest.reply.errorText.isEmpty());
 }
 
 /// As with the network switched off and an origin that needs no name to be looked up.
-void TestNetworkRequest::unreachableNetworkIsNotConnected()
+void TestHttpJob::unreachableNetworkIsNotConnected()
 {
     NetworkTransport transport;
     // Nobody can connect to the broadcast address: the system itself says so.
-    Exchange exchange(transport, requestTo(QUrl(QStringLiteral("http://255.255.255.255:9/v1/entries"))));
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.end, End::NotConnected);
-    QVERIFY(!exchange.reply.errorText.isEmpty());
+    SentRequest sentRequest(transport,
+                            requestTo(QUrl(QStringLiteral("http://255.255.255.255:9/v1/entries"))));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.completion, Completion::NotConnected);
+    QVERIFY(!sentRequest.reply.errorText.isEmpty());
 }
 
-void TestNetworkRequest::failedHandshakeIsNotConnected()
+void TestHttpJob::failedHandshakeIsNotConnected()
 {
     ScriptedServer server(
-        {Step{.bytes = "HTTP/1.1 400 Bad Request\r\n\r\n", .closes = true, .answersAnything = true}});
+        {Step{.bytes = "HTTP/1.1 400 Bad Request\r\n\r\n", .closeConnection = true, .respondEarly = true}});
     QUrl url = server.url();
     url.setScheme(QStringLiteral("https"));
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(url));
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.end, End::NotConnected);
+    SentRequest sentRequest(transport, requestTo(url));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.completion, Completion::NotConnected);
     for (const QByteArray &received : server.requests())
         QVERIFY(!received.contains("Idempotency-Key"));
 }
 
-void TestNetworkRequest::refusalAfterSendingIsNoReply()
+void TestHttpJob::refusedConnectionAfterSendingIsNoReply()
 {
     for (const QByteArray method : {"POST", "DELETE", "GET"}) {
         // The manager repeats the request by itself and is refused then: still, it had left before.
-        ScriptedServer server({Step{.closes = true, .stopsListening = true}});
+        ScriptedServer server({Step{.closeConnection = true, .closeListener = true}});
         NetworkTransport transport;
-        Exchange exchange(transport, requestTo(server.url(), method));
-        WAIT_COMPARE(exchange.ends, 1);
+        SentRequest sentRequest(transport, requestTo(server.url(), method));
+        WAIT_COMPARE(sentRequest.completionCount, 1);
         QCOMPARE(server.requests().size(), 1);
-        QCOMPARE(exchange.reply.end, End::NoReply);
+        QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
     }
 }
 
-void TestNetworkRequest::deadlineEndsSilence()
+void TestHttpJob::timesOutOnSilentServer()
 {
     ScriptedServer server({Step{}});
     NetworkTransport transport;
     TransportRequest request = requestTo(server.url());
-    request.deadline = Milliseconds(1000);
-    QTimer beforeDeadline;
-    beforeDeadline.setTimerType(Qt::PreciseTimer);
-    beforeDeadline.setSingleShot(true);
-    beforeDeadline.start(990);
-    Exchange exchange(transport, request);
-    int earlyEnds = -1;
-    connect(&beforeDeadline, &QTimer::timeout, this, [&] { earlyEnds = exchange.ends; });
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(earlyEnds, 0); // timers fire in the order of their deadlines
-    QCOMPARE(exchange.reply.end, End::NoReply);
-    WAIT_COMPARE(server.openConnections(), 0);
+    request.timeout = Milliseconds(1000);
+    QTimer beforeTimeout;
+    beforeTimeout.setTimerType(Qt::PreciseTimer);
+    beforeTimeout.setSingleShot(true);
+    beforeTimeout.start(990);
+    SentRequest sentRequest(transport, request);
+    int earlyCompletionCount = -1;
+    connect(&beforeTimeout, &QTimer::timeout, this,
+            [&] { earlyCompletionCount = sentRequest.completionCount; });
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(earlyCompletionCount, 0); // timers fire in the order of their deadlines
+    QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
+    WAIT_COMPARE(server.connectionCount(), 0);
 }
 
 /// The connection stands, but the handshake before the first byte of the request never ends.
-void TestNetworkRequest::deadlineBeforeAnythingLeftIsNotConnected()
+void TestHttpJob::timeoutBeforeSendingIsNotConnected()
 {
-    ScriptedServer server({Step{.answersAnything = true}});
+    ScriptedServer server({Step{.respondEarly = true}});
     QUrl url = server.url();
     url.setScheme(QStringLiteral("https"));
     NetworkTransport transport;
     TransportRequest request = requestTo(url);
-    request.deadline = Milliseconds(2000);
-    Exchange exchange(transport, request);
-    WAIT_COMPARE(exchange.ends, 1);
+    request.timeout = Milliseconds(2000);
+    SentRequest sentRequest(transport, request);
+    WAIT_COMPARE(sentRequest.completionCount, 1);
     QCOMPARE(server.requests().size(), 1); // the greeting of the handshake
-    QCOMPARE(exchange.reply.end, End::NotConnected);
+    QCOMPARE(sentRequest.reply.completion, Completion::NotConnected);
 }
 
-void TestNetworkRequest::deadlineEndsADrip()
+void TestHttpJob::timesOutOnSlowBody()
 {
-    ScriptedServer server({Step{.bytes = "HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n", .drip = "x"}});
+    ScriptedServer server(
+        {Step{.bytes = "HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n", .repeatedBytes = "x"}});
     NetworkTransport transport;
     TransportRequest request = requestTo(server.url());
-    request.deadline = Milliseconds(1000);
-    Exchange exchange(transport, request);
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.end, End::NoReply);
-    QCOMPARE(exchange.reply.status, 0);
-    WAIT_COMPARE(server.openConnections(), 0);
-    QCOMPARE(exchange.ends, 1);
+    request.timeout = Milliseconds(1000);
+    SentRequest sentRequest(transport, request);
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
+    QCOMPARE(sentRequest.reply.status, 0);
+    WAIT_COMPARE(server.connectionCount(), 0);
+    QCOMPARE(sentRequest.completionCount, 1);
 }
 
-void TestNetworkRequest::destroyingTheCallAborts()
+void TestHttpJob::destroyingCallAbortsRequest()
 {
     ScriptedServer server({Step{}});
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url()));
+    SentRequest sentRequest(transport, requestTo(server.url()));
     WAIT_COMPARE(server.requests().size(), 1);
-    exchange.call.reset();
-    WAIT_COMPARE(server.openConnections(), 0);
-    QCOMPARE(exchange.ends, 0);
+    sentRequest.call.reset();
+    WAIT_COMPARE(server.connectionCount(), 0);
+    QCOMPARE(sentRequest.completionCount, 0);
 }
 
-void TestNetworkRequest::callMayEndInItsHandler()
+void TestHttpJob::handlerCanDestroyCall()
 {
     ScriptedServer server({Step{.bytes = ScriptedServer::reply(200, "{}")}});
     NetworkTransport transport;
     std::unique_ptr<TransportCall> call;
-    int ends = 0;
+    int completionCount = 0;
     call = transport.send(requestTo(server.url()), [&](const TransportReply &) {
         call.reset();
-        ++ends;
+        ++completionCount;
     });
-    WAIT_COMPARE(ends, 1);
+    WAIT_COMPARE(completionCount, 1);
 }
 
-void TestNetworkRequest::transportMayEndFirst()
+void TestHttpJob::callCanOutliveTransport()
 {
     ScriptedServer server({Step{}});
     auto transport = std::make_unique<NetworkTransport>();
-    Exchange exchange(*transport, requestTo(server.url()));
+    SentRequest sentRequest(*transport, requestTo(server.url()));
     WAIT_COMPARE(server.requests().size(), 1);
     transport.reset();
-    exchange.call.reset();
-    WAIT_COMPARE(server.openConnections(), 0);
-    QCOMPARE(exchange.ends, 0);
+    sentRequest.call.reset();
+    WAIT_COMPARE(server.connectionCount(), 0);
+    QCOMPARE(sentRequest.completionCount, 0);
 }
 
-void TestNetworkRequest::cookiesAreNotKept()
+void TestHttpJob::doesNotStoreCookies()
 {
     ScriptedServer server({Step{.bytes = ScriptedServer::reply(200, "{}", "Set-Cookie: a=b; Path=/\r\n")}});
     NetworkTransport transport;
     for (int i = 1; i <= 2; ++i) {
-        Exchange exchange(transport, requestTo(server.url()));
-        WAIT_COMPARE(exchange.ends, 1);
+        SentRequest sentRequest(transport, requestTo(server.url()));
+        WAIT_COMPARE(sentRequest.completionCount, 1);
         QVERIFY(!server.requests().constLast().toLower().contains("\r\ncookie:"));
     }
 }
 
 /// Why one attempt may be several transmissions, and why nothing may be read into a connection that was
 /// closed.
-void TestNetworkRequest::managerRepeatsByItself_data()
+void TestHttpJob::networkManagerResendsAfterDisconnect_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("bytes");
@@ -345,24 +351,24 @@ void TestNetworkRequest::managerRepeatsByItself_data()
     }
 }
 
-void TestNetworkRequest::managerRepeatsByItself()
+void TestHttpJob::networkManagerResendsAfterDisconnect()
 {
     QFETCH(const QByteArray, method);
     QFETCH(const QByteArray, bytes);
-    ScriptedServer server({Step{.bytes = bytes, .closes = true}});
+    ScriptedServer server({Step{.bytes = bytes, .closeConnection = true}});
     NetworkTransport transport;
-    Exchange exchange(transport, requestTo(server.url(), method));
-    WAIT_COMPARE(exchange.ends, 1);
-    QCOMPARE(exchange.reply.end, End::NoReply);
-    QFETCH(const qsizetype, mostTransmissions);
+    SentRequest sentRequest(transport, requestTo(server.url(), method));
+    WAIT_COMPARE(sentRequest.completionCount, 1);
+    QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
+    QFETCH(const qsizetype, maxTransmissions);
     // Qt 6.4 repeats every method. Qt 6.12 repeats only GET and PUT.
     const bool isRepeated = QT_VERSION < QT_VERSION_CHECK(6, 5, 0) || method == "GET" || method == "PUT";
     QVERIFY(server.requests().size() >= (isRepeated ? 2 : 1));
-    QVERIFY(server.requests().size() <= mostTransmissions);
+    QVERIFY(server.requests().size() <= maxTransmissions);
     QCOMPARE(QSet<QByteArray>(server.requests().begin(), server.requests().end()).size(), 1);
 }
 
-DAYBOOK_TEST(TestNetworkRequest)
+DAYBOOK_TEST(TestHttpJob)
 
 } // namespace daybook::tst_httpjob
 

@@ -19,7 +19,7 @@ Account account()
     return account;
 }
 
-Operation operationOf(OperationType type)
+Operation makeTestOperation(OperationType type)
 {
     Operation operation;
     operation.id = *OperationId::fromString(QString::fromLatin1(operationId));
@@ -38,15 +38,15 @@ class TestRequestBuilder : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void operations_data();
-    void operations();
-    void attemptsDifferInTheTokenOnly();
-    void readings();
-    void sessions();
-    void noTokenStandsInAUrl();
+    void buildsOperationRequests_data();
+    void buildsOperationRequests();
+    void attemptsDifferOnlyInToken();
+    void buildsReadAndCancelRequests();
+    void buildsSessionRequests();
+    void urlsContainNoSecrets();
 };
 
-void TestRequestBuilder::operations_data()
+void TestRequestBuilder::buildsOperationRequests_data()
 {
     QTest::addColumn<OperationType>("type");
     QTest::addColumn<QByteArray>("method");
@@ -61,29 +61,29 @@ void TestRequestBuilder::operations_data()
                             << QByteArray("\"3\"") << QByteArray();
 }
 
-void TestRequestBuilder::operations()
+void TestRequestBuilder::buildsOperationRequests()
 {
     QFETCH(const OperationType, type);
     QFETCH(const QByteArray, path);
-    const Operation operation = operationOf(type);
+    const Operation operation = makeTestOperation(type);
     const TransportRequest request = operationRequest(account(), operation, token);
     QTEST(request.method, "method");
     QCOMPARE(request.url, QUrl(QString::fromLatin1("http://127.0.0.1:8080" + path)));
     QCOMPARE(request.body, operation.payload);
-    QCOMPARE(headerOf(request, "Authorization"), QByteArray("Bearer access-1"));
-    QCOMPARE(headerOf(request, "Daybook-Account"), QByteArray("account-1"));
-    QCOMPARE(headerOf(request, "Idempotency-Key"), operationId);
-    QCOMPARE(headerOf(request, "Accept"), QByteArray("application/json, application/problem+json"));
-    QTEST(headerOf(request, "If-Match"), "ifMatch");
-    QTEST(headerOf(request, "Content-Type"), "contentType");
+    QCOMPARE(headerValue(request, "Authorization"), QByteArray("Bearer access-1"));
+    QCOMPARE(headerValue(request, "Daybook-Account"), QByteArray("account-1"));
+    QCOMPARE(headerValue(request, "Idempotency-Key"), operationId);
+    QCOMPARE(headerValue(request, "Accept"), QByteArray("application/json, application/problem+json"));
+    QTEST(headerValue(request, "If-Match"), "ifMatch");
+    QTEST(headerValue(request, "Content-Type"), "contentType");
 }
 
-void TestRequestBuilder::attemptsDifferInTheTokenOnly()
+void TestRequestBuilder::attemptsDifferOnlyInToken()
 {
-    const Operation operation = operationOf(OperationType::UpdateEntry);
+    const Operation operation = makeTestOperation(OperationType::UpdateEntry);
     TransportRequest first = operationRequest(account(), operation, token);
     const TransportRequest second = operationRequest(account(), operation, QStringLiteral("access-2"));
-    QCOMPARE(headerOf(second, "Authorization"), QByteArray("Bearer access-2"));
+    QCOMPARE(headerValue(second, "Authorization"), QByteArray("Bearer access-2"));
     for (auto &[name, value] : first.headers) {
         if (name == "Authorization")
             value = "Bearer access-2";
@@ -93,25 +93,25 @@ void TestRequestBuilder::attemptsDifferInTheTokenOnly()
     QCOMPARE(first.url, second.url);
 }
 
-void TestRequestBuilder::readings()
+void TestRequestBuilder::buildsReadAndCancelRequests()
 {
-    const Operation operation = operationOf(OperationType::CreateEntry);
+    const Operation operation = makeTestOperation(OperationType::CreateEntry);
     const TransportRequest entry = readEntryRequest(account(), operation.entryId, token);
     QCOMPARE(entry.method, QByteArray("GET"));
     QCOMPARE(entry.url.path(), QString::fromLatin1("/v1/entries/" + entryId));
-    QCOMPARE(headerOf(entry, "Authorization"), QByteArray("Bearer access-1"));
-    QCOMPARE(headerOf(entry, "Idempotency-Key"), QByteArray());
+    QCOMPARE(headerValue(entry, "Authorization"), QByteArray("Bearer access-1"));
+    QCOMPARE(headerValue(entry, "Idempotency-Key"), QByteArray());
 
-    Operation givenUp = operation;
-    givenUp.discardWanted = true;
-    const TransportRequest receipt = operationRequest(account(), givenUp, token);
+    Operation canceled = operation;
+    canceled.cancelRequested = true;
+    const TransportRequest receipt = operationRequest(account(), canceled, token);
     QCOMPARE(receipt.method, QByteArray("DELETE"));
     QCOMPARE(receipt.url.path(), QStringLiteral("/v1/receipts"));
-    QCOMPARE(headerOf(receipt, "Idempotency-Key"), operationId);
-    QCOMPARE(headerOf(receipt, "Daybook-Account"), account().serverAccountId.toUtf8());
+    QCOMPARE(headerValue(receipt, "Idempotency-Key"), operationId);
+    QCOMPARE(headerValue(receipt, "Daybook-Account"), account().serverAccountId.toUtf8());
 }
 
-void TestRequestBuilder::sessions()
+void TestRequestBuilder::buildsSessionRequests()
 {
     const QString origin = account().serverOrigin;
     const TransportRequest signUp =
@@ -129,23 +129,23 @@ void TestRequestBuilder::sessions()
     QCOMPARE(std::get<QString>(decodeRefresh(refresh.body)), QStringLiteral("refresh-1"));
     for (const TransportRequest &request : {signUp, signIn, refresh}) {
         QCOMPARE(request.method, QByteArray("POST"));
-        QCOMPARE(headerOf(request, "Content-Type"), QByteArray("application/json"));
-        QCOMPARE(headerOf(request, "Authorization"), QByteArray());
+        QCOMPARE(headerValue(request, "Content-Type"), QByteArray("application/json"));
+        QCOMPARE(headerValue(request, "Authorization"), QByteArray());
     }
 
     const TransportRequest signOut = signOutRequest(origin, token);
     QCOMPARE(signOut.method, QByteArray("DELETE"));
     QCOMPARE(signOut.url.path(), QStringLiteral("/v1/sessions/current"));
-    QCOMPARE(headerOf(signOut, "Authorization"), QByteArray("Bearer access-1"));
+    QCOMPARE(headerValue(signOut, "Authorization"), QByteArray("Bearer access-1"));
 }
 
-void TestRequestBuilder::noTokenStandsInAUrl()
+void TestRequestBuilder::urlsContainNoSecrets()
 {
-    const Operation operation = operationOf(OperationType::UpdateEntry);
-    Operation givenUp = operation;
-    givenUp.discardWanted = true;
+    const Operation operation = makeTestOperation(OperationType::UpdateEntry);
+    Operation canceled = operation;
+    canceled.cancelRequested = true;
     for (const TransportRequest &request :
-         {operationRequest(account(), operation, token), operationRequest(account(), givenUp, token),
+         {operationRequest(account(), operation, token), operationRequest(account(), canceled, token),
           signOutRequest(account().serverOrigin, token)}) {
         QVERIFY(!request.url.toEncoded().contains("access-1"));
         QVERIFY(!request.url.toEncoded().contains(operationId));

@@ -43,63 +43,66 @@ private Q_SLOTS:
 
     void pullChecksAccount()
     {
-        SyncWorld world;
+        SyncFixture fixture;
         EntryResource entry;
         entry.entryId = QStringLiteral("e1");
-        entry.clientEntryId = ClientEntryId::random(world.random);
+        entry.clientEntryId = ClientEntryId::random(fixture.random);
         entry.version = 1;
-        world.answerChanges = [&](const TransportRequest &) {
+        fixture.changesHandler = [&](const TransportRequest &) {
             return withAccountHeader(
-                ownReply(200, encodeChangePage({{{entry, false}}, QStringLiteral("epoch.1"), false})));
+                serverReply(200, encodeChangePage({{{entry, false}}, QStringLiteral("epoch.1"), false})));
         };
-        world.start();
-        QVERIFY(world.answerReading());
-        QCOMPARE(bool(world.store->entry(entry.clientEntryId)), isAccepted());
+        fixture.start();
+        QVERIFY(fixture.respondToPull());
+        QCOMPARE(bool(fixture.store->entry(entry.clientEntryId)), isAccepted());
     }
 
     void pushChecksAccount()
     {
-        SyncWorld world;
-        const ClientEntryId id = world.add(1).first();
-        world.start();
-        world.transport->answerLast(withAccountHeader(world.server.entries(world.transport->last())));
-        QCOMPARE(world.badge(id), isAccepted() ? SyncState::Synced : SyncState::AwaitingReply);
+        SyncFixture fixture;
+        const ClientEntryId id = fixture.addEntries(1).first();
+        fixture.start();
+        fixture.transport->respondToLast(
+            withAccountHeader(fixture.server.handleCreate(fixture.transport->lastRequest())));
+        QCOMPARE(fixture.syncState(id), isAccepted() ? SyncState::Synced : SyncState::AwaitingReply);
     }
 
     void rejectionChecksAccount()
     {
-        SyncWorld world;
-        const ClientEntryId id = world.add(1).first();
-        world.start();
-        world.transport->answerLast(withAccountHeader(problemReply(422, "VALIDATION_FAILED")));
-        QCOMPARE(world.badge(id), isAccepted() ? SyncState::NeedsAttention : SyncState::AwaitingReply);
+        SyncFixture fixture;
+        const ClientEntryId id = fixture.addEntries(1).first();
+        fixture.start();
+        fixture.transport->respondToLast(withAccountHeader(problemReply(422, "VALIDATION_FAILED")));
+        QCOMPARE(fixture.syncState(id), isAccepted() ? SyncState::NeedsAttention : SyncState::AwaitingReply);
     }
 
     void batchChecksAccount()
     {
-        SyncWorld world;
-        world.add(20);
-        world.start();
-        world.transport->batches = true;
-        const auto execute = [&](const TransportRequest &request) { return world.server.entries(request); };
-        world.transport->answerLast(execute(world.transport->last()));
-        const TransportRequest batch = world.transport->last();
+        SyncFixture fixture;
+        fixture.addEntries(20);
+        fixture.start();
+        fixture.transport->isBatchingEnabled = true;
+        const auto execute = [&](const TransportRequest &request) {
+            return fixture.server.handleCreate(request);
+        };
+        fixture.transport->respondToLast(execute(fixture.transport->lastRequest()));
+        const TransportRequest batch = fixture.transport->lastRequest();
         QVERIFY(isBatch(batch));
-        const auto before = world.summary().unfinished();
-        world.transport->answerLast(withAccountHeader(batchReply(batch, execute)));
-        QCOMPARE(world.summary().unfinished() < before, isAccepted());
+        const auto before = fixture.summary().unfinished();
+        fixture.transport->respondToLast(withAccountHeader(batchReply(batch, execute)));
+        QCOMPARE(fixture.summary().unfinished() < before, isAccepted());
     }
 
     void receiptChecksAccount()
     {
-        SyncWorld world;
-        const ClientEntryId id = world.add(1).first();
-        world.start();
-        world.transport->answerLast(problemReply(410, "OPERATION_RESULT_EXPIRED"));
-        const Instant now = world.clock.now();
-        world.transport->answerLast(withAccountHeader(
-            ownReply(200, encodeReceipt({201, OperationType::CreateEntry, id, 1, now, now}))));
-        QCOMPARE(world.badge(id), isAccepted() ? SyncState::Synced : SyncState::AwaitingReply);
+        SyncFixture fixture;
+        const ClientEntryId id = fixture.addEntries(1).first();
+        fixture.start();
+        fixture.transport->respondToLast(problemReply(410, "OPERATION_RESULT_EXPIRED"));
+        const Instant now = fixture.clock.now();
+        fixture.transport->respondToLast(withAccountHeader(
+            serverReply(200, encodeReceipt({201, OperationType::CreateEntry, id, 1, now, now}))));
+        QCOMPARE(fixture.syncState(id), isAccepted() ? SyncState::Synced : SyncState::AwaitingReply);
     }
 };
 

@@ -5,68 +5,68 @@
 
 namespace daybook::tst_eventlooptimer {
 
-class TestTimerWakeup : public QObject
+class TestEventLoopTimer : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void wakesOnce();
-    void replacesWhatWasPending();
-    void cancels();
-    void mayScheduleWhileWaking();
+    void firesOnce();
+    void startReplacesPendingTimeout();
+    void stopCancelsTimeout();
+    void canRestartFromCallback();
 };
 
-void TestTimerWakeup::wakesOnce()
+void TestEventLoopTimer::firesOnce()
 {
-    int woken = 0;
-    TimerWakeup wakeup;
-    wakeup.onWake([&] { ++woken; });
-    int wokenEarly = -1;
+    int fireCount = 0;
+    EventLoopTimer timer;
+    timer.setCallback([&] { ++fireCount; });
+    int earlyFireCount = -1;
     const QObject context;
-    QTimer::singleShot(25, Qt::PreciseTimer, &context, [&] { wokenEarly = woken; });
-    wakeup.schedule(Milliseconds(30));
-    WAIT_COMPARE(woken, 1);
-    QCOMPARE(wokenEarly, 0); // timers fire in the order of their deadlines
+    QTimer::singleShot(25, Qt::PreciseTimer, &context, [&] { earlyFireCount = fireCount; });
+    timer.start(Milliseconds(30));
+    WAIT_COMPARE(fireCount, 1);
+    QCOMPARE(earlyFireCount, 0); // timers fire in the order of their deadlines
 }
 
-void TestTimerWakeup::replacesWhatWasPending()
+void TestEventLoopTimer::startReplacesPendingTimeout()
 {
-    int woken = 0;
-    TimerWakeup wakeup;
-    wakeup.onWake([&] { ++woken; });
-    wakeup.schedule(std::chrono::hours(1));
-    wakeup.schedule(Milliseconds(0));
-    WAIT_COMPARE(woken, 1);
+    int fireCount = 0;
+    EventLoopTimer timer;
+    timer.setCallback([&] { ++fireCount; });
+    timer.start(std::chrono::hours(1));
+    timer.start(Milliseconds(0));
+    WAIT_COMPARE(fireCount, 1);
 }
 
-void TestTimerWakeup::cancels()
+void TestEventLoopTimer::stopCancelsTimeout()
 {
-    int woken = 0;
-    int later = 0;
-    TimerWakeup wakeup;
-    TimerWakeup other;
-    wakeup.onWake([&] { ++woken; });
-    other.onWake([&] { ++later; });
-    wakeup.schedule(Milliseconds(1));
-    wakeup.cancel();
-    other.schedule(Milliseconds(20));
-    WAIT_COMPARE(later, 1);
-    QCOMPARE(woken, 0);
+    int fireCount = 0;
+    int otherFireCount = 0;
+    EventLoopTimer timer;
+    EventLoopTimer other;
+    timer.setCallback([&] { ++fireCount; });
+    other.setCallback([&] { ++otherFireCount; });
+    timer.start(Milliseconds(1));
+    timer.stop();
+    other.start(Milliseconds(20));
+    WAIT_COMPARE(otherFireCount, 1);
+    QCOMPARE(fireCount, 0);
 }
 
-void TestTimerWakeup::mayScheduleWhileWaking()
+void TestEventLoopTimer::canRestartFromCallback()
 {
-    int woken = 0;
-    TimerWakeup wakeup;
-    wakeup.onWake([&] {
-        if (++woken < 3)
-            wakeup.schedule(Milliseconds(0));
+    int fireCount = 0;
+    EventLoopTimer timer;
+    timer.setCallback([&] {
+        if (++fireCount < 3)
+            timer.start(Milliseconds(0));
     });
-    wakeup.schedule(Milliseconds(0));
-    WAIT_COMPARE(woken, 3);
+    timer.start(Milliseconds(0));
+    WAIT_COMPARE(fireCount, 3);
 }
 
-DAYBOOK_TEST(TestTimerWakeup)
+DAYBOOK_TEST(TestEventLoopTimer)
 
 } // namespace daybook::tst_eventlooptimer
 

@@ -27,31 +27,31 @@ private Q_SLOTS:
     void init()
     {
         QFETCH_GLOBAL(int, status);
-        m_world = std::make_unique<SyncWorld>();
+        m_fixture = std::make_unique<SyncFixture>();
         m_rejection = foreignReply(status, "<html>Blocked</html>");
         m_blocked.clear();
-        m_world->answerEntries = [this](const TransportRequest &request) {
+        m_fixture->entryHandler = [this](const TransportRequest &request) {
             const auto isInRequest = [&request](const ClientEntryId &id) {
                 return request.body.contains(id.toString().toLatin1());
             };
             if (std::any_of(m_blocked.cbegin(), m_blocked.cend(), isInRequest))
                 return m_rejection;
             const auto execute = [this](const TransportRequest &single) {
-                return m_world->server.entries(single);
+                return m_fixture->server.handleCreate(single);
             };
             return isBatch(request) ? batchReply(request, execute) : execute(request);
         };
-        m_world->answerChanges = [this](const TransportRequest &request) {
+        m_fixture->changesHandler = [this](const TransportRequest &request) {
             ++m_pullCount;
-            return m_world->server.changes(request);
+            return m_fixture->server.handleChanges(request);
         };
     }
 
     void cleanup()
     {
-        m_world->worker.reset();
-        QVERIFY(m_world->isSound());
-        m_world.reset();
+        m_fixture->worker.reset();
+        QVERIFY(m_fixture->passesIntegrityCheck());
+        m_fixture.reset();
     }
 
     void blockedEntryDoesNotDelayOthers_data()
@@ -67,68 +67,68 @@ private Q_SLOTS:
     {
         QFETCH(int, count);
         QFETCH(int, blockedIndex);
-        m_blocked = {m_world->add(count).at(blockedIndex)};
+        m_blocked = {m_fixture->addEntries(count).at(blockedIndex)};
         for (int run = 0; run < 2; ++run) {
             runSyncCommand();
-            QCOMPARE(m_world->server.executedCount(), count - 1);
-            QCOMPARE(m_world->summary().waiting(), 1);
+            QCOMPARE(m_fixture->server.executedCount(), count - 1);
+            QCOMPARE(m_fixture->summary().queued(), 1);
             QVERIFY(m_pullCount > 0);
         }
         m_blocked.clear();
         runSyncCommand();
-        QCOMPARE(m_world->summary().unfinished(), 0);
+        QCOMPARE(m_fixture->summary().unfinished(), 0);
     }
 
     void repeatedRunsGetPastManyBlockedEntries()
     {
-        m_blocked = m_world->add(30).first(10);
+        m_blocked = m_fixture->addEntries(30).first(10);
         for (int run = 0; run < 3; ++run) {
             runSyncCommand();
             QVERIFY(m_pullCount > 0);
         }
-        QCOMPARE(m_world->server.executedCount(), 20);
+        QCOMPARE(m_fixture->server.executedCount(), 20);
     }
 
     void blockedEntryBacksOffAlone()
     {
-        m_blocked = m_world->add(1);
+        m_blocked = m_fixture->addEntries(1);
         startWorker();
-        m_world->run(10min);
-        QVERIFY(m_world->transport->count() <= 20);
-        m_world->add(1);
-        m_world->worker->wake(AttemptTrigger::NewOperation);
-        m_world->serve();
-        QCOMPARE(m_world->server.executedCount(), 1);
+        m_fixture->runFor(10min);
+        QVERIFY(m_fixture->transport->requestCount() <= 20);
+        m_fixture->addEntries(1);
+        m_fixture->worker->wake(AttemptTrigger::NewOperation);
+        m_fixture->serve();
+        QCOMPARE(m_fixture->server.executedCount(), 1);
     }
 
     void outageBacksOff()
     {
-        m_blocked = m_world->add(30);
-        m_world->answerChanges = [this](const TransportRequest &) { return m_rejection; };
+        m_blocked = m_fixture->addEntries(30);
+        m_fixture->changesHandler = [this](const TransportRequest &) { return m_rejection; };
         startWorker();
-        m_world->run(10min);
-        QVERIFY(m_world->transport->count() + m_world->pullTransport->count() <= 20);
+        m_fixture->runFor(10min);
+        QVERIFY(m_fixture->transport->requestCount() + m_fixture->pullTransport->requestCount() <= 20);
     }
 
     void writeOutageBacksOffAndStillPulls()
     {
-        m_blocked = m_world->add(30);
+        m_blocked = m_fixture->addEntries(30);
         startWorker();
-        m_world->run(10min);
-        QVERIFY(m_world->transport->count() <= 20);
+        m_fixture->runFor(10min);
+        QVERIFY(m_fixture->transport->requestCount() <= 20);
         QVERIFY(m_pullCount > 0);
         QVERIFY(m_pullCount <= 20);
     }
 
     void retryAfterPausesPushAndPull()
     {
-        m_blocked = m_world->add(3).first(1);
+        m_blocked = m_fixture->addEntries(3).first(1);
         m_rejection = foreignReply(503, "<html>Busy</html>", {{"Retry-After", "60"}});
         startWorker();
-        m_world->run(59s);
-        QCOMPARE(m_world->transport->count() + m_world->pullTransport->count(), size_t(1));
-        m_world->run(10s);
-        QCOMPARE(m_world->server.executedCount(), 2);
+        m_fixture->runFor(59s);
+        QCOMPARE(m_fixture->transport->requestCount() + m_fixture->pullTransport->requestCount(), size_t(1));
+        m_fixture->runFor(10s);
+        QCOMPARE(m_fixture->server.executedCount(), 2);
     }
 
 private:
@@ -136,21 +136,21 @@ private:
     {
         QFETCH_GLOBAL(bool, usesBatches);
         m_pullCount = 0;
-        m_world->start();
-        m_world->transport->batches = usesBatches;
+        m_fixture->start();
+        m_fixture->transport->isBatchingEnabled = usesBatches;
     }
 
     /// Imitates `daybook-cli sync`: a new worker ends all backoffs and runs until it is idle.
     void runSyncCommand()
     {
-        m_world->clock.advance(1ms);
-        m_world->hold = 0s;
+        m_fixture->clock.advance(1ms);
+        m_fixture->longPollTimeout = 0s;
         startWorker();
-        m_world->worker->syncNow();
-        m_world->serve();
+        m_fixture->worker->syncNow();
+        m_fixture->serve();
     }
 
-    std::unique_ptr<SyncWorld> m_world;
+    std::unique_ptr<SyncFixture> m_fixture;
     QList<ClientEntryId> m_blocked;
     TransportReply m_rejection;
     int m_pullCount = 0; ///< pull requests of the current worker that succeeded

@@ -7,7 +7,7 @@
 
 namespace daybook::tst_responseclassifier {
 
-using Kind = Verdict::Kind;
+using Kind = ClassifiedResponse::Kind;
 using Headers = QList<std::pair<QByteArray, QByteArray>>;
 
 namespace {
@@ -20,7 +20,7 @@ constexpr Instant now = fromEpochMilliseconds(1'768'291'200'000); // 2026-01-13T
 const ClientEntryId entryId = *ClientEntryId::fromString(u"11111111-1111-4111-8111-111111111111");
 const ClientEntryId otherId = *ClientEntryId::fromString(u"22222222-2222-4222-8222-222222222222");
 
-Operation operationOf(OperationType type)
+Operation makeTestOperation(OperationType type)
 {
     Operation operation;
     operation.type = type;
@@ -44,7 +44,7 @@ QByteArray entryBody(const ClientEntryId &id, qint64 version)
 TransportReply entryReply(int status, qint64 version, const char *tag, Headers headers = {})
 {
     headers.emplaceBack("ETag", tag);
-    return ownReply(status, entryBody(entryId, version), std::move(headers));
+    return serverReply(status, entryBody(entryId, version), std::move(headers));
 }
 
 TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const ClientEntryId &id = entryId)
@@ -52,13 +52,13 @@ TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const
     Problem problem;
     problem.code = code;
     problem.current = CurrentEntry{QStringLiteral("e1"), id, version, deleted, {}};
-    return ownReply(problem.status(), encodeProblem(problem));
+    return serverReply(problem.status(), encodeProblem(problem));
 }
 
-TransportReply ended(TransportReply::End end, int status = 0)
+TransportReply incompleteReply(TransportReply::Completion completion, int status = 0)
 {
     TransportReply reply;
-    reply.end = end;
+    reply.completion = completion;
     reply.status = status;
     return reply;
 }
@@ -75,36 +75,38 @@ struct Expected
     Kind kind;
     AttemptResult result;
     QString code = {};
-    bool charged = true;
+    bool countsTowardBackoff = true;
     std::optional<Milliseconds> retryAfter = {};
     qint64 version = 0; ///< of the server's state; 0 where there is none
     bool deleted = false;
     bool replayed = false;
 };
 
-QString code(ProblemCode code) { return info(code).name; }
-QString code(QLatin1StringView word) { return word; }
+QString code(ProblemCode code) { return problemInfo(code).name; }
+QString code(QLatin1StringView clientCode) { return clientCode; }
 
-Expected confirmed(qint64 version, bool deleted = false, bool replayed = false)
+Expected acknowledged(qint64 version, bool deleted = false, bool replayed = false)
 {
-    return {.kind = Kind::Confirmed,
-            .result = AttemptResult::Confirmed,
+    return {.kind = Kind::Acknowledged,
+            .result = AttemptResult::Acknowledged,
             .version = version,
             .deleted = deleted,
             .replayed = replayed};
 }
 
-Expected goneAlready(qint64 version)
+Expected alreadyDeleted(qint64 version)
 {
-    return {
-        .kind = Kind::DoneOnServer, .result = AttemptResult::Confirmed, .version = version, .deleted = true};
+    return {.kind = Kind::AlreadyDeleted,
+            .result = AttemptResult::Acknowledged,
+            .version = version,
+            .deleted = true};
 }
 
 const Expected notReachable{Kind::NotReachable, AttemptResult::NotReachable, code(clientcode::notReachable),
                             false};
 const Expected unexpected{Kind::Unexpected, AttemptResult::Unexpected, code(clientcode::unexpectedReply)};
 
-Expected refused(ProblemCode problem) { return {Kind::Refused, AttemptResult::Refused, code(problem)}; }
+Expected rejected(ProblemCode problem) { return {Kind::Rejected, AttemptResult::Rejected, code(problem)}; }
 
 Expected conflict(ProblemCode problem, qint64 version, bool deleted = false)
 {
@@ -115,104 +117,107 @@ Expected conflict(ProblemCode problem, qint64 version, bool deleted = false)
             .deleted = deleted};
 }
 
-Expected blocked(const QString &code, std::optional<Milliseconds> wait = {})
+Expected throttled(const QString &code, std::optional<Milliseconds> retryAfter = {})
 {
-    return {Kind::AccountBlocked, AttemptResult::NotNow, code, true, wait};
+    return {Kind::Throttled, AttemptResult::Deferred, code, true, retryAfter};
 }
 
 Expected sessionExpired(ProblemCode problem)
 {
-    return {Kind::SessionExpired, AttemptResult::SessionRefused, code(problem), false};
+    return {Kind::SessionExpired, AttemptResult::AuthenticationFailed, code(problem), false};
 }
 
 } // namespace
 
-class TestResultClassifier : public QObject
+class TestResponseClassifier : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void operation_data();
-    void operation();
-    void whatWasSentOutlivesABlankedReply();
-    void receipt_data();
-    void receipt();
-    void failureNeverConfirms();
-    void detailNamesMembersAndStaysShort();
+    void classifiesOperationResponse_data();
+    void classifiesOperationResponse();
+    void blankedReplayKeepsSentFields();
+    void classifiesReceipt_data();
+    void classifiesReceipt();
+    void classifyFailureNeverAcknowledges();
+    void errorDetailListsMembersAndIsTruncated();
 
 private:
     static void addRow(const char *name, OperationType type, const TransportReply &reply,
                        const Expected &expected);
-    static void successRows();
-    static void foreignRows();
-    static void waitingRows();
-    static void refusalRows();
-    static void conflictRows();
-    static void compare(const Verdict &verdict, const Expected &expected);
+    static void addSuccessRows();
+    static void addUnexpectedResponseRows();
+    static void addThrottlingRows();
+    static void addRejectionRows();
+    static void addConflictRows();
+    static void compare(const ClassifiedResponse &response, const Expected &expected);
 };
 
-void TestResultClassifier::addRow(const char *name, OperationType type, const TransportReply &reply,
-                                  const Expected &expected)
+void TestResponseClassifier::addRow(const char *name, OperationType type, const TransportReply &reply,
+                                    const Expected &expected)
 {
     QTest::addRow("%s %s", daybook::name(type).latin1(), name) << type << reply << expected;
 }
 
-void TestResultClassifier::operation_data()
+void TestResponseClassifier::classifiesOperationResponse_data()
 {
     QTest::addColumn<OperationType>("type");
     QTest::addColumn<TransportReply>("reply");
     QTest::addColumn<Expected>("expected");
-    successRows();
-    foreignRows();
-    waitingRows();
-    refusalRows();
-    conflictRows();
+    addSuccessRows();
+    addUnexpectedResponseRows();
+    addThrottlingRows();
+    addRejectionRows();
+    addConflictRows();
 }
 
-void TestResultClassifier::successRows()
+void TestResponseClassifier::addSuccessRows()
 {
     const Headers first{{"Idempotent-Replayed", "false"}};
-    const Headers again{{"Idempotent-Replayed", "true"}};
-    addRow("201", create, entryReply(201, 1, "\"1\"", first), confirmed(1));
-    addRow("201 replayed", create, entryReply(201, 1, "\"1\"", again), confirmed(1, false, true));
-    addRow("200 of an equal entry", create, entryReply(200, 4, "\"4\""), confirmed(4));
-    addRow("200", update, entryReply(200, 4, "\"4\"", first), confirmed(4));
-    addRow("200 replayed", update, entryReply(200, 4, "\"4\"", again), confirmed(4, false, true));
+    const Headers replayed{{"Idempotent-Replayed", "true"}};
+    addRow("201", create, entryReply(201, 1, "\"1\"", first), acknowledged(1));
+    addRow("201 replayed", create, entryReply(201, 1, "\"1\"", replayed), acknowledged(1, false, true));
+    addRow("200 of an equal entry", create, entryReply(200, 4, "\"4\""), acknowledged(4));
+    addRow("200", update, entryReply(200, 4, "\"4\"", first), acknowledged(4));
+    addRow("200 replayed", update, entryReply(200, 4, "\"4\"", replayed), acknowledged(4, false, true));
 
-    const TransportReply gone = ownReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "false"}});
-    addRow("204", deletion, gone, confirmed(4, true));
-    addRow("204 replayed", deletion, ownReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "true"}}),
-           confirmed(4, true, true));
-    addRow("204 without Idempotent-Replayed", deletion, ownReply(204, {}, {{"ETag", "\"4\""}}), unexpected);
-    addRow("204 without ETag", deletion, ownReply(204, {}, first), unexpected);
+    const TransportReply noContent =
+        serverReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "false"}});
+    addRow("204", deletion, noContent, acknowledged(4, true));
+    addRow("204 replayed", deletion,
+           serverReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "true"}}),
+           acknowledged(4, true, true));
+    addRow("204 without Idempotent-Replayed", deletion, serverReply(204, {}, {{"ETag", "\"4\""}}),
+           unexpected);
+    addRow("204 without ETag", deletion, serverReply(204, {}, first), unexpected);
     for (const char *tag : {"\"x\"", "4", "W/4", "\"\"", "\"-4\"", "\"0\"", "\"4.0\"", "\"04\""}) {
         addRow(qPrintable(QStringLiteral("204 with ETag %1").arg(QLatin1StringView(tag))), deletion,
-               ownReply(204, {}, {{"ETag", tag}, {"Idempotent-Replayed", "false"}}), unexpected);
+               serverReply(204, {}, {{"ETag", tag}, {"Idempotent-Replayed", "false"}}), unexpected);
     }
-    addRow("204 without the protocol header", deletion, withoutProtocol(gone), unexpected);
+    addRow("204 without the protocol header", deletion, withoutProtocol(noContent), unexpected);
     addRow("200 with an entry", deletion, entryReply(200, 4, "\"4\"", first), unexpected);
-    addRow("204", create, gone, unexpected);
-    addRow("204", update, gone, unexpected);
+    addRow("204", create, noContent, unexpected);
+    addRow("204", update, noContent, unexpected);
 }
 
-void TestResultClassifier::foreignRows()
+void TestResponseClassifier::addUnexpectedResponseRows()
 {
     const QByteArray page = "<html>Sign in to this network</html>";
     const QByteArray entry = entryBody(entryId, 1);
     addRow("201 without the protocol header", create, withoutProtocol(entryReply(201, 1, "\"1\"")),
            unexpected);
-    addRow("201 of another entry", create, ownReply(201, entryBody(otherId, 1), {{"ETag", "\"1\""}}),
+    addRow("201 of another entry", create, serverReply(201, entryBody(otherId, 1), {{"ETag", "\"1\""}}),
            unexpected);
     addRow("201 with another version's ETag", create, entryReply(201, 1, "\"2\""), unexpected);
-    addRow("201 with a weak ETag", create, entryReply(201, 1, "W/\"1\""), confirmed(1));
+    addRow("201 with a weak ETag", create, entryReply(201, 1, "W/\"1\""), acknowledged(1));
     addRow("201 with another version's weak ETag", create, entryReply(201, 1, "W/\"2\""), unexpected);
-    addRow("201 without ETag", create, ownReply(201, entry), unexpected);
+    addRow("201 without ETag", create, serverReply(201, entry), unexpected);
     addRow("201 with two ETags", create, entryReply(201, 1, "\"1\"", {{"ETag", "\"1\""}}), unexpected);
-    addRow("201 empty", create, ownReply(201), unexpected);
-    addRow("201 cut", create, ownReply(201, entry.chopped(5), {{"ETag", "\"1\""}}), unexpected);
-    addRow("201 with other JSON", create, ownReply(201, "{\"ok\":true}", {{"ETag", "\"1\""}}), unexpected);
+    addRow("201 empty", create, serverReply(201), unexpected);
+    addRow("201 cut", create, serverReply(201, entry.chopped(5), {{"ETag", "\"1\""}}), unexpected);
+    addRow("201 with other JSON", create, serverReply(201, "{\"ok\":true}", {{"ETag", "\"1\""}}), unexpected);
     addRow("200 HTML", create, foreignReply(200, page), unexpected);
-    addRow("200 HTML with the protocol header", create, ownReply(200, page), unexpected);
+    addRow("200 HTML with the protocol header", create, serverReply(200, page), unexpected);
     addRow("100", create, foreignReply(100, {}), unexpected);
     for (const int status : {300, 301, 302, 303, 304, 307, 308}) {
         addRow(qPrintable(QStringLiteral("redirect %1").arg(status)), create,
@@ -233,84 +238,85 @@ void TestResultClassifier::foreignRows()
     addRow("404 without the protocol header", deletion, withoutProtocol(problemReply(404, "ENTRY_NOT_FOUND")),
            unexpected);
     addRow("unknown code", update, problemReply(403, "SOMETHING_ELSE"),
-           {Kind::Refused, AttemptResult::Refused, QStringLiteral("SOMETHING_ELSE")});
+           {Kind::Rejected, AttemptResult::Rejected, QStringLiteral("SOMETHING_ELSE")});
     addRow("code of another status", update, problemReply(404, "FORBIDDEN"), unexpected);
-    addRow("refusal cut", update, ownReply(403, "{\"type\":\"urn:daybook:problem:FORBID"), unexpected);
+    addRow("refusal cut", update, serverReply(403, "{\"type\":\"urn:daybook:problem:FORBID"), unexpected);
 
-    using End = TransportReply::End;
-    addRow("no connection", create, ended(End::NotConnected), notReachable);
+    using Completion = TransportReply::Completion;
+    addRow("no connection", create, incompleteReply(Completion::NotConnected), notReachable);
     Expected proxy = notReachable;
     addRow("proxy wants a sign-in", create, foreignReply(407, page), proxy);
-    addRow("no reply", create, ended(End::NoReply),
+    addRow("no reply", create, incompleteReply(Completion::NoReply),
            {Kind::Unknown, AttemptResult::Unknown, code(clientcode::noReply)});
-    addRow("cut or oversized reply", create, ended(End::NoReply, 201), unexpected);
-    addRow("aborted", create, ended(End::Aborted),
+    addRow("cut or oversized reply", create, incompleteReply(Completion::NoReply, 201), unexpected);
+    addRow("aborted", create, incompleteReply(Completion::Aborted),
            {Kind::Aborted, AttemptResult::Aborted, code(clientcode::aborted), false});
 }
 
-void TestResultClassifier::waitingRows()
+void TestResponseClassifier::addThrottlingRows()
 {
     using std::chrono::seconds;
-    const QString foreignCode = code(clientcode::unexpectedReply);
+    const QString unexpectedCode = code(clientcode::unexpectedReply);
     for (const int status : {408, 425, 429, 502, 503, 504}) {
         const QString text = QString::number(status);
         addRow(qPrintable(text + QStringLiteral(" of a gateway")), create, foreignReply(status, "<html>"),
-               blocked(foreignCode));
+               throttled(unexpectedCode));
         addRow(qPrintable(text + QStringLiteral(" of a gateway with Retry-After")), create,
-               foreignReply(status, "<html>", {{"Retry-After", "7"}}), blocked(foreignCode, seconds(7)));
+               foreignReply(status, "<html>", {{"Retry-After", "7"}}), throttled(unexpectedCode, seconds(7)));
     }
     addRow("429", create, problemReply(429, "RATE_LIMITED", {{"Retry-After", "2"}}),
-           blocked(code(ProblemCode::RateLimited), seconds(2)));
-    addRow("408", create, problemReply(408, "REQUEST_TIMEOUT"), blocked(code(ProblemCode::RequestTimeout)));
+           throttled(code(ProblemCode::RateLimited), seconds(2)));
+    addRow("408", create, problemReply(408, "REQUEST_TIMEOUT"), throttled(code(ProblemCode::RequestTimeout)));
     addRow("503", create, problemReply(503, "STORAGE_UNAVAILABLE", {{"Retry-After", "30"}}),
-           blocked(code(ProblemCode::StorageUnavailable), seconds(30)));
+           throttled(code(ProblemCode::StorageUnavailable), seconds(30)));
 
     const QString unavailable = code(ProblemCode::StorageUnavailable);
-    const auto storage = [](const char *retryAfter, Headers more = {}) {
-        more.emplaceBack("Retry-After", retryAfter);
-        return problemReply(503, "STORAGE_UNAVAILABLE", more);
+    const auto storage = [](const char *retryAfter, Headers headers = {}) {
+        headers.emplaceBack("Retry-After", retryAfter);
+        return problemReply(503, "STORAGE_UNAVAILABLE", headers);
     };
     const Headers date{{"Date", "Mon, 12 Jan 2026 10:00:00 GMT"}}; // a server whose clock is a day behind
     addRow("Retry-After date", create, storage("Mon, 12 Jan 2026 10:01:30 GMT", date),
-           blocked(unavailable, seconds(90)));
+           throttled(unavailable, seconds(90)));
     addRow("Retry-After date, no Date", create, storage("Tue, 13 Jan 2026 08:00:20 GMT"),
-           blocked(unavailable, seconds(20)));
-    addRow("Retry-After past", create, storage("Mon, 12 Jan 2026 09:00:00 GMT", date), blocked(unavailable));
+           throttled(unavailable, seconds(20)));
+    addRow("Retry-After past", create, storage("Mon, 12 Jan 2026 09:00:00 GMT", date),
+           throttled(unavailable));
     addRow("Retry-After far ahead", create, storage("Mon, 12 Jan 2099 10:00:00 GMT", date),
-           blocked(unavailable, std::chrono::hours(24)));
+           throttled(unavailable, std::chrono::hours(24)));
     addRow("Retry-After huge", create, storage("99999999999999999999999"),
-           blocked(unavailable, std::chrono::hours(24)));
-    addRow("Retry-After zero", create, storage("0"), blocked(unavailable));
-    for (const char *nonsense : {"-5", "+5", "1.5", "soon", "", "5 s", "0x10"})
-        addRow(qPrintable(QStringLiteral("Retry-After \"%1\"").arg(QLatin1StringView(nonsense))), create,
-               storage(nonsense), blocked(unavailable));
-    addRow("Retry-After twice", create, storage("5", {{"Retry-After", "6"}}), blocked(unavailable));
+           throttled(unavailable, std::chrono::hours(24)));
+    addRow("Retry-After zero", create, storage("0"), throttled(unavailable));
+    for (const char *invalid : {"-5", "+5", "1.5", "soon", "", "5 s", "0x10"})
+        addRow(qPrintable(QStringLiteral("Retry-After \"%1\"").arg(QLatin1StringView(invalid))), create,
+               storage(invalid), throttled(unavailable));
+    addRow("Retry-After twice", create, storage("5", {{"Retry-After", "6"}}), throttled(unavailable));
 
     // On any other refusal of this server it means: the same operation, again, then.
-    const Headers later{{"Retry-After", "5"}};
-    addRow("400 with Retry-After", create, problemReply(400, "MALFORMED_REQUEST", later),
-           blocked(code(ProblemCode::MalformedRequest), seconds(5)));
-    addRow("401 with Retry-After", create, problemReply(401, "TOKEN_EXPIRED", later),
-           blocked(code(ProblemCode::TokenExpired), seconds(5)));
-    addRow("403 with Retry-After", create, problemReply(403, "FORBIDDEN", later),
-           blocked(code(ProblemCode::Forbidden), seconds(5)));
-    addRow("404 with Retry-After", deletion, problemReply(404, "ENTRY_NOT_FOUND", later),
-           blocked(code(ProblemCode::EntryNotFound), seconds(5)));
-    addRow("500 with Retry-After", create, problemReply(500, "INTERNAL_ERROR", later),
-           blocked(code(ProblemCode::InternalError), seconds(5)));
+    const Headers retryAfterHeader{{"Retry-After", "5"}};
+    addRow("400 with Retry-After", create, problemReply(400, "MALFORMED_REQUEST", retryAfterHeader),
+           throttled(code(ProblemCode::MalformedRequest), seconds(5)));
+    addRow("401 with Retry-After", create, problemReply(401, "TOKEN_EXPIRED", retryAfterHeader),
+           throttled(code(ProblemCode::TokenExpired), seconds(5)));
+    addRow("403 with Retry-After", create, problemReply(403, "FORBIDDEN", retryAfterHeader),
+           throttled(code(ProblemCode::Forbidden), seconds(5)));
+    addRow("404 with Retry-After", deletion, problemReply(404, "ENTRY_NOT_FOUND", retryAfterHeader),
+           throttled(code(ProblemCode::EntryNotFound), seconds(5)));
+    addRow("500 with Retry-After", create, problemReply(500, "INTERNAL_ERROR", retryAfterHeader),
+           throttled(code(ProblemCode::InternalError), seconds(5)));
     addRow("422 with nonsense in Retry-After", create,
            problemReply(422, "VALIDATION_FAILED", {{"Retry-After", "-1"}}),
-           refused(ProblemCode::ValidationFailed));
-    addRow("201 with Retry-After", create, entryReply(201, 1, "\"1\"", later), confirmed(1));
+           rejected(ProblemCode::ValidationFailed));
+    addRow("201 with Retry-After", create, entryReply(201, 1, "\"1\"", retryAfterHeader), acknowledged(1));
 
-    Expected inProgress{Kind::InProgress, AttemptResult::NotNow, code(ProblemCode::OperationInProgress)};
+    Expected inProgress{Kind::InProgress, AttemptResult::Deferred, code(ProblemCode::OperationInProgress)};
     addRow("409 in progress", create, problemReply(409, "OPERATION_IN_PROGRESS"), inProgress);
     inProgress.retryAfter = seconds(5);
-    addRow("409 in progress with Retry-After", create, problemReply(409, "OPERATION_IN_PROGRESS", later),
-           inProgress);
+    addRow("409 in progress with Retry-After", create,
+           problemReply(409, "OPERATION_IN_PROGRESS", retryAfterHeader), inProgress);
 }
 
-void TestResultClassifier::refusalRows()
+void TestResponseClassifier::addRejectionRows()
 {
     addRow("500", create, problemReply(500, "INTERNAL_ERROR"),
            {Kind::ServerError, AttemptResult::ServerError, code(ProblemCode::InternalError)});
@@ -319,9 +325,9 @@ void TestResultClassifier::refusalRows()
     addRow("401 unknown", deletion, problemReply(401, "UNAUTHENTICATED"),
            sessionExpired(ProblemCode::Unauthenticated));
     addRow("403 account", create, problemReply(403, "ACCOUNT_MISMATCH"),
-           {Kind::AccountMismatch, AttemptResult::Refused, code(ProblemCode::AccountMismatch), false});
+           {Kind::AccountMismatch, AttemptResult::Rejected, code(ProblemCode::AccountMismatch), false});
     addRow("424", update, problemReply(424, "DEPENDENCY_FAILED"),
-           {Kind::NotExecuted, AttemptResult::NotNow, code(ProblemCode::DependencyFailed), false});
+           {Kind::DependencyFailed, AttemptResult::Deferred, code(ProblemCode::DependencyFailed), false});
     for (const ProblemCode problem :
          {ProblemCode::Forbidden, ProblemCode::IdempotencyKeyReused, ProblemCode::IdempotencyKeyMissing,
           ProblemCode::IdempotencyKeyInvalid, ProblemCode::AccountHeaderMissing,
@@ -330,19 +336,20 @@ void TestResultClassifier::refusalRows()
           ProblemCode::UnsupportedMediaType, ProblemCode::HeadersTooLarge, ProblemCode::ValidationFailed,
           ProblemCode::SchemaVersionUnsupported, ProblemCode::PreconditionRequired,
           ProblemCode::UsernameTaken, ProblemCode::CursorExpired}) {
-        const TransportReply reply = problemReply(info(problem).status, info(problem).name.latin1());
+        const TransportReply reply =
+            problemReply(problemInfo(problem).status, problemInfo(problem).name.latin1());
         for (const OperationType type : {create, update, deletion})
-            addRow(info(problem).name.latin1(), type, reply, refused(problem));
+            addRow(problemInfo(problem).name.latin1(), type, reply, rejected(problem));
     }
 }
 
-void TestResultClassifier::conflictRows()
+void TestResponseClassifier::addConflictRows()
 {
     using enum ProblemCode;
     addRow("409 taken", create, withCurrent(ClientEntryIdTaken, 2, false), conflict(ClientEntryIdTaken, 2));
     addRow("409 taken without current", create, problemReply(409, "CLIENT_ENTRY_ID_TAKEN"), unexpected);
     addRow("410 deleted", create, withCurrent(EntryDeleted, 7, true), conflict(EntryDeleted, 7, true));
-    addRow("404", create, problemReply(404, "ENTRY_NOT_FOUND"), refused(EntryNotFound));
+    addRow("404", create, problemReply(404, "ENTRY_NOT_FOUND"), rejected(EntryNotFound));
 
     addRow("412", update, withCurrent(VersionConflict, 5, false), conflict(VersionConflict, 5));
     addRow("412 of another entry", update, withCurrent(VersionConflict, 5, false, otherId), unexpected);
@@ -353,108 +360,110 @@ void TestResultClassifier::conflictRows()
     addRow("404", update, problemReply(404, "ENTRY_NOT_FOUND"), conflict(EntryNotFound, 0));
 
     addRow("412", deletion, withCurrent(VersionConflict, 5, false), conflict(VersionConflict, 5));
-    addRow("410 deleted", deletion, withCurrent(EntryDeleted, 7, true), goneAlready(7));
-    addRow("410 deleted without current", deletion, problemReply(410, "ENTRY_DELETED"), goneAlready(4));
-    addRow("404", deletion, problemReply(404, "ENTRY_NOT_FOUND"), goneAlready(4));
+    addRow("410 deleted", deletion, withCurrent(EntryDeleted, 7, true), alreadyDeleted(7));
+    addRow("410 deleted without current", deletion, problemReply(410, "ENTRY_DELETED"), alreadyDeleted(4));
+    addRow("404", deletion, problemReply(404, "ENTRY_NOT_FOUND"), alreadyDeleted(4));
 
     for (const OperationType type : {create, update, deletion})
         addRow("410 result expired", type, problemReply(410, "OPERATION_RESULT_EXPIRED"),
-               {Kind::AskReceipt, AttemptResult::Confirmed});
+               {Kind::ReceiptRequired, AttemptResult::Acknowledged});
 }
 
-void TestResultClassifier::compare(const Verdict &verdict, const Expected &expected)
+void TestResponseClassifier::compare(const ClassifiedResponse &response, const Expected &expected)
 {
-    QCOMPARE(verdict.kind, expected.kind);
-    QCOMPARE(name(verdict.end.result), name(expected.result));
-    QCOMPARE(verdict.end.errorCode, expected.code);
-    QCOMPARE(verdict.end.charged, expected.charged);
-    QCOMPARE(verdict.end.replayed, expected.replayed);
-    QCOMPARE(verdict.retryAfter, expected.retryAfter);
-    QCOMPARE(verdict.server ? verdict.server->version : 0, expected.version);
-    QCOMPARE(verdict.server && verdict.server->deleted, expected.deleted);
+    QCOMPARE(response.kind, expected.kind);
+    QCOMPARE(name(response.outcome.result), name(expected.result));
+    QCOMPARE(response.outcome.errorCode, expected.code);
+    QCOMPARE(response.outcome.countsTowardBackoff, expected.countsTowardBackoff);
+    QCOMPARE(response.outcome.replayed, expected.replayed);
+    QCOMPARE(response.retryAfter, expected.retryAfter);
+    QCOMPARE(response.serverState ? response.serverState->version : 0, expected.version);
+    QCOMPARE(response.serverState && response.serverState->deleted, expected.deleted);
 }
 
-void TestResultClassifier::operation()
+void TestResponseClassifier::classifiesOperationResponse()
 {
     QFETCH(const OperationType, type);
     QFETCH(const TransportReply, reply);
     QFETCH(const Expected, expected);
-    const Verdict verdict = classify(operationOf(type), reply, now);
-    compare(verdict, expected);
-    QCOMPARE(verdict.end.httpStatus, reply.status);
+    const ClassifiedResponse response = classifyResponse(makeTestOperation(type), reply, now);
+    compare(response, expected);
+    QCOMPARE(response.outcome.httpStatus, reply.status);
 }
 
 /// The server keeps nothing of a deleted entry, and its stored replies to what came before no values.
-void TestResultClassifier::whatWasSentOutlivesABlankedReply()
+void TestResponseClassifier::blankedReplayKeepsSentFields()
 {
     EntryFields sent;
-    sent.value = *DecimalValue::fromThousandths(70'000);
+    sent.value = *Decimal::fromThousandths(70'000);
     sent.note = QStringLiteral("typed here");
     SeededRandom random(1);
     const Operation operation = makeOperation(update, entryId, &sent, 3, EntryFields(), random, now);
-    const Headers again = {{"Idempotent-Replayed", "true"}};
-    const Verdict verdict = classify(operation, entryReply(200, 4, "\"4\"", again), now);
-    QCOMPARE(verdict.kind, Kind::Confirmed);
-    QCOMPARE(verdict.server->fields, sent);
+    const Headers replayed = {{"Idempotent-Replayed", "true"}};
+    const ClassifiedResponse response =
+        classifyResponse(operation, entryReply(200, 4, "\"4\"", replayed), now);
+    QCOMPARE(response.kind, Kind::Acknowledged);
+    QCOMPARE(response.serverState->fields, sent);
 }
 
-void TestResultClassifier::receipt_data()
+void TestResponseClassifier::classifiesReceipt_data()
 {
     QTest::addColumn<OperationType>("type");
     QTest::addColumn<TransportReply>("reply");
     QTest::addColumn<Expected>("expected");
     const auto receiptReply = [](int status, OperationType type, const ClientEntryId &id = entryId) {
-        return ownReply(200, encodeReceipt({status, type, id, 4, now, now}));
+        return serverReply(200, encodeReceipt({status, type, id, 4, now, now}));
     };
-    const Expected absent{Kind::Refused, AttemptResult::Absent};
-    addRow("executed", update, receiptReply(200, update), confirmed(4));
-    addRow("executed", deletion, receiptReply(204, deletion), confirmed(4, true));
-    addRow("judged and refused", update, receiptReply(412, update), absent);
+    const Expected notExecuted{Kind::Rejected, AttemptResult::NotExecuted};
+    addRow("executed", update, receiptReply(200, update), acknowledged(4));
+    addRow("executed", deletion, receiptReply(204, deletion), acknowledged(4, true));
+    addRow("judged and refused", update, receiptReply(412, update), notExecuted);
     addRow("of another entry", update, receiptReply(200, update, otherId), unexpected);
     addRow("of another type", update, receiptReply(200, deletion), unexpected);
     addRow("unknown", update, problemReply(404, "OPERATION_UNKNOWN"),
-           {Kind::Refused, AttemptResult::Absent, code(ProblemCode::OperationUnknown)});
+           {Kind::Rejected, AttemptResult::NotExecuted, code(ProblemCode::OperationUnknown)});
     addRow("foreign 404", update, foreignReply(404, "<html>"), unexpected);
     addRow("the question is refused", update, problemReply(403, "FORBIDDEN"),
-           {Kind::ServerError, AttemptResult::Refused, code(ProblemCode::Forbidden)});
+           {Kind::ServerError, AttemptResult::Rejected, code(ProblemCode::Forbidden)});
     addRow("401", update, problemReply(401, "TOKEN_EXPIRED"), sessionExpired(ProblemCode::TokenExpired));
     addRow("503", update, problemReply(503, "STORAGE_UNAVAILABLE"),
-           blocked(code(ProblemCode::StorageUnavailable)));
+           throttled(code(ProblemCode::StorageUnavailable)));
 }
 
 /// What was given up is asked for instead of being sent.
-void TestResultClassifier::receipt()
+void TestResponseClassifier::classifiesReceipt()
 {
     QFETCH(const OperationType, type);
     QFETCH(const TransportReply, reply);
     QFETCH(const Expected, expected);
-    Operation operation = operationOf(type);
-    operation.discardWanted = true;
-    compare(classify(operation, reply, now), expected);
+    Operation operation = makeTestOperation(type);
+    operation.cancelRequested = true;
+    compare(classifyResponse(operation, reply, now), expected);
 }
 
-void TestResultClassifier::failureNeverConfirms()
+void TestResponseClassifier::classifyFailureNeverAcknowledges()
 {
-    compare(classifyFailure(ownReply(200, "{}"), now), unexpected);
-    compare(classifyFailure(ownReply(204), now), unexpected);
+    compare(classifyFailure(serverReply(200, "{}"), now), unexpected);
+    compare(classifyFailure(serverReply(204), now), unexpected);
     compare(classifyFailure(entryReply(200, 1, "\"1\""), now), unexpected);
 }
 
-void TestResultClassifier::detailNamesMembersAndStaysShort()
+void TestResponseClassifier::errorDetailListsMembersAndIsTruncated()
 {
     Problem problem;
     problem.code = ProblemCode::ValidationFailed;
     problem.detail = QStringLiteral("not acceptable");
-    problem.members = {{QStringLiteral("/value"), QStringLiteral("too large")}};
+    problem.errors = {{QStringLiteral("/value"), QStringLiteral("too large")}};
     const auto detailOf = [&] {
-        return classify(operationOf(create), ownReply(422, encodeProblem(problem)), now).end.errorDetail;
+        return classifyResponse(makeTestOperation(create), serverReply(422, encodeProblem(problem)), now)
+            .outcome.errorDetail;
     };
     QCOMPARE(detailOf(), QStringLiteral("not acceptable; /value: too large"));
     problem.detail = QString(10'000, QLatin1Char('x'));
     QCOMPARE(detailOf().size(), 500);
 }
 
-DAYBOOK_TEST(TestResultClassifier)
+DAYBOOK_TEST(TestResponseClassifier)
 
 } // namespace daybook::tst_responseclassifier
 

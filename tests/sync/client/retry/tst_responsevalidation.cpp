@@ -8,7 +8,7 @@
 namespace daybook::tst_responsevalidation {
 
 using namespace std::chrono_literals;
-using Kind = Verdict::Kind;
+using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
@@ -25,10 +25,8 @@ const ClientEntryId otherId = *ClientEntryId::fromString(u"22222222-2222-4222-82
 
 EntryFields sentFields()
 {
-    return {*DecimalValue::fromThousandths(70'000),
-            {now, 60min},
-            QStringLiteral("Weight"),
-            QStringLiteral("note")};
+    return {
+        *Decimal::fromThousandths(70'000), {now, 60min}, QStringLiteral("Weight"), QStringLiteral("note")};
 }
 
 Operation sentOperation(OperationType type, quint64 seed = 1)
@@ -52,16 +50,16 @@ struct Success
 TransportReply success(const Success &response)
 {
     const EntryResource entry{QStringLiteral("e1"), response.id, response.version, response.fields, now, now};
-    return ownReply(response.status, response.status == 204 ? QByteArray() : encodeEntry(entry),
-                    {{"ETag", response.tagPrefix + versionTag(response.version)},
-                     {header::idempotentReplayed, response.isReplay ? "true" : "false"}});
+    return serverReply(response.status, response.status == 204 ? QByteArray() : encodeEntry(entry),
+                       {{"ETag", response.tagPrefix + versionTag(response.version)},
+                        {header::idempotentReplayed, response.isReplay ? "true" : "false"}});
 }
 
 TransportReply rejection(ProblemCode code, qint64 version, bool isDeleted)
 {
     Problem problem{code};
     problem.current = CurrentEntry{QStringLiteral("e1"), entryId, version, isDeleted};
-    return ownReply(problem.status(), encodeProblem(problem));
+    return serverReply(problem.status(), encodeProblem(problem));
 }
 
 TransportReply unknownError(int status, bool isRetryable)
@@ -93,16 +91,17 @@ void verifyClassification()
     QList<Lease> leases(2);
     leases[0].operation = sentOperation(type);
     leases[1].operation = sentOperation(create, 2);
-    QCOMPARE(classify(leases[0].operation, reply, now).kind, kind);
+    QCOMPARE(classifyResponse(leases[0].operation, reply, now).kind, kind);
 
-    const TransportReply batch = batchReply(requestFor({}, leases, {}), [&](const TransportRequest &request) {
-        const bool isFirst =
-            request.header(header::idempotencyKey) == leases[0].operation.id.toString().toLatin1();
-        return isFirst ? reply : success({.status = 201});
-    });
-    const QList<Verdict> verdicts = classify(leases, batch, now);
-    QCOMPARE(verdicts[0].kind, kind);
-    QCOMPARE(verdicts[1].kind, Kind::Confirmed);
+    const TransportReply batch =
+        batchReply(buildPushRequest({}, leases, {}), [&](const TransportRequest &request) {
+            const bool isFirst =
+                request.header(header::idempotencyKey) == leases[0].operation.id.toString().toLatin1();
+            return isFirst ? reply : success({.status = 201});
+        });
+    const QList<ClassifiedResponse> responses = classifyPushResponse(leases, batch, now);
+    QCOMPARE(responses[0].kind, kind);
+    QCOMPARE(responses[1].kind, Kind::Acknowledged);
 }
 
 } // namespace
@@ -154,17 +153,18 @@ private Q_SLOTS:
         addColumns();
         EntryFields inUtc = sentFields();
         inUtc.recordedAt.utcOffset = {};
-        addRow("exists with another offset", create, success({.fields = inUtc}), Kind::Confirmed);
-        addRow("replay", update, success({.isReplay = true}), Kind::Confirmed);
+        addRow("exists with another offset", create, success({.fields = inUtc}), Kind::Acknowledged);
+        addRow("replay", update, success({.isReplay = true}), Kind::Acknowledged);
         addRow("blank replay", update, success({.fields = {{}, {now, 60min}, {}, {}}, .isReplay = true}),
-               Kind::Confirmed);
-        addRow("restored", create, success({.status = 201, .version = restoredVersion}), Kind::Confirmed);
-        addRow("restored", update, success({.version = restoredVersion}), Kind::Confirmed);
-        addRow("restored", deletion, success({.status = 204, .version = restoredVersion}), Kind::Confirmed);
+               Kind::Acknowledged);
+        addRow("restored", create, success({.status = 201, .version = restoredVersion}), Kind::Acknowledged);
+        addRow("restored", update, success({.version = restoredVersion}), Kind::Acknowledged);
+        addRow("restored", deletion, success({.status = 204, .version = restoredVersion}),
+               Kind::Acknowledged);
         addRow("older entry", update, rejection(ProblemCode::VersionConflict, 1, false), Kind::Conflict);
         addRow("blank conflict", update, rejection(ProblemCode::VersionConflict, 4, true), Kind::Conflict);
         addRow("older tombstone", deletion, rejection(ProblemCode::EntryDeleted, 2, true),
-               Kind::DoneOnServer);
+               Kind::AlreadyDeleted);
     }
     void acceptsReplaysAndRestoredVersions() { verifyClassification(); }
 
@@ -172,14 +172,15 @@ private Q_SLOTS:
     {
         addColumns();
         const auto row = [](const char *tag, OperationType type, int status, qint64 version, Kind kind) {
-            addRow(tag, type, ownReply(200, encodeReceipt({status, type, entryId, version, now, now})), kind);
+            addRow(tag, type, serverReply(200, encodeReceipt({status, type, entryId, version, now, now})),
+                   kind);
         };
         row("no version", create, 201, 0, Kind::Unexpected);
         row("base version", update, 200, baseVersion, Kind::Unexpected);
         row("base version", deletion, 204, baseVersion, Kind::Unexpected);
         row("status of a deletion", update, 204, 4, Kind::Unexpected);
-        row("restored", update, 200, restoredVersion, Kind::Confirmed);
-        row("rejected", update, 412, 1, Kind::Refused);
+        row("restored", update, 200, restoredVersion, Kind::Acknowledged);
+        row("rejected", update, 412, 1, Kind::Rejected);
     }
     void validatesReceipt()
     {
@@ -191,26 +192,25 @@ private Q_SLOTS:
     void acceptsWeakEntityTag_data()
     {
         addColumns();
-        addRow("201", create, success({.status = 201, .tagPrefix = "W/"}), Kind::Confirmed);
-        addRow("200", update, success({.tagPrefix = "W/"}), Kind::Confirmed);
-        addRow("204", deletion, success({.status = 204, .tagPrefix = "W/"}), Kind::Confirmed);
+        addRow("201", create, success({.status = 201, .tagPrefix = "W/"}), Kind::Acknowledged);
+        addRow("200", update, success({.tagPrefix = "W/"}), Kind::Acknowledged);
+        addRow("204", deletion, success({.status = 204, .tagPrefix = "W/"}), Kind::Acknowledged);
     }
     void acceptsWeakEntityTag() { verifyClassification(); }
 
     void classifiesUnknownErrorCode_data()
     {
         addColumns();
-        addRow("422", create, unknownError(422, false), Kind::Refused);
+        addRow("422", create, unknownError(422, false), Kind::Rejected);
         addRow("422 retryable", create, unknownError(422, true), Kind::ServerError);
         addRow("401", update, unknownError(401, false), Kind::SessionExpired);
-        addRow("404", deletion, unknownError(404, false), Kind::Refused);
-        addRow("410", deletion, unknownError(410, false), Kind::Refused);
-        addRow("429", update, unknownError(429, true), Kind::AccountBlocked);
+        addRow("404", deletion, unknownError(404, false), Kind::Rejected);
+        addRow("410", deletion, unknownError(410, false), Kind::Rejected);
+        addRow("429", update, unknownError(429, true), Kind::Throttled);
         addRow("507", update, unknownError(507, false), Kind::ServerError);
-        addRow("Retry-After", update, problemReply(403, "LOCKED", {{"Retry-After", "5"}}),
-               Kind::AccountBlocked);
+        addRow("Retry-After", update, problemReply(403, "LOCKED", {{"Retry-After", "5"}}), Kind::Throttled);
         addRow("200", update, unknownError(200, false), Kind::Unexpected);
-        addRow("other status in the body", update, ownReply(400, unknownError(422, false).body),
+        addRow("other status in the body", update, serverReply(400, unknownError(422, false).body),
                Kind::Unexpected);
         addRow("malformed code", update, problemReply(422, "<b>"), Kind::Unexpected);
     }
@@ -218,9 +218,9 @@ private Q_SLOTS:
 
     void reportsUnknownErrorCodeAndDetail()
     {
-        const Verdict verdict = classifyFailure(unknownError(422, false), now);
-        QCOMPARE(verdict.end.errorCode, QStringLiteral("QUOTA_EXCEEDED"));
-        QCOMPARE(verdict.end.errorDetail, QStringLiteral("d"));
+        const ClassifiedResponse response = classifyFailure(unknownError(422, false), now);
+        QCOMPARE(response.outcome.errorCode, QStringLiteral("QUOTA_EXCEEDED"));
+        QCOMPARE(response.outcome.errorDetail, QStringLiteral("d"));
     }
 
     void unknownErrorCodeDoesNotProveAbsence()

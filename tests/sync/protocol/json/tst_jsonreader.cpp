@@ -26,21 +26,21 @@ class TestJsonReader : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void refusesWhatIsNotStrictJson_data();
-    void refusesWhatIsNotStrictJson();
-    void takesStrictJson_data();
-    void takesStrictJson();
-    void keepsTheDigitsOfNumbers_data();
-    void keepsTheDigitsOfNumbers();
-    void readsTexts_data();
-    void readsTexts();
-    void keepsStructure();
-    void namesTheDuplicate();
-    void pointsAtAnExponentBeyondUse();
-    void longTextsAndNamesArriveWhole();
+    void rejectsInvalidJson_data();
+    void rejectsInvalidJson();
+    void acceptsValidJson_data();
+    void acceptsValidJson();
+    void preservesNumberDigits_data();
+    void preservesNumberDigits();
+    void decodesStrings_data();
+    void decodesStrings();
+    void preservesStructure();
+    void reportsDuplicateKey();
+    void reportsPointerOfExponentOverflow();
+    void readsLongStringsAndKeys();
 };
 
-void TestJsonReader::refusesWhatIsNotStrictJson_data()
+void TestJsonReader::rejectsInvalidJson_data()
 {
     QTest::addColumn<QByteArray>("text");
     const auto row = [](const char *name, const QByteArray &text) { QTest::newRow(name) << text; };
@@ -122,18 +122,18 @@ void TestJsonReader::refusesWhatIsNotStrictJson_data()
     row("too deep, never closed", QByteArray(100'000, '['));
 }
 
-void TestJsonReader::refusesWhatIsNotStrictJson()
+void TestJsonReader::rejectsInvalidJson()
 {
     QFETCH(QByteArray, text);
-    const auto read = readJson(text);
-    const auto *problem = std::get_if<Problem>(&read);
+    const auto result = readJson(text);
+    const auto *problem = std::get_if<Problem>(&result);
     QVERIFY(problem);
     QCOMPARE(problem->code, ProblemCode::MalformedJson);
     QCOMPARE(problem->status(), 400);
     QVERIFY(!problem->detail.isEmpty());
 }
 
-void TestJsonReader::takesStrictJson_data()
+void TestJsonReader::acceptsValidJson_data()
 {
     QTest::addColumn<QByteArray>("text");
     const auto row = [](const char *name, const QByteArray &text) { QTest::newRow(name) << text; };
@@ -148,13 +148,13 @@ void TestJsonReader::takesStrictJson_data()
     row("as many values as allowed", '[' + QByteArray("[],").repeated(maximumJsonValues - 2) + "[]]");
 }
 
-void TestJsonReader::takesStrictJson()
+void TestJsonReader::acceptsValidJson()
 {
     QFETCH(QByteArray, text);
     QVERIFY(std::holds_alternative<JsonValue>(readJson(text)));
 }
 
-void TestJsonReader::keepsTheDigitsOfNumbers_data()
+void TestJsonReader::preservesNumberDigits_data()
 {
     QTest::addColumn<QByteArray>("number");
     for (const char *number : {"0",
@@ -181,14 +181,14 @@ void TestJsonReader::keepsTheDigitsOfNumbers_data()
     QTest::newRow("long") << QByteArray(20'000, '7') + '.' + QByteArray(20'000, '3');
 }
 
-void TestJsonReader::keepsTheDigitsOfNumbers()
+void TestJsonReader::preservesNumberDigits()
 {
     QFETCH(QByteArray, number);
     // At the end of the text, behind a member and amid others the parser takes different paths.
     for (const QByteArray &text :
          {number, R"({"a":)" + number + '}', '[' + number + " , 1, 2, 3, 4, 5, 6, 7, 8, 9]"}) {
-        const auto read = readJson(text);
-        const auto *value = std::get_if<JsonValue>(&read);
+        const auto result = readJson(text);
+        const auto *value = std::get_if<JsonValue>(&result);
         QVERIFY2(value, text.constData());
         if (const auto *object = std::get_if<JsonObject>(&value->content))
             value = &object->front().value;
@@ -198,7 +198,7 @@ void TestJsonReader::keepsTheDigitsOfNumbers()
     }
 }
 
-void TestJsonReader::readsTexts_data()
+void TestJsonReader::decodesStrings_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("expected");
@@ -217,20 +217,20 @@ void TestJsonReader::readsTexts_data()
     QTest::newRow("delete character") << QByteArray("\"\x7F\"") << QString(QChar(0x7F));
 }
 
-void TestJsonReader::readsTexts()
+void TestJsonReader::decodesStrings()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, expected);
-    const auto read = readJson(text);
-    const auto *value = std::get_if<JsonValue>(&read);
+    const auto result = readJson(text);
+    const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
     QCOMPARE(std::get<QString>(value->content), expected);
 }
 
-void TestJsonReader::keepsStructure()
+void TestJsonReader::preservesStructure()
 {
-    const auto read = readJson(R"({"z":null,"a":[true,{"b":"x"},[]],"\uFEFFm":{}})");
-    const auto *value = std::get_if<JsonValue>(&read);
+    const auto result = readJson(R"({"z":null,"a":[true,{"b":"x"},[]],"\uFEFFm":{}})");
+    const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
     const JsonObject &object = members(*value);
     QCOMPARE(object.size(), size_t(3));
@@ -245,29 +245,29 @@ void TestJsonReader::keepsStructure()
     QVERIFY(members(object[2].value).empty());
 }
 
-void TestJsonReader::namesTheDuplicate()
+void TestJsonReader::reportsDuplicateKey()
 {
-    const auto read = readJson(R"({"value":1,"value":2})");
-    QVERIFY(std::get<Problem>(read).detail.contains(u"\"value\""_s));
+    const auto result = readJson(R"({"value":1,"value":2})");
+    QVERIFY(std::get<Problem>(result).detail.contains(u"\"value\""_s));
 }
 
-void TestJsonReader::pointsAtAnExponentBeyondUse()
+void TestJsonReader::reportsPointerOfExponentOverflow()
 {
-    const auto read = readJson(R"({"a/b~c":[0,{"value":1e99999999999}]})");
-    const auto *problem = std::get_if<Problem>(&read);
+    const auto result = readJson(R"({"a/b~c":[0,{"value":1e99999999999}]})");
+    const auto *problem = std::get_if<Problem>(&result);
     QVERIFY(problem);
     QCOMPARE(problem->code, ProblemCode::ValidationFailed);
-    QCOMPARE(problem->members.size(), 1);
-    QCOMPARE(problem->members.first().pointer, u"/a~1b~0c/1/value"_s);
+    QCOMPARE(problem->errors.size(), 1);
+    QCOMPARE(problem->errors.first().pointer, u"/a~1b~0c/1/value"_s);
 }
 
-void TestJsonReader::longTextsAndNamesArriveWhole()
+void TestJsonReader::readsLongStringsAndKeys()
 {
     // Longer than the parser's own buffer, with escapes spread over it.
     const QString expected = u"é\n日"_s.repeated(20'000);
     const QByteArray escaped = QByteArray(R"(\u00e9\n日)").repeated(20'000);
-    const auto read = readJson("{\"" + escaped + "\":\"" + escaped + "\"}");
-    const auto *value = std::get_if<JsonValue>(&read);
+    const auto result = readJson("{\"" + escaped + "\":\"" + escaped + "\"}");
+    const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
     QCOMPARE(members(*value).front().name, expected);
     QCOMPARE(std::get<QString>(members(*value).front().value.content), expected);

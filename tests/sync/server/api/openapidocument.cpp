@@ -7,15 +7,15 @@
 #include <QMap>
 #include <QRegularExpression>
 
-namespace daybook {
+namespace daybook::server {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QLatin1StringView methods("get put post delete");
+constexpr QLatin1StringView httpMethods("get put post delete");
 
-QString typeOf(const QJsonValue &value)
+QString jsonTypeName(const QJsonValue &value)
 {
     switch (value.type()) {
     case QJsonValue::Null: return u"null"_s;
@@ -32,77 +32,81 @@ QString typeOf(const QJsonValue &value)
 
 bool isOfType(const QJsonValue &types, const QJsonValue &value)
 {
-    const QString type = typeOf(value);
+    const QString type = jsonTypeName(value);
     const QJsonArray allowed = types.isArray() ? types.toArray() : QJsonArray{types};
     return allowed.contains(type) || (type == "integer"_L1 && allowed.contains(u"number"_s));
 }
 
 } // namespace
 
-ApiDescription::ApiDescription(const QByteArray &json) : m_document(QJsonDocument::fromJson(json).object()) {}
+OpenApiDocument::OpenApiDocument(const QByteArray &json) : m_document(QJsonDocument::fromJson(json).object())
+{
+}
 
-QStringList ApiDescription::operations() const
+QStringList OpenApiDocument::operations() const
 {
     QStringList names;
     const QJsonObject paths = m_document["paths"_L1].toObject();
     for (const QString &path : paths.keys())
         for (const QString &method : paths[path].toObject().keys())
-            if (methods.contains(method))
+            if (httpMethods.contains(method))
                 names.append(method.toUpper() + u' ' + path);
     return names;
 }
 
-QStringList ApiDescription::replies() const
+QStringList OpenApiDocument::responses() const
 {
-    QStringList all;
+    QStringList result;
     for (const QString &name : operations()) {
         const QJsonObject responses = operation(name)["responses"_L1].toObject();
         for (const QString &status : responses.keys()) {
-            const QStringList codes = codesIn(responses[status].toObject()["description"_L1].toString());
+            const QStringList codes =
+                problemCodesIn(responses[status].toObject()["description"_L1].toString());
             for (const QString &code : codes)
-                all.append(name + u' ' + status + u' ' + code);
+                result.append(name + u' ' + status + u' ' + code);
             if (codes.isEmpty() && status != "default"_L1)
-                all.append(name + u' ' + status);
+                result.append(name + u' ' + status);
         }
     }
-    return all;
+    return result;
 }
 
-QStringList ApiDescription::codesAnywhere() const
+QStringList OpenApiDocument::commonCodes() const
 {
-    return codesIn(m_document["components"_L1]["responses"_L1]["Anywhere"_L1]["description"_L1].toString());
+    return problemCodesIn(
+        m_document["components"_L1]["responses"_L1]["Anywhere"_L1]["description"_L1].toString());
 }
 
-QJsonObject ApiDescription::schema(const QString &name) const
+QJsonObject OpenApiDocument::schema(const QString &name) const
 {
     return m_document["components"_L1]["schemas"_L1][name].toObject();
 }
 
-QString ApiDescription::fault(const QString &name, const ServerReply &reply) const
+QString OpenApiDocument::validateResponse(const QString &name, const ServerResponse &response) const
 {
-    const QString status = QString::number(reply.status);
+    const QString status = QString::number(response.status);
     const QString code =
-        QJsonDocument::fromJson(reply.body).object()["code"_L1].toString(); // only problems have one
-    const QString full = (name + u' ' + status + u' ' + code).trimmed();
-    if (!replies().contains(full) && !codesAnywhere().contains(code))
-        return full + u" is not described"_s;
+        QJsonDocument::fromJson(response.body).object()["code"_L1].toString(); // only problems have one
+    const QString label = (name + u' ' + status + u' ' + code).trimmed();
+    if (!responses().contains(label) && !commonCodes().contains(code))
+        return label + u" is not described"_s;
     const QJsonObject responses = operation(name)["responses"_L1].toObject();
-    const QJsonObject response =
+    const QJsonObject definition =
         resolved(responses[responses.contains(status) ? status : u"default"_s].toObject());
-    const QJsonObject contents = response["content"_L1].toObject();
-    const QString type = QString::fromLatin1(reply.contentType.split(';').first());
+    const QJsonObject contents = definition["content"_L1].toObject();
+    const QString type = QString::fromLatin1(response.contentType.split(';').first());
     if (contents.keys() != (type.isEmpty() ? QStringList() : QStringList(type)))
-        return full + u": the content type is "_s + type;
+        return label + u": the content type is "_s + type;
     if (!type.endsWith("json"_L1))
         return {};
-    const QString wrong =
-        fault(contents[type]["schema"_L1].toObject(), QJsonDocument::fromJson(reply.body).object());
-    return wrong.isEmpty() ? wrong : full + u": "_s + wrong;
+    const QString violation = validateValue(contents[type]["schema"_L1].toObject(),
+                                            QJsonDocument::fromJson(response.body).object());
+    return violation.isEmpty() ? violation : label + u": "_s + violation;
 }
 
-QString ApiDescription::faultOfWebhook(const QString &name,
-                                       const QList<std::pair<QByteArray, QByteArray>> &headers,
-                                       const QByteArray &body) const
+QString OpenApiDocument::validateWebhook(const QString &name,
+                                         const QList<std::pair<QByteArray, QByteArray>> &headers,
+                                         const QByteArray &body) const
 {
     const QJsonValue request = m_document["webhooks"_L1][name]["post"_L1];
     QMap<QString, QRegularExpression> described{
@@ -117,28 +121,30 @@ QString ApiDescription::faultOfWebhook(const QString &name,
                  .match(QString::fromLatin1(value))
                  .hasMatch())
             return QString::fromLatin1(header + ": " + value);
-    return fault(request["requestBody"_L1]["content"_L1]["application/json"_L1]["schema"_L1].toObject(),
-                 QJsonDocument::fromJson(body).object());
+    return validateValue(
+        request["requestBody"_L1]["content"_L1]["application/json"_L1]["schema"_L1].toObject(),
+        QJsonDocument::fromJson(body).object());
 }
 
-QString ApiDescription::fault(const QJsonObject &reference, const QJsonValue &value) const
+QString OpenApiDocument::validateValue(const QJsonObject &reference, const QJsonValue &value) const
 {
     const QJsonObject schema = resolved(reference);
     if (schema.contains("type"_L1) && !isOfType(schema["type"_L1], value))
-        return u"is of type "_s + typeOf(value);
+        return u"is of type "_s + jsonTypeName(value);
     if (schema.contains("enum"_L1) && !schema["enum"_L1].toArray().contains(value))
         return u"is none of the known ones"_s;
     if (schema.contains("const"_L1) && schema["const"_L1] != value)
         return u"is not the only one there is"_s;
     if (value.isObject() && schema.contains("properties"_L1))
-        return faultOfObject(schema, value.toObject());
+        return validateObject(schema, value.toObject());
     for (const QJsonValue &item : value.toArray())
-        if (const QString wrong = fault(schema["items"_L1].toObject(), item); !wrong.isEmpty())
-            return u"item "_s + wrong;
+        if (const QString violation = validateValue(schema["items"_L1].toObject(), item);
+            !violation.isEmpty())
+            return u"item "_s + violation;
     return {};
 }
 
-QString ApiDescription::faultOfObject(const QJsonObject &schema, const QJsonObject &value) const
+QString OpenApiDocument::validateObject(const QJsonObject &schema, const QJsonObject &value) const
 {
     for (const QJsonValue &name : schema["required"_L1].toArray())
         if (!value.contains(name.toString()))
@@ -147,15 +153,16 @@ QString ApiDescription::faultOfObject(const QJsonObject &schema, const QJsonObje
     for (const QString &name : value.keys()) {
         if (!properties.contains(name))
             return name + u" is not described"_s;
-        if (const QString wrong = fault(properties[name].toObject(), value[name]); !wrong.isEmpty())
-            return name + u' ' + wrong;
+        if (const QString violation = validateValue(properties[name].toObject(), value[name]);
+            !violation.isEmpty())
+            return name + u' ' + violation;
     }
     return {};
 }
 
-QStringList ApiDescription::brokenReferences() const { return brokenReferences(m_document); }
+QStringList OpenApiDocument::brokenReferences() const { return brokenReferences(m_document); }
 
-QStringList ApiDescription::brokenReferences(const QJsonValue &value) const
+QStringList OpenApiDocument::brokenReferences(const QJsonValue &value) const
 {
     QStringList broken;
     const QJsonObject object = value.toObject();
@@ -168,7 +175,7 @@ QStringList ApiDescription::brokenReferences(const QJsonValue &value) const
     return broken;
 }
 
-QJsonObject ApiDescription::resolved(const QJsonObject &object) const
+QJsonObject OpenApiDocument::resolved(const QJsonObject &object) const
 {
     if (!object.contains("$ref"_L1))
         return object;
@@ -178,13 +185,13 @@ QJsonObject ApiDescription::resolved(const QJsonObject &object) const
     return target.toObject();
 }
 
-QJsonObject ApiDescription::operation(const QString &name) const
+QJsonObject OpenApiDocument::operation(const QString &name) const
 {
     const QString method = name.section(u' ', 0, 0).toLower();
     return m_document["paths"_L1][name.section(u' ', 1)][method].toObject();
 }
 
-QStringList codesIn(const QString &text)
+QStringList problemCodesIn(const QString &text)
 {
     static const QRegularExpression capitals(u"[A-Z]+(_[A-Z]+)*"_s);
     QStringList codes;
@@ -194,4 +201,4 @@ QStringList codesIn(const QString &text)
     return codes;
 }
 
-} // namespace daybook
+} // namespace daybook::server

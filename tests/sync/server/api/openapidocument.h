@@ -5,42 +5,42 @@
 #include <QJsonObject>
 #include <QStringList>
 
-namespace daybook {
+namespace daybook::server {
 
 /// openapi.json, to be held against what the server does.
-class ApiDescription
+class OpenApiDocument
 {
 public:
-    explicit ApiDescription(const QByteArray &json);
+    explicit OpenApiDocument(const QByteArray &json);
 
     /// `GET /livez`, and so on.
     QStringList operations() const;
     /// `POST /v1/accounts 409 USERNAME_TAKEN`, and so on; those that any request may get are left out.
-    QStringList replies() const;
+    QStringList responses() const;
     /// The codes that any request may get.
-    QStringList codesAnywhere() const;
+    QStringList commonCodes() const;
 
     QJsonObject schema(const QString &name) const;
     /// What of \p reply, which came to \p operation, is not as described; empty where all is.
-    QString fault(const QString &operation, const ServerReply &reply) const;
+    QString validateResponse(const QString &operation, const ServerResponse &response) const;
     /// The same of a request that the server sends.
-    QString faultOfWebhook(const QString &name, const QList<std::pair<QByteArray, QByteArray>> &headers,
-                           const QByteArray &body) const;
+    QString validateWebhook(const QString &name, const QList<std::pair<QByteArray, QByteArray>> &headers,
+                            const QByteArray &body) const;
     /// What of \p value is not as \p schema says; a member that it does not name is a fault too.
-    QString fault(const QJsonObject &schema, const QJsonValue &value) const;
+    QString validateValue(const QJsonObject &schema, const QJsonValue &value) const;
     /// The references that lead nowhere.
     QStringList brokenReferences() const;
 
 private:
     QJsonObject resolved(const QJsonObject &object) const;
     QJsonObject operation(const QString &name) const;
-    QString faultOfObject(const QJsonObject &schema, const QJsonObject &value) const;
+    QString validateObject(const QJsonObject &schema, const QJsonObject &value) const;
     QStringList brokenReferences(const QJsonValue &value) const;
 
     QJsonObject m_document;
 };
 
 /// The problem codes that a description names.
-QStringList codesIn(const QString &text);
+QStringList problemCodesIn(const QString &text);
 
-} // namespace daybook
+} // namespace daybook::server

@@ -1,112 +1,115 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
-namespace daybook::tst_batch {
+namespace daybook::server::tst_batch {
 
 /// Many operations in one request: the same answers as if each had come alone.
-class TestBatch : public ConversationTest
+class TestBatch : public TwoUserServiceTest
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void conversation_data();
-    void conversation();
-    void aReplayIsTheSameToTheByteAloneAndInABatch();
-    void anElementThatIsNotValidGetsItsOwnError_data();
-    void anElementThatIsNotValidGetsItsOwnError();
-    void aFaultUndoesOneOperationAlone();
-    void aWrongFrameIsRefusedAsAWhole_data();
-    void aWrongFrameIsRefusedAsAWhole();
-    void aHundredAreNotTooMany();
-    void theFrameSaysWhoAsks();
+    void executesOperations_data();
+    void executesOperations();
+    void replayOfBatchedOperationIsIdentical();
+    void rejectsInvalidElementIndividually_data();
+    void rejectsInvalidElementIndividually();
+    void internalErrorRollsBackOneOperation();
+    void rejectsInvalidEnvelope_data();
+    void rejectsInvalidEnvelope();
+    void acceptsMaximumBatchSize();
+    void requiresMatchingAccountHeader();
 
 private:
-    ServerReply askFrame(const QByteArray &body)
+    ServerResponse sendEnvelope(const QByteArray &body)
     {
-        return m_service->ask(asked(jsonRequest("POST", "/v1/batch", body), m_known.people[Ann]));
+        return m_service->send(authenticated(jsonRequest("POST", "/v1/batch", body), m_seed.accounts[Ann]));
     }
 };
 
-void TestBatch::conversation_data()
+void TestBatch::executesOperations_data()
 {
     QTest::addColumn<QList<Step>>("before");
-    QTest::addColumn<QList<Step>>("together");
+    QTest::addColumn<QList<Step>>("batchSteps");
     QTest::addColumn<QString>("entriesAfter");
-    QTest::addColumn<int>("remembered");
+    QTest::addColumn<int>("recordCount");
 
-    const auto row = [](const char *name, const QList<Step> &before, const QList<Step> &together,
-                        const char *after, int remembered) {
-        QTest::newRow(name) << before << together << QString::fromLatin1(after) << remembered;
+    const auto row = [](const char *name, const QList<Step> &before, const QList<Step> &batchSteps,
+                        const char *after, int recordCount) {
+        QTest::newRow(name) << before << batchSteps << QString::fromLatin1(after) << recordCount;
     };
-    const QByteArray first = "false";
-    const QByteArray again = "true";
-    const Step created = create("k1", "1.5").gets(201, "\"1\"", first);
-    const Step changed = update("k2", "\"1\"", "3").gets(200, "\"2\"", first);
-    const Step late = update("k2", "\"7\"", "3").gets(412, "VERSION_CONFLICT", first);
-    const Step other = create("k9", "9", entryTwo).gets(201, "\"1\"", first);
-    const Step behind = update("k3", "\"1\"", "4").gets(424, "DEPENDENCY_FAILED");
+    const QByteArray executed = "false";
+    const QByteArray replayed = "true";
+    const Step created = create("k1", "1.5").expect(201, "\"1\"", executed);
+    const Step changed = update("k2", "\"1\"", "3").expect(200, "\"2\"", executed);
+    const Step conflicting = update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executed);
+    const Step otherEntry = create("k9", "9", entryTwo).expect(201, "\"1\"", executed);
+    const Step dependent = update("k3", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED");
 
     row("nothing", {}, {}, "", 0);
     row("one", {}, {created}, "ann 1 1500", 1);
-    row("in the order given", {}, {created, other, changed, remove("k3", "\"2\"").gets(204, "\"3\"", first)},
+    row("in the order given", {},
+        {created, otherEntry, changed, remove("k3", "\"2\"").expect(204, "\"3\"", executed)},
         "ann 3 0 deleted; ann 1 9000", 4);
-    row("a refusal holds its own entry only", {created}, {late, other, behind}, "ann 1 1500; ann 1 9000", 3);
+    row("a refusal holds its own entry only", {created}, {conflicting, otherEntry, dependent},
+        "ann 1 1500; ann 1 9000", 3);
     row("all behind a refusal", {created},
-        {late, behind, remove("k4", "\"1\"").gets(424, "DEPENDENCY_FAILED")}, "ann 1 1500", 2);
+        {conflicting, dependent, remove("k4", "\"1\"").expect(424, "DEPENDENCY_FAILED")}, "ann 1 1500", 2);
     row("what is not valid behind a refusal hears so", {created},
-        {late, update("k3", "", "4").gets(428, "PRECONDITION_REQUIRED")}, "ann 1 1500", 2);
+        {conflicting, update("k3", "", "4").expect(428, "PRECONDITION_REQUIRED")}, "ann 1 1500", 2);
     row("a refusal that is not stored counts too", {created},
-        {update("k2", "", "3").gets(428, "PRECONDITION_REQUIRED"), behind}, "ann 1 1500", 1);
+        {update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"), dependent}, "ann 1 1500", 1);
     row("a create that is not valid holds what comes behind it", {},
-        {create("k1", "1.2345").gets(422, "VALIDATION_FAILED"), behind}, "", 0);
+        {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"), dependent}, "", 0);
     row("what is no operation counts too", {created},
-        {Step{.method = "PATCH", .target = "/v1/entries/" + entryOne, .key = "k2"}.gets(405,
-                                                                                        "METHOD_NOT_ALLOWED"),
-         behind},
+        {Step{.method = "PATCH", .target = "/v1/entries/" + entryOne, .key = "k2"}.expect(
+             405, "METHOD_NOT_ALLOWED"),
+         dependent},
         "ann 1 1500", 1);
-    row("a replayed refusal counts as one", {created, late},
-        {update("k2", "\"7\"", "3").gets(412, "VERSION_CONFLICT", again), behind}, "ann 1 1500", 2);
+    row("a replayed refusal counts as one", {created, conflicting},
+        {update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", replayed), dependent}, "ann 1 1500", 2);
     row("a replay behind a refusal is a replay", {created, changed},
-        {update("k4", "\"7\"", "3").gets(412, "VERSION_CONFLICT", first),
-         update("k2", "\"1\"", "3").gets(200, "\"2\"", again),
-         update("k5", "\"2\"", "4").gets(424, "DEPENDENCY_FAILED")},
+        {update("k4", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executed),
+         update("k2", "\"1\"", "3").expect(200, "\"2\"", replayed),
+         update("k5", "\"2\"", "4").expect(424, "DEPENDENCY_FAILED")},
         "ann 2 3000", 3);
-    row("the same twice", {}, {created, create("k1", "1.5").gets(201, "\"1\"", again), changed}, "ann 2 3000",
-        2);
+    row("the same twice", {}, {created, create("k1", "1.5").expect(201, "\"1\"", replayed), changed},
+        "ann 2 3000", 2);
     row("a reused key", {},
-        {created, create("k1", "2", entryTwo).gets(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")},
+        {created, create("k1", "2", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")},
         "ann 1 1500", 1);
 }
 
-void TestBatch::conversation()
+void TestBatch::executesOperations()
 {
     QFETCH(const QList<Step>, before);
-    QFETCH(const QList<Step>, together);
+    QFETCH(const QList<Step>, batchSteps);
     QFETCH(const QString, entriesAfter);
-    QFETCH(const int, remembered);
+    QFETCH(const int, recordCount);
 
-    m_service->play(before);
-    m_service->playTogether(together);
+    m_service->runSteps(before);
+    m_service->runBatch(batchSteps);
     QCOMPARE(m_service->entries(), entriesAfter);
-    QCOMPARE(m_service->read(QStringLiteral("SELECT count(*) FROM idempotency_records")).toInt(), remembered);
+    QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records")).toInt(),
+             recordCount);
 }
 
-void TestBatch::aReplayIsTheSameToTheByteAloneAndInABatch()
+void TestBatch::replayOfBatchedOperationIsIdentical()
 {
     const Step step = create("k1", "1.50");
-    const ServerReply batch = m_service->ask(batchOf({step}, m_known.people[Ann]));
-    const ServerReply alone = m_service->ask(m_service->request(step));
-    QVERIFY(batch.body.contains("\"body\":" + alone.body + "}"));
-    const ServerReply inBatch = repliesIn(batch).front();
-    QCOMPARE(inBatch.status, alone.status);
-    QCOMPARE(headerOf(inBatch, "Content-Type"), alone.contentType);
+    const ServerResponse batch = m_service->send(makeBatchRequest({step}, m_seed.accounts[Ann]));
+    const ServerResponse standalone = m_service->send(m_service->request(step));
+    QVERIFY(batch.body.contains("\"body\":" + standalone.body + "}"));
+    const ServerResponse inBatch = batchResponses(batch).front();
+    QCOMPARE(inBatch.status, standalone.status);
+    QCOMPARE(headerValue(inBatch, "Content-Type"), standalone.contentType);
     for (const char *name : {"Location", "ETag", "Idempotency-Expires"})
-        QCOMPARE(headerOf(inBatch, name), headerOf(alone, name));
-    QCOMPARE(headerOf(inBatch, "Idempotent-Replayed"), QByteArray("false"));
-    QCOMPARE(headerOf(alone, "Idempotent-Replayed"), QByteArray("true"));
+        QCOMPARE(headerValue(inBatch, name), headerValue(standalone, name));
+    QCOMPARE(headerValue(inBatch, "Idempotent-Replayed"), QByteArray("false"));
+    QCOMPARE(headerValue(standalone, "Idempotent-Replayed"), QByteArray("true"));
 }
 
-void TestBatch::anElementThatIsNotValidGetsItsOwnError_data()
+void TestBatch::rejectsInvalidElementIndividually_data()
 {
     QTest::addColumn<QByteArray>("element");
     QTest::addColumn<QByteArray>("operationId");
@@ -139,35 +142,36 @@ void TestBatch::anElementThatIsNotValidGetsItsOwnError_data()
         "\"k\"", "VALIDATION_FAILED");
 }
 
-void TestBatch::anElementThatIsNotValidGetsItsOwnError()
+void TestBatch::rejectsInvalidElementIndividually()
 {
     QFETCH(const QByteArray, element);
     QFETCH(const QByteArray, operationId);
     QFETCH(const QString, code);
 
-    const QByteArray neighbour = R"({"operationId":"n","method":"POST","path":"/v1/entries","body":)" +
-                                 createJson(entryTwo, "9") + "}";
-    const ServerReply reply = askFrame("{\"operations\":[" + element + "," + neighbour + "]}");
-    const auto replies = repliesIn(reply);
-    QCOMPARE(replies.size(), size_t(2));
-    QCOMPARE(codeOf(replies[0]), code);
-    QVERIFY(reply.body.startsWith("{\"results\":[{\"operationId\":" + operationId + ","));
-    QCOMPARE(replies[1].status, 201);
+    const QByteArray validElement = R"({"operationId":"n","method":"POST","path":"/v1/entries","body":)" +
+                                    createJson(entryTwo, "9") + "}";
+    const ServerResponse response = sendEnvelope("{\"operations\":[" + element + "," + validElement + "]}");
+    const auto responses = batchResponses(response);
+    QCOMPARE(responses.size(), size_t(2));
+    QCOMPARE(problemCode(responses[0]), code);
+    QVERIFY(response.body.startsWith("{\"results\":[{\"operationId\":" + operationId + ","));
+    QCOMPARE(responses[1].status, 201);
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 9000"));
 }
 
-void TestBatch::aFaultUndoesOneOperationAlone()
+void TestBatch::internalErrorRollsBackOneOperation()
 {
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false")});
-    m_service->write(QStringLiteral("UPDATE entries SET value = 1000000000000000"));
-    m_service->playTogether({create("k2", "2", entryTwo).gets(201, "\"1\"", "false"),
-                             update("k3", "\"1\"", "3").gets(500, "INTERNAL_ERROR"),
-                             update("k4", "\"1\"", "4").gets(424, "DEPENDENCY_FAILED"),
-                             update("k5", "\"1\"", "5", entryTwo).gets(200, "\"2\"", "false")});
-    m_service->play({receipt("k3").gets(404, "OPERATION_UNKNOWN"), read(entryTwo).gets(200, "\"2\"")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
+    m_service->executeSql(QStringLiteral("UPDATE entries SET value = 1000000000000000"));
+    m_service->runBatch({create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
+                         update("k3", "\"1\"", "3").expect(500, "INTERNAL_ERROR"),
+                         update("k4", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED"),
+                         update("k5", "\"1\"", "5", entryTwo).expect(200, "\"2\"", "false")});
+    m_service->runSteps(
+        {receipt("k3").expect(404, "OPERATION_UNKNOWN"), read(entryTwo).expect(200, "\"2\"")});
 }
 
-void TestBatch::aWrongFrameIsRefusedAsAWhole_data()
+void TestBatch::rejectsInvalidEnvelope_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<int>("status");
@@ -175,58 +179,58 @@ void TestBatch::aWrongFrameIsRefusedAsAWhole_data()
 
     const QByteArray element = R"({"operationId":"k","method":"POST","path":"/v1/entries","body":)" +
                                createJson(entryOne, "1") + "}";
-    const auto frame = [&element](int count) {
+    const auto envelope = [&element](int count) {
         return "{\"operations\":[" + QByteArrayList(count, element).join(',') + "]}";
     };
     const auto row = [](const char *name, const QByteArray &body, int status, const char *code) {
         QTest::newRow(name) << body << status << QString::fromLatin1(code);
     };
-    row("too many", frame(101), 422, "VALIDATION_FAILED");
-    row("too long", frame(1) + QByteArray(1024 * 1024, ' '), 413, "PAYLOAD_TOO_LARGE");
-    row("cut off", frame(1).chopped(1), 400, "MALFORMED_JSON");
-    row("not JSON in the second", frame(2).replace(",{", ",{x"), 400, "MALFORMED_JSON");
+    row("too many", envelope(101), 422, "VALIDATION_FAILED");
+    row("too long", envelope(1) + QByteArray(1024 * 1024, ' '), 413, "PAYLOAD_TOO_LARGE");
+    row("cut off", envelope(1).chopped(1), 400, "MALFORMED_JSON");
+    row("not JSON in the second", envelope(2).replace(",{", ",{x"), 400, "MALFORMED_JSON");
     row("no object", "[]", 422, "VALIDATION_FAILED");
     row("no operations", "{}", 422, "VALIDATION_FAILED");
-    row("something else in it", frame(1).chopped(1) + ",\"x\":1}", 422, "VALIDATION_FAILED");
+    row("something else in it", envelope(1).chopped(1) + ",\"x\":1}", 422, "VALIDATION_FAILED");
 }
 
-void TestBatch::aWrongFrameIsRefusedAsAWhole()
+void TestBatch::rejectsInvalidEnvelope()
 {
     QFETCH(const QByteArray, body);
     QFETCH(const int, status);
     QFETCH(const QString, code);
 
-    const ServerReply reply = askFrame(body);
-    QCOMPARE(reply.status, status);
-    QCOMPARE(codeOf(reply), code);
-    QCOMPARE(m_service->ask(jsonRequest("POST", "/v1/batch", body)).status, 401);
+    const ServerResponse response = sendEnvelope(body);
+    QCOMPARE(response.status, status);
+    QCOMPARE(problemCode(response), code);
+    QCOMPARE(m_service->send(jsonRequest("POST", "/v1/batch", body)).status, 401);
     QCOMPARE(m_service->entries(), QString());
 }
 
-void TestBatch::aHundredAreNotTooMany()
+void TestBatch::acceptsMaximumBatchSize()
 {
     QList<Step> steps;
     for (int i = 0; i < 100; ++i)
         steps.append(create("k" + QByteArray::number(i), QByteArray::number(i),
                             QUuid::createUuid().toByteArray(QUuid::WithoutBraces))
-                         .gets(201, "\"1\"", "false"));
-    m_service->playTogether(steps);
-    QCOMPARE(m_service->read(QStringLiteral("SELECT last_change FROM accounts WHERE username = 'ann'")),
+                         .expect(201, "\"1\"", "false"));
+    m_service->runBatch(steps);
+    QCOMPARE(m_service->querySql(QStringLiteral("SELECT last_change FROM accounts WHERE username = 'ann'")),
              QStringLiteral("100"));
 }
 
-void TestBatch::theFrameSaysWhoAsks()
+void TestBatch::requiresMatchingAccountHeader()
 {
-    ServerRequest another = batchOf({create("k1", "1.5")}, m_known.people[Ann]);
-    another.headers.removeIf([](const auto &line) { return line.first == "Daybook-Account"; });
-    QCOMPARE(codeOf(m_service->ask(another)), QStringLiteral("ACCOUNT_HEADER_MISSING"));
-    another.headers.emplaceBack("Daybook-Account", m_known.people[Bob].accountId);
-    QCOMPARE(codeOf(m_service->ask(another)), QStringLiteral("ACCOUNT_MISMATCH"));
+    ServerRequest request = makeBatchRequest({create("k1", "1.5")}, m_seed.accounts[Ann]);
+    request.headers.removeIf([](const auto &line) { return line.first == "Daybook-Account"; });
+    QCOMPARE(problemCode(m_service->send(request)), QStringLiteral("ACCOUNT_HEADER_MISSING"));
+    request.headers.emplaceBack("Daybook-Account", m_seed.accounts[Bob].accountId);
+    QCOMPARE(problemCode(m_service->send(request)), QStringLiteral("ACCOUNT_MISMATCH"));
     QCOMPARE(m_service->entries(), QString());
 }
 
 DAYBOOK_TEST(TestBatch)
 
-} // namespace daybook::tst_batch
+} // namespace daybook::server::tst_batch
 
 #include "tst_batch.moc"

@@ -10,7 +10,7 @@
 #include <QJsonDocument>
 #include <QSet>
 
-namespace daybook::tst_openapi {
+namespace daybook::server::tst_openapi {
 
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
@@ -42,7 +42,7 @@ bool acceptsOperation(const QByteArray &element)
 QByteArray json(const QJsonObject &object) { return QJsonDocument(object).toJson(QJsonDocument::Compact); }
 
 /// \p request with that header line instead of its own; without it where \p value is null.
-ServerRequest with(ServerRequest request, const char *name, const QByteArray &value)
+ServerRequest withHeader(ServerRequest request, const char *name, const QByteArray &value)
 {
     request.headers.removeIf([name](const auto &line) { return line.first == name; });
     if (!value.isNull())
@@ -57,29 +57,33 @@ ServerRequest withBody(ServerRequest request, const QByteArray &body)
 }
 
 /// What is wrong with a request independently of what it asks for.
-QList<ServerRequest> spoiled(const ServerRequest &request, const Person &expired)
+QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAccount &expired)
 {
-    QList<ServerRequest> all;
-    const auto has = [&request](const char *name) { return !request.headerLines(name).isEmpty(); };
+    QList<ServerRequest> variants;
+    const auto has = [&request](const char *name) { return !request.headerValues(name).isEmpty(); };
     if (has("Authorization"))
-        all += {with(request, "Authorization", {}),
-                with(request, "Authorization", "Bearer " + expired.accessToken),
-                with(request, "Daybook-Account", ""), with(request, "Daybook-Account", "another")};
+        variants +=
+            {withHeader(request, "Authorization", {}),
+             withHeader(request, "Authorization", "Bearer " + expired.accessToken),
+             withHeader(request, "Daybook-Account", ""), withHeader(request, "Daybook-Account", "another")};
     if (has("Idempotency-Key"))
-        all += {with(request, "Idempotency-Key", {}), with(request, "Idempotency-Key", "a b")};
+        variants +=
+            {withHeader(request, "Idempotency-Key", {}), withHeader(request, "Idempotency-Key", "a b")};
     if (has("If-Match"))
-        all += {with(request, "If-Match", {}), with(request, "If-Match", "1")};
+        variants += {withHeader(request, "If-Match", {}), withHeader(request, "If-Match", "1")};
     if (!request.body.isEmpty())
-        all += {with(request, "Content-Type", "text/plain"), withBody(request, "{"), withBody(request, "[]"),
-                withBody(request,
-                         QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":2"))};
-    return all;
+        variants +=
+            {withHeader(request, "Content-Type", "text/plain"), withBody(request, "{"),
+             withBody(request, "[]"),
+             withBody(request,
+                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":2"))};
+    return variants;
 }
 
 } // namespace
 
 /// The description is held against the server, so that neither changes without the other.
-class OpenApiTest : public QObject
+class TestOpenApi : public QObject
 {
     Q_OBJECT
 
@@ -87,13 +91,13 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_fixture.start();
-        const ServerReply reply = m_fixture.ask(jsonRequest("GET", "/openapi.json", {}));
-        QCOMPARE(reply.status, 200);
-        m_api = std::make_unique<ApiDescription>(reply.body);
+        const ServerResponse response = m_fixture.send(jsonRequest("GET", "/openapi.json", {}));
+        QCOMPARE(response.status, 200);
+        m_api = std::make_unique<OpenApiDocument>(response.body);
         QCOMPARE(m_api->brokenReferences(), QStringList());
     }
 
-    void operationsAreTheRoutes()
+    void operationsMatchRoutes()
     {
         QStringList routes;
         for (const QByteArray &route : allEndpoints())
@@ -104,26 +108,26 @@ private Q_SLOTS:
         QCOMPARE(operations, routes);
     }
 
-    void codesAreThoseOfTheProtocol()
+    void problemCodesMatchProtocol()
     {
         const QJsonArray codes = m_api->schema(u"Problem"_s)["properties"_L1]["code"_L1]["enum"_L1].toArray();
         qsizetype count = 0;
         for (int code = 0; code <= int(ProblemCode::StorageUnavailable); ++code, ++count)
-            QCOMPARE(codes[code].toString(), QString(info(ProblemCode(code)).name));
+            QCOMPARE(codes[code].toString(), QString(problemInfo(ProblemCode(code)).name));
         QCOMPARE(codes.size(), count);
-        for (const QString &reply : m_api->replies())
-            if (const QStringList codeOfReply = codesIn(reply); !codeOfReply.isEmpty())
-                QCOMPARE(reply.section(u' ', 2, 2).toInt(),
-                         info(*problemCodeFromName(codeOfReply.first())).status);
+        for (const QString &response : m_api->responses())
+            if (const QStringList responseCodes = problemCodesIn(response); !responseCodes.isEmpty())
+                QCOMPARE(response.section(u' ', 2, 2).toInt(),
+                         problemInfo(*problemCodeFromName(responseCodes.first())).status);
     }
 
-    void requestsAreReadAsDescribed_data()
+    void requestSchemasMatchDecoders_data()
     {
-        QTest::addColumn<QByteArray>("written"); // by the client, with all it can say
+        QTest::addColumn<QByteArray>("encoded"); // by the client, with all it can say
         QTest::addColumn<Accepts>("isAccepted");
 
-        const EntryFields fields{*DecimalValue::fromJsonNumber("1.5"),
-                                 *RecordedAt::fromRfc3339("2026-01-13T09:10:00+09:00"), u"c"_s, u"n"_s};
+        const EntryFields fields{*Decimal::fromJsonNumber("1.5"),
+                                 *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"c"_s, u"n"_s};
         const auto id = *ClientEntryId::fromString(QString::fromLatin1(entryOne));
         QTest::newRow("NewEntry") << encodeCreateEntry(id, fields) << accepts(decodeCreateEntry);
         QTest::newRow("EntryChange") << encodeUpdateEntry(fields) << accepts(decodeUpdateEntry);
@@ -139,171 +143,176 @@ private Q_SLOTS:
         QTest::newRow("BatchOperation") << batch.mid(15).chopped(2) << Accepts(acceptsOperation);
     }
 
-    void requestsAreReadAsDescribed()
+    void requestSchemasMatchDecoders()
     {
-        QFETCH(QByteArray, written);
+        QFETCH(QByteArray, encoded);
         QFETCH(Accepts, isAccepted);
         const QJsonObject schema = m_api->schema(QString::fromLatin1(QTest::currentDataTag()));
-        const QJsonObject body = QJsonDocument::fromJson(written).object();
-        QVERIFY2(isAccepted(written), written);
+        const QJsonObject body = QJsonDocument::fromJson(encoded).object();
+        QVERIFY2(isAccepted(encoded), encoded);
         QCOMPARE(body.keys(), schema["properties"_L1].toObject().keys());
-        QCOMPARE(m_api->fault(schema, body), QString());
+        QCOMPARE(m_api->validateValue(schema, body), QString());
         for (const QJsonValue &example : schema["examples"_L1].toArray())
             QVERIFY(isAccepted(json(example.toObject())));
         for (const QString &name : body.keys()) {
-            QJsonObject less = body;
-            less.remove(name);
-            QVERIFY2(isAccepted(json(less)) != schema["required"_L1].toArray().contains(name),
+            QJsonObject withoutMember = body;
+            withoutMember.remove(name);
+            QVERIFY2(isAccepted(json(withoutMember)) != schema["required"_L1].toArray().contains(name),
                      qPrintable(name));
         }
-        QJsonObject more = body;
-        more["unknown"_L1] = 1;
-        QVERIFY(!isAccepted(json(more)));
+        QJsonObject withUnknownMember = body;
+        withUnknownMember["unknown"_L1] = 1;
+        QVERIFY(!isAccepted(json(withUnknownMember)));
         QCOMPARE(schema["additionalProperties"_L1], QJsonValue(false));
     }
 
-    void eventsAreSentAsDescribed()
+    void webhookEventsMatchSchema()
     {
         ServiceFixture fixture;
         fixture.start();
-        const Person person = signUp(fixture, u"ann"_s);
+        const TestAccount account = signUp(fixture, u"ann"_s);
         const QString key = fixture.service().addWebhook(u"https://a.example"_s, {}).value();
         for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), remove("k3", "\"2\"")})
-            fixture.ask(requestOf(step, person));
-        std::vector<Consignment> due;
-        const auto find = [&](StorageTransaction &transaction) {
+            fixture.send(makeRequest(step, account));
+        std::vector<DeliveryBatch> due;
+        const auto find = [&](Transaction &transaction) {
             due = Outbox(transaction).findDue(fixture.clock.now());
         };
-        QCOMPARE(Storage::open(fixture.options.databasePath).value()->readNow(find),
-                 Storage::Outcome::Durable);
+        QCOMPARE(TransactionExecutor::open(fixture.options.databaseLocation).value()->readBlocking(find),
+                 TransactionExecutor::Outcome::Committed);
 
         QStringList types;
         for (const OutboxEvent &event : due.front().events) {
-            const Poster::Post post = postOf(event, {}, key, fixture.clock.now());
-            QCOMPARE(m_api->faultOfWebhook(u"change"_s, post.headers, post.body), QString());
+            const HttpClient::Request post = makeWebhookRequest(event, {}, key, fixture.clock.now());
+            QCOMPARE(m_api->validateWebhook(u"change"_s, post.headers, post.body), QString());
             types.append(QJsonDocument::fromJson(post.body)["type"_L1].toString());
         }
         QCOMPARE(QJsonArray::fromStringList(types),
                  m_api->schema(u"Event"_s)["properties"_L1]["type"_L1]["enum"_L1].toArray());
     }
 
-    void everyReplyIsDescribedAndHappens()
+    void documentedResponsesMatchActualResponses()
     {
-        const Person expired = signUp(m_fixture, u"ann"_s);
+        const TestAccount expired = signUp(m_fixture, u"ann"_s);
         m_fixture.clock.advance(2h);
-        ann = signIn(m_fixture, u"ann"_s, secret);
+        m_ann = signIn(m_fixture, u"ann"_s, secret);
 
-        for (const ServerRequest &request : goodRequests()) {
-            for (const ServerRequest &bad : spoiled(request, expired))
-                hear(bad);
-            hear(request);
+        for (const ServerRequest &request : validRequests()) {
+            for (const ServerRequest &invalid : invalidVariants(request, expired))
+                sendAndValidate(invalid);
+            sendAndValidate(request);
         }
-        refuseEntries();
-        refusePeople();
-        repeatTooLate();
-        QVERIFY2(m_faults.isEmpty(), qPrintable(m_faults.join(u"; "_s)));
+        sendRejectedEntryRequests();
+        sendRejectedAccountRequests();
+        retryAfterExpiry();
+        QVERIFY2(m_violations.isEmpty(), qPrintable(m_violations.join(u"; "_s)));
 
-        QStringList silent;
-        for (const QString &reply : m_api->replies())
-            if (!m_heard.contains(reply) &&
-                !reply.endsWith("OPERATION_IN_PROGRESS"_L1)) // see tst_idempotency
-                silent.append(reply);
-        QVERIFY2(silent.isEmpty(), qPrintable(silent.join(u"; "_s)));
+        QStringList unobserved;
+        for (const QString &response : m_api->responses())
+            if (!m_observed.contains(response) &&
+                !response.endsWith("OPERATION_IN_PROGRESS"_L1)) // see tst_idempotency
+                unobserved.append(response);
+        QVERIFY2(unobserved.isEmpty(), qPrintable(unobserved.join(u"; "_s)));
     }
 
 private:
-    void hear(const ServerRequest &request)
+    void sendAndValidate(const ServerRequest &request)
     {
         const auto routed = route(request);
         const QString operation = QString::fromLatin1(name(std::get<Route>(routed).endpoint));
-        const ServerReply reply = m_fixture.ask(request);
-        m_heard.insert((operation + u' ' + QString::number(reply.status) + u' ' + codeOf(reply)).trimmed());
-        if (const QString fault = m_api->fault(operation, reply); !fault.isEmpty())
-            m_faults.append(fault);
+        const ServerResponse response = m_fixture.send(request);
+        m_observed.insert(
+            (operation + u' ' + QString::number(response.status) + u' ' + problemCode(response)).trimmed());
+        if (const QString violation = m_api->validateResponse(operation, response); !violation.isEmpty())
+            m_violations.append(violation);
     }
-    void hear(const Step &step) { hear(requestOf(step, ann)); }
+    void sendAndValidate(const Step &step) { sendAndValidate(makeRequest(step, m_ann)); }
 
     /// Each operation once, in an order in which all succeed.
-    QList<ServerRequest> goodRequests() const
+    QList<ServerRequest> validRequests() const
     {
-        const auto mine = [this](const QByteArray &method, const QByteArray &target, const QByteArray &body) {
-            return asked(jsonRequest(method, target, body), ann);
+        const auto requestAsAnn = [this](const QByteArray &method, const QByteArray &target,
+                                         const QByteArray &body) {
+            return authenticated(jsonRequest(method, target, body), m_ann);
         };
-        QList<ServerRequest> all;
+        QList<ServerRequest> requests;
         for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), read(), receipt("k1"),
                                  withdraw("k1"), remove("k3", "\"2\"")})
-            all.append(requestOf(step, ann));
-        all += {
-            batchOf({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, ann),
-            jsonRequest("POST", "/v1/accounts", encodeSignUp({u"bob"_s, secret, {}})),
-            jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
-            jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(QString::fromLatin1(ann.refreshToken))),
-            mine("GET", "/v1/changes", {}),
-            mine("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
+            requests.append(makeRequest(step, m_ann));
+        requests += {makeBatchRequest({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, m_ann),
+                     jsonRequest("POST", "/v1/accounts", encodeSignUp({u"bob"_s, secret, {}})),
+                     jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
+                     jsonRequest("POST", "/v1/sessions/refresh",
+                                 encodeRefresh(QString::fromLatin1(m_ann.refreshToken))),
+                     requestAsAnn("GET", "/v1/changes", {}),
+                     requestAsAnn("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
         for (const char *path : {"/v1/config", "/livez", "/readyz", "/metrics", "/openapi.json"})
-            all.append(jsonRequest("GET", path, {}));
-        return all;
+            requests.append(jsonRequest("GET", path, {}));
+        return requests;
     }
 
     /// What the state of the entries forbids; entry one is deleted, entry two is there.
-    void refuseEntries()
+    void sendRejectedEntryRequests()
     {
-        const QByteArray nowhere = "33333333-3333-4333-8333-333333333333";
+        const QByteArray unknownId = "33333333-3333-4333-8333-333333333333";
         for (const Step &step :
              {create("k6", "1", entryTwo), create("k1", "7"), create("k7", "7", entryTwo), create("k8", "1"),
               update("k2", "\"1\"", "7"), update("k9", "\"7\"", "7", entryTwo), update("k10", "\"1\"", "7"),
-              update("k11", "\"1\"", "7", nowhere), remove("k2", "\"1\""), remove("k12", "\"7\"", entryTwo),
-              remove("k13", "\"3\""), remove("k14", "\"1\"", nowhere), read(), read(nowhere), receipt("none"),
-              withdraw("none")})
-            hear(step);
-        hear(withBody(requestOf(remove("k15", "\"1\""), ann), "{}"));
+              update("k11", "\"1\"", "7", unknownId), remove("k2", "\"1\""), remove("k12", "\"7\"", entryTwo),
+              remove("k13", "\"3\""), remove("k14", "\"1\"", unknownId), read(), read(unknownId),
+              receipt("none"), withdraw("none")})
+            sendAndValidate(step);
+        sendAndValidate(withBody(makeRequest(remove("k15", "\"1\""), m_ann), "{}"));
         for (const char *query : {"limit=0", "cursor=none"})
-            hear(asked(jsonRequest("GET", QByteArray("/v1/changes?") + query, {}), ann));
-        const ChangeCursor elsewhere{u"another"_s, u"database"_s, {}, 1};
-        hear(asked(jsonRequest("GET", "/v1/changes?cursor=" + elsewhere.toString().toLatin1(), {}), ann));
+            sendAndValidate(authenticated(jsonRequest("GET", QByteArray("/v1/changes?") + query, {}), m_ann));
+        const ChangeCursor foreignCursor{u"another"_s, u"database"_s, {}, 1};
+        sendAndValidate(authenticated(
+            jsonRequest("GET", "/v1/changes?cursor=" + foreignCursor.toString().toLatin1(), {}), m_ann));
     }
 
-    void refusePeople()
+    void sendRejectedAccountRequests()
     {
-        hear(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"ann"_s, secret, {}})));
-        hear(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"ann"_s, u"another secret"_s, {}})));
-        hear(jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, u"another secret"_s, {}})));
-        hear(jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(u"none"_s)));
+        sendAndValidate(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"ann"_s, secret, {}})));
+        sendAndValidate(
+            jsonRequest("POST", "/v1/accounts", encodeSignUp({u"ann"_s, u"another secret"_s, {}})));
+        sendAndValidate(
+            jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, u"another secret"_s, {}})));
+        sendAndValidate(jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(u"none"_s)));
         const QByteArray wrong = encodePasswordChange({u"another secret"_s, u"a third secret"_s});
-        hear(asked(jsonRequest("PUT", "/v1/accounts/me/password", wrong), ann));
+        sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrong), m_ann));
     }
 
     /// After the stored responses have expired, and where nobody can make an account any more.
-    void repeatTooLate()
+    void retryAfterExpiry()
     {
         for (const Step &step : {update("k16", "\"1\"", "3", entryTwo), remove("k17", "\"2\"", entryTwo),
                                  update("k18", "\"3\"", "4", entryTwo)})
-            hear(step);
+            sendAndValidate(step);
         m_fixture.stop();
         m_fixture.clock.advance(31 * 24h);
         m_fixture.options.registrationOpen = false;
         m_fixture.start();
-        const Person before = std::exchange(ann, signIn(m_fixture, u"ann"_s, secret));
+        const TestAccount before = std::exchange(m_ann, signIn(m_fixture, u"ann"_s, secret));
         for (const Step &step : {create("k4", "1", entryTwo), update("k16", "\"1\"", "3", entryTwo),
                                  remove("k17", "\"2\"", entryTwo)})
-            hear(step);
-        hear(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"cem"_s, secret, {}})));
-        const ServerRequest signOut = asked(jsonRequest("DELETE", "/v1/sessions/current", {}), ann);
-        for (const ServerRequest &bad : spoiled(signOut, before))
-            hear(bad);
-        hear(signOut);
+            sendAndValidate(step);
+        sendAndValidate(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"cem"_s, secret, {}})));
+        const ServerRequest signOut = authenticated(jsonRequest("DELETE", "/v1/sessions/current", {}), m_ann);
+        for (const ServerRequest &invalid : invalidVariants(signOut, before))
+            sendAndValidate(invalid);
+        sendAndValidate(signOut);
     }
 
     const QString secret = u"a long secret"_s;
     ServiceFixture m_fixture;
-    std::unique_ptr<ApiDescription> m_api;
-    Person ann;
-    QSet<QString> m_heard;
-    QStringList m_faults;
+    std::unique_ptr<OpenApiDocument> m_api;
+    TestAccount m_ann;
+    QSet<QString> m_observed;
+    QStringList m_violations;
 };
 
-DAYBOOK_TEST(OpenApiTest)
+DAYBOOK_TEST(TestOpenApi)
 
-} // namespace daybook::tst_openapi
+} // namespace daybook::server::tst_openapi
 
 #include "tst_openapi.moc"

@@ -1,9 +1,9 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
-namespace daybook::tst_accountheader {
+namespace daybook::server::tst_accountheader {
 
-class TestAccountHeader : public ConversationTest
+class TestAccountHeader : public TwoUserServiceTest
 {
     Q_OBJECT
 
@@ -22,10 +22,11 @@ private Q_SLOTS:
             {.method = "GET", .target = "/v1/changes"},
             {.method = "GET", .target = "/v1/changes?cursor=invalid"},
         };
-        for (const Person &person : std::as_const(m_known.people)) {
+        for (const TestAccount &account : std::as_const(m_seed.accounts)) {
             for (const Step &step : steps)
-                QCOMPARE(accountIn(requestOf(step, person)), person.accountId);
-            QCOMPARE(accountIn(batchOf({create("k6", "1", entryTwo)}, person)), person.accountId);
+                QCOMPARE(responseAccountId(makeRequest(step, account)), account.accountId);
+            QCOMPARE(responseAccountId(makeBatchRequest({create("k6", "1", entryTwo)}, account)),
+                     account.accountId);
         }
     }
 
@@ -33,28 +34,28 @@ private Q_SLOTS:
     {
         ServerRequest request = m_service->request(read());
         request.headers.removeIf([](const auto &line) { return line.first == "Daybook-Account"; });
-        QCOMPARE(accountIn(request), m_known.people[Ann].accountId);
+        QCOMPARE(responseAccountId(request), m_seed.accounts[Ann].accountId);
     }
 
     /// The client would otherwise ignore the response instead of pausing the account.
     void accountMismatchNamesNoAccount()
     {
-        Person person = m_known.people[Ann];
-        person.accountId = m_known.people[Bob].accountId;
-        const ServerReply reply = m_service->ask(requestOf(read(), person));
-        QCOMPARE(codeOf(reply), QStringLiteral("ACCOUNT_MISMATCH"));
-        QVERIFY(headerOf(reply, "Daybook-Account").isEmpty());
+        TestAccount account = m_seed.accounts[Ann];
+        account.accountId = m_seed.accounts[Bob].accountId;
+        const ServerResponse response = m_service->send(makeRequest(read(), account));
+        QCOMPARE(problemCode(response), QStringLiteral("ACCOUNT_MISMATCH"));
+        QVERIFY(headerValue(response, "Daybook-Account").isEmpty());
     }
 
 private:
-    QByteArray accountIn(const ServerRequest &request)
+    QByteArray responseAccountId(const ServerRequest &request)
     {
-        return headerOf(m_service->ask(request), "Daybook-Account");
+        return headerValue(m_service->send(request), "Daybook-Account");
     }
 };
 
 DAYBOOK_TEST(TestAccountHeader)
 
-} // namespace daybook::tst_accountheader
+} // namespace daybook::server::tst_accountheader
 
 #include "tst_accountheader.moc"

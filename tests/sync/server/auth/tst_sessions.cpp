@@ -1,7 +1,7 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/servicefixture.h"
 
-namespace daybook::tst_sessions {
+namespace daybook::server::tst_sessions {
 
 namespace {
 
@@ -17,10 +17,10 @@ ServerRequest signUpRequest(const QString &username, const QString &password)
     return jsonRequest("POST", "/v1/accounts", encodeSignUp({username, password, QStringLiteral("Ann")}));
 }
 
-ServerRequest passwordRequest(const Person &person, const QString &current, const QString &next)
+ServerRequest passwordRequest(const TestAccount &account, const QString &current, const QString &next)
 {
-    return asked(jsonRequest("PUT", "/v1/accounts/me/password", encodePasswordChange({current, next})),
-                 person);
+    return authenticated(
+        jsonRequest("PUT", "/v1/accounts/me/password", encodePasswordChange({current, next})), account);
 }
 
 ServerRequest signInRequest(const QString &username, const QString &password)
@@ -40,33 +40,33 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void rotation_data();
-    void rotation();
-    void theFirstUseOfAPairIsNotedByAnyRequest_data();
-    void theFirstUseOfAPairIsNotedByAnyRequest();
-    void anAccessTokenExpires();
-    void signingOutEndsThatSessionOnly();
-    void signingUpTwiceIsSigningUpOnce();
-    void aUserNameIsTakenInAnyCase();
-    void registrationMayBeClosed();
-    void wrongCredentialsAreNotToldApart();
-    void malformedRequests_data();
-    void malformedRequests();
-    void accountsFromTheCommandLine();
-    void aNewPasswordEndsAllSessions();
-    void aPasswordIsChangedOnce();
-    void aPasswordIsNotChangedByOthers();
-    void whoKeepsTryingPasswordsHasToWait();
-    void aCrowdThatSignsInHoldsUpNobody();
+    void rotatesTokens_data();
+    void rotatesTokens();
+    void anyRequestRecordsFirstUse_data();
+    void anyRequestRecordsFirstUse();
+    void accessTokenExpires();
+    void signOutRevokesOnlyCurrentSession();
+    void signUpIsIdempotent();
+    void usernameIsCaseInsensitive();
+    void closedRegistrationRejectsSignUp();
+    void unknownUserAndWrongPasswordAreIndistinguishable();
+    void rejectsMalformedRequests_data();
+    void rejectsMalformedRequests();
+    void operatorCanAddAccounts();
+    void passwordResetRevokesAllSessions();
+    void passwordChangeIsIdempotent();
+    void passwordChangeRequiresCredentials();
+    void rateLimitsPasswordAttempts();
+    void signInFloodDoesNotBlockOtherAddresses();
 
 private:
     int statusWith(const QByteArray &accessToken);
-    Person refreshed(const QByteArray &token);
+    TestAccount refreshed(const QByteArray &token);
 
     std::unique_ptr<ServiceFixture> m_fixture;
     QByteArray m_template; ///< a database with one account, signed in twice
-    Person m_ann;
-    Person m_annElsewhere;
+    TestAccount m_ann;
+    TestAccount m_annSecondSession;
 };
 
 void TestSessions::initTestCase()
@@ -74,7 +74,7 @@ void TestSessions::initTestCase()
     ServiceFixture fixture;
     fixture.start();
     m_ann = signUp(fixture, QStringLiteral("ann"));
-    m_annElsewhere = signIn(fixture, QStringLiteral("ann"), secret);
+    m_annSecondSession = signIn(fixture, QStringLiteral("ann"), secret);
     fixture.stop();
     m_template = fixture.databaseBytes();
 }
@@ -92,18 +92,18 @@ int TestSessions::statusWith(const QByteArray &accessToken)
 {
     ServerRequest request{"GET", "/v1/entries/11111111-1111-4111-8111-111111111111", {}, {}, {}};
     request.headers.emplaceBack("Authorization", "Bearer " + accessToken);
-    return m_fixture->ask(request).status;
+    return m_fixture->send(request).status;
 }
 
-Person TestSessions::refreshed(const QByteArray &token)
+TestAccount TestSessions::refreshed(const QByteArray &token)
 {
-    return personOf(m_fixture->ask(refreshRequest(token)));
+    return accountFromSession(m_fixture->send(refreshRequest(token)));
 }
 
 /// Each step is a letter and the number of a pair (1 is the one of the sign-in, each success of a refresh
 /// makes the next): `r1` refreshes with it, `u1` uses its access token; `!` behind it expects a refusal. `+N`
 /// lets N seconds pass.
-void TestSessions::rotation_data()
+void TestSessions::rotatesTokens_data()
 {
     QTest::addColumn<QString>("steps");
 
@@ -121,14 +121,14 @@ void TestSessions::rotation_data()
     QTest::newRow("only the first use counts") << QStringLiteral("r1 u2 +50 u2 +11 r1! u2!");
 }
 
-void TestSessions::rotation()
+void TestSessions::rotatesTokens()
 {
     QFETCH(const QString, steps);
-    QList<Person> pairs = {m_ann};
+    QList<TestAccount> pairs = {m_ann};
 
     for (QString step : steps.split(QLatin1Char(' '))) {
-        const bool refusal = step.endsWith(QLatin1Char('!'));
-        if (refusal)
+        const bool expectsRejection = step.endsWith(QLatin1Char('!'));
+        if (expectsRejection)
             step.chop(1);
         const int number = step.mid(1).toInt();
         if (step.startsWith(QLatin1Char('+'))) {
@@ -136,22 +136,23 @@ void TestSessions::rotation()
             continue;
         }
         QVERIFY2(number <= pairs.size(), qPrintable(step));
-        const Person &pair = pairs[number - 1];
+        const TestAccount &pair = pairs[number - 1];
         if (step.startsWith(QLatin1Char('u'))) {
-            QVERIFY2(statusWith(pair.accessToken) == (refusal ? 401 : 404), qPrintable(step));
+            QVERIFY2(statusWith(pair.accessToken) == (expectsRejection ? 401 : 404), qPrintable(step));
             continue;
         }
-        const ServerReply reply = m_fixture->ask(refreshRequest(pair.refreshToken));
-        QVERIFY2(reply.status == (refusal ? 401 : 200), qPrintable(step));
-        if (refusal)
-            QCOMPARE(headerOf(reply, "WWW-Authenticate"), QByteArray("Bearer"));
+        const ServerResponse response = m_fixture->send(refreshRequest(pair.refreshToken));
+        QVERIFY2(response.status == (expectsRejection ? 401 : 200), qPrintable(step));
+        if (expectsRejection)
+            QCOMPARE(headerValue(response, "WWW-Authenticate"), QByteArray("Bearer"));
         else
-            pairs.append(personOf(reply));
+            pairs.append(accountFromSession(response));
     }
-    QCOMPARE(m_fixture->ask(refreshRequest(m_annElsewhere.refreshToken)).status, 200); // not of the family
+    QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status,
+             200); // not of the family
 }
 
-void TestSessions::theFirstUseOfAPairIsNotedByAnyRequest_data()
+void TestSessions::anyRequestRecordsFirstUse_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("target");
@@ -163,48 +164,49 @@ void TestSessions::theFirstUseOfAPairIsNotedByAnyRequest_data()
                              << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
 }
 
-void TestSessions::theFirstUseOfAPairIsNotedByAnyRequest()
+void TestSessions::anyRequestRecordsFirstUse()
 {
     QFETCH(const QByteArray, method);
     QFETCH(const QByteArray, target);
-    const Person next = refreshed(m_ann.refreshToken);
-    ServerRequest request = asked({method, target, {}, {}, {}}, next);
+    const TestAccount next = refreshed(m_ann.refreshToken);
+    ServerRequest request = authenticated({method, target, {}, {}, {}}, next);
     request.headers.emplaceBack("Idempotency-Key", "k1");
     request.headers.emplaceBack("If-Match", "\"1\"");
 
-    QVERIFY(m_fixture->ask(request).status != 401);
+    QVERIFY(m_fixture->send(request).status != 401);
 
-    QCOMPARE(m_fixture->ask(refreshRequest(m_ann.refreshToken)).status, 401);
+    QCOMPARE(m_fixture->send(refreshRequest(m_ann.refreshToken)).status, 401);
     QCOMPARE(statusWith(next.accessToken), 404);
 }
 
-void TestSessions::anAccessTokenExpires()
+void TestSessions::accessTokenExpires()
 {
     m_fixture->clock.advance(m_fixture->options.accessTokenLifetime - Milliseconds(1));
     QCOMPARE(statusWith(m_ann.accessToken), 404);
     m_fixture->clock.advance(Milliseconds(1));
-    const ServerReply reply = m_fixture->ask(asked({"GET", "/v1/receipts", {}, {}, {}}, m_ann));
-    QCOMPARE(reply.status, 401);
-    QCOMPARE(codeOf(reply), QStringLiteral("TOKEN_EXPIRED"));
+    const ServerResponse response =
+        m_fixture->send(authenticated({"GET", "/v1/receipts", {}, {}, {}}, m_ann));
+    QCOMPARE(response.status, 401);
+    QCOMPARE(problemCode(response), QStringLiteral("TOKEN_EXPIRED"));
     m_fixture->clock.advance(std::chrono::hours(24 * 365));
     QCOMPARE(statusWith(refreshed(m_ann.refreshToken).accessToken), 404);
 }
 
-void TestSessions::signingOutEndsThatSessionOnly()
+void TestSessions::signOutRevokesOnlyCurrentSession()
 {
-    const ServerRequest signOut = asked({"DELETE", "/v1/sessions/current", {}, {}, {}}, m_ann);
+    const ServerRequest signOut = authenticated({"DELETE", "/v1/sessions/current", {}, {}, {}}, m_ann);
 
-    QCOMPARE(m_fixture->ask(signOut).status, 204);
-    QCOMPARE(m_fixture->ask(signOut).status, 401);
-    QCOMPARE(m_fixture->ask(refreshRequest(m_ann.refreshToken)).status, 401);
-    QCOMPARE(statusWith(m_annElsewhere.accessToken), 404);
+    QCOMPARE(m_fixture->send(signOut).status, 204);
+    QCOMPARE(m_fixture->send(signOut).status, 401);
+    QCOMPARE(m_fixture->send(refreshRequest(m_ann.refreshToken)).status, 401);
+    QCOMPARE(statusWith(m_annSecondSession.accessToken), 404);
 }
 
-void TestSessions::signingUpTwiceIsSigningUpOnce()
+void TestSessions::signUpIsIdempotent()
 {
     const ServerRequest request = signUpRequest(QStringLiteral("carl"), secret);
-    const ServerReply first = m_fixture->ask(request);
-    const ServerReply second = m_fixture->ask(request);
+    const ServerResponse first = m_fixture->send(request);
+    const ServerResponse second = m_fixture->send(request);
     QCOMPARE(first.status, 201);
     QCOMPARE(second.status, 200);
     QCOMPARE(second.body, first.body);
@@ -214,45 +216,45 @@ void TestSessions::signingUpTwiceIsSigningUpOnce()
     QCOMPARE(account->displayName, QStringLiteral("Ann"));
 }
 
-void TestSessions::aUserNameIsTakenInAnyCase()
+void TestSessions::usernameIsCaseInsensitive()
 {
-    QCOMPARE(m_fixture->ask(signUpRequest(QStringLiteral("Änne"), secret)).status, 201);
-    const ServerReply taken =
-        m_fixture->ask(signUpRequest(QStringLiteral("äNNE"), QStringLiteral("other words")));
+    QCOMPARE(m_fixture->send(signUpRequest(QStringLiteral("Änne"), secret)).status, 201);
+    const ServerResponse taken =
+        m_fixture->send(signUpRequest(QStringLiteral("äNNE"), QStringLiteral("other words")));
     QCOMPARE(taken.status, 409);
-    QCOMPARE(codeOf(taken), QStringLiteral("USERNAME_TAKEN"));
-    const auto session = decodeSession(m_fixture->ask(signInRequest(QStringLiteral("ÄNNE"), secret)).body);
+    QCOMPARE(problemCode(taken), QStringLiteral("USERNAME_TAKEN"));
+    const auto session = decodeSession(m_fixture->send(signInRequest(QStringLiteral("ÄNNE"), secret)).body);
     QVERIFY(session);
     QCOMPARE(session->account.username, QStringLiteral("Änne"));
     QCOMPARE(session->expiresIn, std::chrono::seconds(3600));
 }
 
-void TestSessions::registrationMayBeClosed()
+void TestSessions::closedRegistrationRejectsSignUp()
 {
     m_fixture->stop();
     m_fixture->options.registrationOpen = false;
     m_fixture->start();
     for (const auto &username : {QStringLiteral("ann"), QStringLiteral("bob")}) {
-        const ServerReply reply = m_fixture->ask(signUpRequest(username, secret));
-        QCOMPARE(reply.status, 403);
-        QCOMPARE(codeOf(reply), QStringLiteral("REGISTRATION_CLOSED"));
+        const ServerResponse response = m_fixture->send(signUpRequest(username, secret));
+        QCOMPARE(response.status, 403);
+        QCOMPARE(problemCode(response), QStringLiteral("REGISTRATION_CLOSED"));
     }
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), secret)).status, 201);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
 }
 
-void TestSessions::wrongCredentialsAreNotToldApart()
+void TestSessions::unknownUserAndWrongPasswordAreIndistinguishable()
 {
-    const ServerReply wrong =
-        m_fixture->ask(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret")));
-    const ServerReply unknown = m_fixture->ask(signInRequest(QStringLiteral("bob"), secret));
+    const ServerResponse wrong =
+        m_fixture->send(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret")));
+    const ServerResponse unknown = m_fixture->send(signInRequest(QStringLiteral("bob"), secret));
     QCOMPARE(wrong.status, 401);
-    QCOMPARE(codeOf(wrong), QStringLiteral("INVALID_CREDENTIALS"));
+    QCOMPARE(problemCode(wrong), QStringLiteral("INVALID_CREDENTIALS"));
     QCOMPARE(unknown.status, wrong.status);
     QCOMPARE(unknown.body, wrong.body);
-    QCOMPARE(headerOf(unknown, "WWW-Authenticate"), QByteArray("Bearer"));
+    QCOMPARE(headerValue(unknown, "WWW-Authenticate"), QByteArray("Bearer"));
 }
 
-void TestSessions::malformedRequests_data()
+void TestSessions::rejectsMalformedRequests_data()
 {
     QTest::addColumn<QByteArray>("target");
     QTest::addColumn<QByteArray>("body");
@@ -268,15 +270,15 @@ void TestSessions::malformedRequests_data()
         << QByteArray("{\"username\":\"ann\",\"password\":\"short\",\"displayName\":\"\"}") << 422;
 }
 
-void TestSessions::malformedRequests()
+void TestSessions::rejectsMalformedRequests()
 {
     QFETCH(const QByteArray, target);
     QFETCH(const QByteArray, body);
     QFETCH(const int, status);
-    QCOMPARE(m_fixture->ask(jsonRequest("POST", target, body)).status, status);
+    QCOMPARE(m_fixture->send(jsonRequest("POST", target, body)).status, status);
 }
 
-void TestSessions::accountsFromTheCommandLine()
+void TestSessions::operatorCanAddAccounts()
 {
     m_fixture->stop();
     m_fixture->options.registrationOpen = false;
@@ -284,27 +286,27 @@ void TestSessions::accountsFromTheCommandLine()
     Service &service = m_fixture->service();
     QVERIFY(service.addAccount(QStringLiteral("carl"), secret, QStringLiteral("Carl")));
     QVERIFY(service.addAccount(QStringLiteral("CARL"), secret, {}));
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("carl"), secret)).status, 201);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("carl"), secret)).status, 201);
 
     const auto taken = service.addAccount(QStringLiteral("carl"), QStringLiteral("other words"), {});
     QVERIFY(!taken);
-    QCOMPARE(taken.error().kind, ErrorKind::Refused);
+    QCOMPARE(taken.error().kind, ErrorKind::Rejected);
     const auto tooShort = service.addAccount(QStringLiteral("bob"), QStringLiteral("short"), {});
     QVERIFY(!tooShort);
     QCOMPARE(tooShort.error().kind, ErrorKind::InvalidArgument);
     QVERIFY(!tooShort.error().detail.isEmpty());
 }
 
-void TestSessions::aNewPasswordEndsAllSessions()
+void TestSessions::passwordResetRevokesAllSessions()
 {
     const QString changed = QStringLiteral("another secret");
-    const Person bob = signUp(*m_fixture, QStringLiteral("bob"));
+    const TestAccount bob = signUp(*m_fixture, QStringLiteral("bob"));
     QVERIFY(m_fixture->service().changePassword(QStringLiteral("Ann"), changed));
 
     QCOMPARE(statusWith(m_ann.accessToken), 401);
-    QCOMPARE(m_fixture->ask(refreshRequest(m_ann.refreshToken)).status, 401);
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), secret)).status, 401);
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), changed)).status, 201);
+    QCOMPARE(m_fixture->send(refreshRequest(m_ann.refreshToken)).status, 401);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 401);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), changed)).status, 201);
     QCOMPARE(statusWith(bob.accessToken), 404);
 
     const auto unknown = m_fixture->service().changePassword(QStringLiteral("nobody"), changed);
@@ -313,70 +315,71 @@ void TestSessions::aNewPasswordEndsAllSessions()
 }
 
 /// The reply may be lost, so that the same comes again.
-void TestSessions::aPasswordIsChangedOnce()
+void TestSessions::passwordChangeIsIdempotent()
 {
     const QString changed = QStringLiteral("another secret");
-    const Person bob = signUp(*m_fixture, QStringLiteral("bob"));
-    QCOMPARE(m_fixture->ask(passwordRequest(m_ann, secret, changed)).status, 204);
-    const Person later = signIn(*m_fixture, QStringLiteral("ann"), changed);
-    QCOMPARE(m_fixture->ask(passwordRequest(m_ann, secret, changed)).status, 204);
+    const TestAccount bob = signUp(*m_fixture, QStringLiteral("bob"));
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, changed)).status, 204);
+    const TestAccount later = signIn(*m_fixture, QStringLiteral("ann"), changed);
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, changed)).status, 204);
 
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), secret)).status, 401);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 401);
     QCOMPARE(statusWith(m_ann.accessToken), 404);
-    QCOMPARE(statusWith(m_annElsewhere.accessToken), 401);
-    QCOMPARE(m_fixture->ask(refreshRequest(m_annElsewhere.refreshToken)).status, 401);
+    QCOMPARE(statusWith(m_annSecondSession.accessToken), 401);
+    QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status, 401);
     QCOMPARE(statusWith(later.accessToken), 404); // the repeat ended nothing
     QCOMPARE(statusWith(bob.accessToken), 404);
 }
 
-void TestSessions::aPasswordIsNotChangedByOthers()
+void TestSessions::passwordChangeRequiresCredentials()
 {
     const QString changed = QStringLiteral("another secret");
-    const ServerReply wrong =
-        m_fixture->ask(passwordRequest(m_ann, QStringLiteral("not the secret"), changed));
-    QCOMPARE(codeOf(wrong), QStringLiteral("INVALID_CREDENTIALS"));
-    QCOMPARE(m_fixture->ask(passwordRequest(m_ann, secret, QStringLiteral("short"))).status, 422);
-    QCOMPARE(m_fixture->ask(passwordRequest({}, secret, changed)).status, 401);
-    QCOMPARE(statusWith(m_annElsewhere.accessToken), 404);
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), secret)).status, 201);
+    const ServerResponse wrong =
+        m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), changed));
+    QCOMPARE(problemCode(wrong), QStringLiteral("INVALID_CREDENTIALS"));
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, QStringLiteral("short"))).status, 422);
+    QCOMPARE(m_fixture->send(passwordRequest({}, secret, changed)).status, 401);
+    QCOMPARE(statusWith(m_annSecondSession.accessToken), 404);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
 }
 
 /// Whichever request tells whether a password is right.
-void TestSessions::whoKeepsTryingPasswordsHasToWait()
+void TestSessions::rateLimitsPasswordAttempts()
 {
     const QString wrong = QStringLiteral("not the secret");
     const ServerRequest right = signInRequest(QStringLiteral("ann"), secret);
     for (int i = 0; i < 4; ++i)
-        QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), wrong)).status, 401);
+        QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401);
     for (int i = 0; i < 3; ++i) {
-        QCOMPARE(m_fixture->ask(signUpRequest(QStringLiteral("ANN"), wrong)).status, 409);
-        QCOMPARE(m_fixture->ask(passwordRequest(m_ann, wrong, QStringLiteral("another secret"))).status, 401);
+        QCOMPARE(m_fixture->send(signUpRequest(QStringLiteral("ANN"), wrong)).status, 409);
+        QCOMPARE(m_fixture->send(passwordRequest(m_ann, wrong, QStringLiteral("another secret"))).status,
+                 401);
     }
-    const ServerReply reply = m_fixture->ask(right);
-    QCOMPARE(codeOf(reply), QStringLiteral("RATE_LIMITED"));
-    QCOMPARE(headerOf(reply, "Retry-After"), QByteArray("30"));
+    const ServerResponse response = m_fixture->send(right);
+    QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
+    QCOMPARE(headerValue(response, "Retry-After"), QByteArray("30"));
 
-    ServerRequest elsewhere = right;
-    elsewhere.peerAddress = QStringLiteral("192.0.2.7");
-    QCOMPARE(m_fixture->ask(elsewhere).status, 201);
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("bob"), secret)).status, 401);
+    ServerRequest fromOtherAddress = right;
+    fromOtherAddress.peerAddress = QStringLiteral("192.0.2.7");
+    QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("bob"), secret)).status, 401);
     m_fixture->clock.advance(std::chrono::seconds(30));
-    QCOMPARE(m_fixture->ask(right).status, 201);
-    QCOMPARE(m_fixture->ask(signInRequest(QStringLiteral("ann"), wrong)).status, 401); // counted anew
+    QCOMPARE(m_fixture->send(right).status, 201);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401); // counted anew
 }
 
 /// Many names from one address: neither the name nor the address has tried often enough to wait.
-void TestSessions::aCrowdThatSignsInHoldsUpNobody()
+void TestSessions::signInFloodDoesNotBlockOtherAddresses()
 {
-    std::vector<std::future<ServerReply>> crowd;
+    std::vector<std::future<ServerResponse>> flood;
     for (int i = 0; i < 100; ++i)
-        crowd.push_back(m_fixture->askAtOnce(signInRequest(QStringLiteral("nobody%1").arg(i), secret)));
-    ServerRequest elsewhere = signInRequest(QStringLiteral("ann"), secret);
-    elsewhere.peerAddress = QStringLiteral("192.0.2.7");
-    QCOMPARE(m_fixture->ask(elsewhere).status, 201);
+        flood.push_back(m_fixture->sendAsync(signInRequest(QStringLiteral("nobody%1").arg(i), secret)));
+    ServerRequest fromOtherAddress = signInRequest(QStringLiteral("ann"), secret);
+    fromOtherAddress.peerAddress = QStringLiteral("192.0.2.7");
+    QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
     QStringList codes;
-    for (auto &each : crowd)
-        codes.append(codeOf(each.get()));
+    for (auto &future : flood)
+        codes.append(problemCode(future.get()));
     QVERIFY(codes.count(QStringLiteral("INVALID_CREDENTIALS")) >= 16);
     QCOMPARE(codes.count(QStringLiteral("INVALID_CREDENTIALS")) + codes.count(QStringLiteral("RATE_LIMITED")),
              100);
@@ -384,6 +387,6 @@ void TestSessions::aCrowdThatSignsInHoldsUpNobody()
 
 DAYBOOK_TEST(TestSessions)
 
-} // namespace daybook::tst_sessions
+} // namespace daybook::server::tst_sessions
 
 #include "tst_sessions.moc"

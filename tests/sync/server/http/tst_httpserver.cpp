@@ -7,56 +7,56 @@
 #include <array>
 #include <thread>
 
-namespace daybook::tst_httpserver {
+namespace daybook::server::tst_httpserver {
 
 using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int patience = 30'000; // milliseconds; only a failing test waits so long
+constexpr int socketTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
 
 } // namespace
 
 /// Replies, deadlines, limits on connections, and the end of the server.
-class HttpTest : public QObject
+class TestHttpServer : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyReplyIsComplete()
+    void responseHasStandardHeaders()
     {
         EchoServer server;
-        server.answerWith({201, "application/json", {{"Location", "/x"}, {"ETag", "\"1\""}}, "{}"});
+        server.setResponse({201, "application/json", {{"Location", "/x"}, {"ETag", "\"1\""}}, "{}"});
         RawClient client(server.url());
         client.send(get("/"));
-        const Reply reply = client.receive();
-        QCOMPARE(reply.head.left(20), "HTTP/1.1 201 Created");
-        QCOMPARE(reply.header("Daybook-Protocol"), "1");
-        QCOMPARE(reply.header("Cache-Control"), "no-store");
-        QCOMPARE(reply.header("Content-Type"), "application/json");
-        QCOMPARE(reply.header("Content-Length"), "2");
-        QCOMPARE(reply.header("Location"), "/x");
-        QCOMPARE(reply.header("ETag"), "\"1\"");
-        QCOMPARE(reply.body, "{}");
+        const RawResponse response = client.receive();
+        QCOMPARE(response.head.left(20), "HTTP/1.1 201 Created");
+        QCOMPARE(response.header("Daybook-Protocol"), "1");
+        QCOMPARE(response.header("Cache-Control"), "no-store");
+        QCOMPARE(response.header("Content-Type"), "application/json");
+        QCOMPARE(response.header("Content-Length"), "2");
+        QCOMPARE(response.header("Location"), "/x");
+        QCOMPARE(response.header("ETag"), "\"1\"");
+        QCOMPARE(response.body, "{}");
         const QDateTime date =
-            QDateTime::fromString(QString::fromLatin1(reply.header("Date")), Qt::RFC2822Date);
+            QDateTime::fromString(QString::fromLatin1(response.header("Date")), Qt::RFC2822Date);
         QVERIFY(qAbs(date.secsTo(QDateTime::currentDateTimeUtc())) < 60);
     }
 
-    void noContentHasNoLength()
+    void status204HasNoContentLength()
     {
         EchoServer server;
-        server.answerWith({204, {}, {}, {}});
+        server.setResponse({204, {}, {}, {}});
         RawClient client(server.url());
         client.send(get("/") + get("/"));
         for (int i = 0; i < 2; ++i) {
-            const Reply reply = client.receive();
-            QCOMPARE(reply.status, 204);
-            QVERIFY(!reply.head.contains("Content-Length"));
+            const RawResponse response = client.receive();
+            QCOMPARE(response.status, 204);
+            QVERIFY(!response.head.contains("Content-Length"));
         }
     }
 
-    void headGetsLengthWithoutBody()
+    void headResponseHasLengthButNoBody()
     {
         EchoServer server;
         RawClient client(server.url());
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(client.receive().body, "/next");
     }
 
-    void connectionsCloseWhenAsked_data()
+    void closesConnectionOnRequest_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::newRow("close") << get("/", "Connection: close\r\n");
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QTest::newRow("close, then another") << get("/", "Connection: close\r\n") + get("/2");
     }
 
-    void connectionsCloseWhenAsked()
+    void closesConnectionOnRequest()
     {
         QFETCH(QByteArray, sent);
         EchoServer server;
@@ -81,10 +81,10 @@ private Q_SLOTS:
         client.send(sent);
         QCOMPARE(client.receive().status, 200);
         QVERIFY(client.isClosedByServer());
-        QCOMPARE(server.seen(), QList<QByteArray>{"GET /"});
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>{"GET /"});
     }
 
-    void version10MayStay()
+    void supportsHttp10KeepAlive()
     {
         EchoServer server;
         RawClient client(server.url());
@@ -94,19 +94,19 @@ private Q_SLOTS:
         }
     }
 
-    void expectationIsAnswered()
+    void sends100Continue()
     {
         EchoServer server;
         RawClient client(server.url());
         client.send(post("Expect: 100-continue\r\nContent-Length: 3\r\n"));
         QCOMPARE(client.receive(false).status, 100);
-        QCOMPARE(server.seen(), QList<QByteArray>());
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>());
         client.send("abc");
         QCOMPARE(client.receive().status, 200);
-        QCOMPARE(server.seen(), QList<QByteArray>{"POST /p abc"});
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>{"POST /p abc"});
     }
 
-    void expectationOfTooMuchIsRefusedAtOnce()
+    void rejectsOversizedBodyBefore100Continue()
     {
         EchoServer server;
         RawClient client(server.url());
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QVERIFY(client.isClosedByServer());
     }
 
-    void aBatchMayBeLonger_data()
+    void batchHasLargerBodyLimit_data()
     {
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<int>("bytes");
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QTest::newRow("another request") << QByteArray("/v1/batches") << 64 * 1024 + 1 << 413;
     }
 
-    void aBatchMayBeLonger()
+    void batchHasLargerBodyLimit()
     {
         QFETCH(const QByteArray, path);
         QFETCH(const int, bytes);
@@ -137,10 +137,10 @@ private Q_SLOTS:
         QCOMPARE(client.receive().status, status);
     }
 
-    void longBodiesHaveABoundTogether()
+    void limitsConcurrentLargeBodies()
     {
         HttpLimits limits;
-        limits.longBodies = 1;
+        limits.maxLargeBodies = 1;
         EchoServer server(limits);
         const auto batch = [](const QByteArray &headers, int bytes) {
             return post(headers + "Content-Length: " + QByteArray::number(bytes) + "\r\n")
@@ -162,40 +162,40 @@ private Q_SLOTS:
         QCOMPARE(third.receive().status, 200);
     }
 
-    void oneAddressLeavesRoomForOthers()
+    void limitsLargeBodiesPerAddress()
     {
         HttpLimits limits;
-        limits.longBodies = 4;
+        limits.maxLargeBodies = 4;
         EchoServer server(limits);
         const QByteArray batch =
             post("Expect: 100-continue\r\nContent-Length: 70000\r\n").replace("POST /p", "POST /v1/batch");
-        std::array<RawClient, 3> greedy = {RawClient(server.url()), RawClient(server.url()),
-                                           RawClient(server.url())};
+        std::array<RawClient, 3> clients = {RawClient(server.url()), RawClient(server.url()),
+                                            RawClient(server.url())};
         QList<int> statuses;
-        for (RawClient &client : greedy) {
+        for (RawClient &client : clients) {
             client.send(batch);
             statuses.append(client.receive(false).status);
         }
         QCOMPARE(statuses, (QList<int>{100, 100, 429}));
-        QTcpSocket elsewhere;
-        QVERIFY(elsewhere.bind(QHostAddress(QStringLiteral("127.0.0.2"))));
-        elsewhere.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
-        QVERIFY(elsewhere.waitForConnected(patience));
-        elsewhere.write(batch);
-        QVERIFY(elsewhere.waitForReadyRead(patience));
-        QCOMPARE(elsewhere.readAll().mid(9, 3), "100");
+        QTcpSocket otherClient;
+        QVERIFY(otherClient.bind(QHostAddress(QStringLiteral("127.0.0.2"))));
+        otherClient.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
+        QVERIFY(otherClient.waitForConnected(socketTimeoutMs));
+        otherClient.write(batch);
+        QVERIFY(otherClient.waitForReadyRead(socketTimeoutMs));
+        QCOMPARE(otherClient.readAll().mid(9, 3), "100");
     }
 
-    void longRepliesThatNobodyReadsHaveABoundTogether()
+    void limitsUnreadLargeResponses()
     {
         HttpLimits limits;
-        limits.longReplies = 1;
-        limits.write = limits.idle = 1h; // no timeout frees the slot
+        limits.maxLargeResponses = 1;
+        limits.writeTimeout = limits.idleTimeout = 1h; // no timeout frees the slot
         EchoServer server(limits);
-        server.answerWith({200, "text/plain", {}, QByteArray(32 * 1024 * 1024, 'a')});
+        server.setResponse({200, "text/plain", {}, QByteArray(32 * 1024 * 1024, 'a')});
         RawClient first(server.url());
         first.send(get("/"));
-        QVERIFY(first.waitForInput(patience));
+        QVERIFY(first.waitForInput(socketTimeoutMs));
         const auto isServed = [&server] {
             RawClient another(server.url());
             another.send(get("/"));
@@ -209,14 +209,14 @@ private Q_SLOTS:
             [&] { // the room of the one before may still be taken
                 second = std::make_unique<RawClient>(server.url());
                 second->send(get("/"));
-                return second->waitForInput(patience);
+                return second->waitForInput(socketTimeoutMs);
             },
             testTimeoutMs));
         second->close(); // in the middle of it
         QVERIFY(QTest::qWaitFor(isServed, testTimeoutMs));
     }
 
-    void slowRequestsAreEnded_data()
+    void incompleteRequestTimesOut_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::newRow("half a header") << QByteArray("GET / HT");
@@ -225,43 +225,43 @@ private Q_SLOTS:
         QTest::newRow("nothing after 100") << post("Expect: 100-continue\r\nContent-Length: 3\r\n");
     }
 
-    void slowRequestsAreEnded()
+    void incompleteRequestTimesOut()
     {
         QFETCH(QByteArray, sent);
         HttpLimits limits;
-        limits.request = 200ms;
+        limits.requestTimeout = 200ms;
         EchoServer server(limits);
         RawClient client(server.url());
         client.send(sent);
-        Reply reply = client.receive();
-        if (reply.status == 100)
-            reply = client.receive();
-        QCOMPARE(reply.status, 408);
-        QCOMPARE(code(reply), "REQUEST_TIMEOUT");
+        RawResponse response = client.receive();
+        if (response.status == 100)
+            response = client.receive();
+        QCOMPARE(response.status, 408);
+        QCOMPARE(problemCode(response), "REQUEST_TIMEOUT");
         QVERIFY(client.isClosedByServer());
-        QCOMPARE(server.seen(), QList<QByteArray>());
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>());
     }
 
-    void tricklingDoesNotExtendTheDeadline()
+    void slowHeaderDoesNotExtendDeadline()
     {
         HttpLimits limits;
-        limits.request = 200ms;
+        limits.requestTimeout = 200ms;
         EchoServer server(limits);
         RawClient client(server.url());
         const QDeadlineTimer timeout(testTimeoutMs);
         client.send("GET / HTTP/1.1\r\nX: ");
         while (!client.waitForInput(20) && !timeout.hasExpired())
             client.send("a");
-        const Reply reply = client.receive();
-        QCOMPARE(reply.status, 408);
+        const RawResponse response = client.receive();
+        QCOMPARE(response.status, 408);
     }
 
     /// Parts that come or go all the time: one of them has often just ended when the deadline passes.
-    void tricklingABodyDoesNotExtendTheDeadline()
+    void slowBodyDoesNotExtendDeadline()
     {
         HttpLimits limits;
-        limits.request = 30ms;
-        limits.bodyBytes = 1'000'000'000;
+        limits.requestTimeout = 30ms;
+        limits.maxBodyBytes = 1'000'000'000;
         EchoServer server(limits);
         for (int i = 0; i < 10; ++i) {
             RawClient client(server.url());
@@ -273,51 +273,51 @@ private Q_SLOTS:
         }
     }
 
-    void readingSlowlyDoesNotExtendTheDeadline()
+    void slowReaderDoesNotExtendDeadline()
     {
         HttpLimits limits;
-        limits.write = 20ms;
+        limits.writeTimeout = 20ms;
         EchoServer server(limits);
         constexpr qsizetype size = 128 * 1024 * 1024;
-        server.answerWith({200, "text/plain", {}, QByteArray(size, 'a')});
+        server.setResponse({200, "text/plain", {}, QByteArray(size, 'a')});
         for (int i = 0; i < 3; ++i) {
             QTcpSocket client;
             client.setReadBufferSize(64 * 1024);
             client.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
-            QVERIFY(client.waitForConnected(patience));
+            QVERIFY(client.waitForConnected(socketTimeoutMs));
             client.write(get("/"));
             qsizetype received = 0;
-            while (client.waitForReadyRead(patience)) {
+            while (client.waitForReadyRead(socketTimeoutMs)) {
                 const bool wasBelowHalf = received < size / 2;
                 received += client.readAll().size();
                 if (wasBelowHalf && received >= size / 2) // a fast machine is there before the deadline
-                    std::this_thread::sleep_for(limits.write);
+                    std::this_thread::sleep_for(limits.writeTimeout);
             }
             QCOMPARE(client.state(), QAbstractSocket::UnconnectedState);
             QVERIFY(received < size);
         }
     }
 
-    void slowHandlersAreWaitedFor()
+    void slowHandlerDoesNotTimeOut()
     {
         HttpLimits limits;
-        limits.request = 500ms;
-        limits.idle = 500ms;
+        limits.requestTimeout = 500ms;
+        limits.idleTimeout = 500ms;
         EchoServer server(limits);
         server.hold();
         RawClient client(server.url());
         client.send(get("/"));
-        WAIT_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.receivedRequests().size(), 1);
         RawClient later(server.url());
         QVERIFY(later.isClosedByServer()); // so both deadlines have passed for the first one, too
         server.release();
         QCOMPARE(client.receive().status, 200);
     }
 
-    void idleConnectionsAreClosedSilently()
+    void closesIdleConnectionWithoutResponse()
     {
         HttpLimits limits;
-        limits.idle = 500ms;
+        limits.idleTimeout = 500ms;
         EchoServer server(limits);
         RawClient fresh(server.url());
         QVERIFY(fresh.isClosedByServer());
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QVERIFY(used.isClosedByServer());
     }
 
-    void emptyLinesBetweenRequestsDoNotCount_data()
+    void ignoresEmptyLinesBetweenRequests_data()
     {
         QTest::addColumn<QByteArray>("between");
         QTest::newRow("one") << QByteArray("\r\n");
@@ -335,11 +335,11 @@ private Q_SLOTS:
         QTest::newRow("half of one") << QByteArray("\r");
     }
 
-    void emptyLinesBetweenRequestsDoNotCount()
+    void ignoresEmptyLinesBetweenRequests()
     {
         QFETCH(QByteArray, between);
         HttpLimits limits;
-        limits.request = 100ms;
+        limits.requestTimeout = 100ms;
         EchoServer server(limits);
         RawClient client(server.url());
         client.send(post("Content-Length: 3\r\n", "abc") + between);
@@ -349,25 +349,25 @@ private Q_SLOTS:
         QCOMPARE(client.receive().body, "/next");
     }
 
-    void slowReadersAreCut()
+    void disconnectsSlowReader()
     {
         HttpLimits limits;
-        limits.write = 200ms;
-        limits.request = limits.idle = 1h;
+        limits.writeTimeout = 200ms;
+        limits.requestTimeout = limits.idleTimeout = 1h;
         EchoServer server(limits);
         constexpr int size = 32 * 1024 * 1024; // more than the buffers of both ends
-        server.answerWith({200, "text/plain", {}, QByteArray(size, 'a')});
+        server.setResponse({200, "text/plain", {}, QByteArray(size, 'a')});
         RawClient client(server.url());
         client.send(get("/"));
         QVERIFY(client.waitForInput(testTimeoutMs));
-        server.http().drain(1h); // returns only after the write timeout has closed the connection
+        server.httpServer().drain(1h); // returns only after the write timeout has closed the connection
         QVERIFY(client.receive().body.size() < size);
     }
 
-    void tooManyFromOneAddressAreTurnedAway()
+    void rejectsExcessConnectionsFromAddress()
     {
         HttpLimits limits;
-        limits.connectionsPerAddress = 2;
+        limits.maxConnectionsPerAddress = 2;
         EchoServer server(limits);
         RawClient first(server.url());
         RawClient second(server.url());
@@ -376,10 +376,10 @@ private Q_SLOTS:
             QCOMPARE(client->receive().status, 200);
         }
         RawClient third(server.url());
-        const Reply reply = third.receive();
-        QCOMPARE(reply.status, 429);
-        QCOMPARE(code(reply), "RATE_LIMITED");
-        QVERIFY(!reply.header("Retry-After").isEmpty());
+        const RawResponse response = third.receive();
+        QCOMPARE(response.status, 429);
+        QCOMPARE(problemCode(response), "RATE_LIMITED");
+        QVERIFY(!response.header("Retry-After").isEmpty());
         QVERIFY(third.isClosedByServer());
 
         second.close();
@@ -392,7 +392,7 @@ private Q_SLOTS:
         WAIT_VERIFY(served || (served = isServed()));
     }
 
-    void connectionsAreCountedByAddressAndInTotal_data()
+    void limitsConnectionsPerAddressAndInTotal_data()
     {
         QTest::addColumn<int>("perAddress");
         QTest::addColumn<int>("total");
@@ -401,31 +401,31 @@ private Q_SLOTS:
         QTest::newRow("total") << 100 << 2 << QByteArray("429");
     }
 
-    void connectionsAreCountedByAddressAndInTotal()
+    void limitsConnectionsPerAddressAndInTotal()
     {
         QFETCH(int, perAddress);
         QFETCH(int, total);
         HttpLimits limits;
-        limits.connectionsPerAddress = static_cast<std::size_t>(perAddress);
-        limits.connections = static_cast<std::size_t>(total);
+        limits.maxConnectionsPerAddress = static_cast<std::size_t>(perAddress);
+        limits.maxConnections = static_cast<std::size_t>(total);
         EchoServer server(limits);
         RawClient first(server.url());
         RawClient second(server.url());
         RawClient third(server.url());
         QCOMPARE(third.receive().status, 429);
-        QTcpSocket elsewhere;
-        QVERIFY(elsewhere.bind(QHostAddress(QStringLiteral("127.0.0.2"))));
-        elsewhere.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
-        QVERIFY(elsewhere.waitForConnected(patience));
-        elsewhere.write(get("/"));
-        QVERIFY(elsewhere.waitForReadyRead(patience));
-        QTEST(elsewhere.readAll().mid(9, 3), "statusElsewhere");
+        QTcpSocket otherClient;
+        QVERIFY(otherClient.bind(QHostAddress(QStringLiteral("127.0.0.2"))));
+        otherClient.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
+        QVERIFY(otherClient.waitForConnected(socketTimeoutMs));
+        otherClient.write(get("/"));
+        QVERIFY(otherClient.waitForReadyRead(socketTimeoutMs));
+        QTEST(otherClient.readAll().mid(9, 3), "statusElsewhere");
     }
 
-    void proxySaysWhoAsks()
+    void usesForwardedAddressFromTrustedProxy()
     {
         HttpLimits limits;
-        limits.connectionsPerAddress = 1;
+        limits.maxConnectionsPerAddress = 1;
         EchoServer server(HttpOptions{.trustedProxy = QStringLiteral("127.0.0.1"), .limits = limits});
         RawClient first(server.url());
         RawClient second(server.url());
@@ -446,7 +446,7 @@ private Q_SLOTS:
         }
     }
 
-    void othersAreNotBelievedWhoTheyAre()
+    void ignoresForwardedAddressFromUntrustedPeer()
     {
         EchoServer server(HttpOptions{.trustedProxy = QStringLiteral("192.0.2.1")});
         RawClient client(server.url());
@@ -455,7 +455,7 @@ private Q_SLOTS:
         QCOMPARE(server.lastRequest().peerAddress, QStringLiteral("127.0.0.1"));
     }
 
-    void badClientsDoNotHoldUpAGoodOne_data()
+    void stalledClientsDoNotBlockServer_data()
     {
         QTest::addColumn<std::size_t>("count");
         QTest::addColumn<QByteArray>("sent");
@@ -467,18 +467,18 @@ private Q_SLOTS:
             << std::size_t(2) << get("/" + QByteArray(1000, 'a')).repeated(2000);
     }
 
-    void badClientsDoNotHoldUpAGoodOne()
+    void stalledClientsDoNotBlockServer()
     {
         QFETCH(std::size_t, count);
         QFETCH(QByteArray, sent);
         HttpLimits limits; // none of the bad ones is cut meanwhile
-        limits.request = limits.idle = limits.write = 1h;
+        limits.requestTimeout = limits.idleTimeout = limits.writeTimeout = 1h;
         EchoServer server(limits);
-        std::vector<std::unique_ptr<QTcpSocket>> bad(count);
-        for (auto &client : bad) {
+        std::vector<std::unique_ptr<QTcpSocket>> stalledClients(count);
+        for (auto &client : stalledClients) {
             client = std::make_unique<QTcpSocket>();
             client->connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
-            QVERIFY(client->waitForConnected(patience));
+            QVERIFY(client->waitForConnected(socketTimeoutMs));
             client->write(sent);
             client->waitForBytesWritten(0);
         }
@@ -489,69 +489,69 @@ private Q_SLOTS:
         }
     }
 
-    void drainingAnswersWhatHasBegun()
+    void drainCompletesActiveRequests()
     {
         EchoServer server;
         server.hold();
         RawClient idle(server.url());
         RawClient busy(server.url());
         busy.send(get("/busy") + get("/behind"));
-        WAIT_COMPARE(server.seen().size(), 1);
+        WAIT_COMPARE(server.receivedRequests().size(), 1);
 
         std::atomic<bool> drained = false;
         std::jthread drainer([&] {
-            server.http().drain(30s);
+            server.httpServer().drain(30s);
             drained = true;
         });
         QVERIFY(idle.isClosedByServer());
         QVERIFY(!RawClient(server.url()).isConnected());
         QVERIFY(!drained);
         server.release();
-        const Reply reply = busy.receive();
-        QCOMPARE(reply.status, 200);
-        QCOMPARE(reply.header("Connection"), "close");
+        const RawResponse response = busy.receive();
+        QCOMPARE(response.status, 200);
+        QCOMPARE(response.header("Connection"), "close");
         QVERIFY(busy.isClosedByServer());
         busy.close();
         WAIT_VERIFY(drained);
-        QCOMPARE(server.seen(), QList<QByteArray>{"GET /busy"});
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>{"GET /busy"});
     }
 
-    void drainingEndsInTime()
+    void drainEndsAfterGracePeriod()
     {
         HttpLimits limits; // only the end of the grace period can close the connections
-        limits.request = limits.idle = limits.write = 1h;
+        limits.requestTimeout = limits.idleTimeout = limits.writeTimeout = 1h;
         EchoServer server(limits);
         server.hold();
         RawClient busy(server.url());
         RawClient half(server.url());
         busy.send(get("/"));
         half.send("GET /half HT");
-        WAIT_COMPARE(server.seen().size(), 1);
-        server.http().drain(100ms);
+        WAIT_COMPARE(server.receivedRequests().size(), 1);
+        server.httpServer().drain(100ms);
         QVERIFY(busy.isClosedByServer());
         QVERIFY(half.isClosedByServer());
     }
 
-    void repliesAfterTheEndAreDropped()
+    void dropsResponseAfterShutdown()
     {
         EchoServer server;
         server.hold();
         RawClient client(server.url());
         client.send(get("/"));
-        WAIT_COMPARE(server.seen().size(), 1);
-        server.end();
+        WAIT_COMPARE(server.receivedRequests().size(), 1);
+        server.destroyServer();
         QVERIFY(client.isClosedByServer());
         server.release();
     }
 
-    void repliesToNobodyAreDropped()
+    void dropsResponseAfterDisconnect()
     {
         EchoServer server;
         server.hold();
         {
             RawClient client(server.url());
             client.send(get("/"));
-            WAIT_COMPARE(server.seen().size(), 1);
+            WAIT_COMPARE(server.receivedRequests().size(), 1);
             client.close();
         }
         server.release();
@@ -560,7 +560,7 @@ private Q_SLOTS:
         QCOMPARE(next.receive().body, "/next");
     }
 
-    void listeningThatFailsSaysWhy_data()
+    void reportsListenError_data()
     {
         QTest::addColumn<QString>("host");
         QTest::addColumn<QString>("named");
@@ -569,7 +569,7 @@ private Q_SLOTS:
         QTest::newRow("no address") << QStringLiteral("nowhere") << QStringLiteral("nowhere");
     }
 
-    void listeningThatFailsSaysWhy()
+    void reportsListenError()
     {
         QFETCH(QString, host);
         QFETCH(QString, named);
@@ -577,12 +577,12 @@ private Q_SLOTS:
         HttpOptions options;
         options.host = host;
         options.port = static_cast<quint16>(server.url().port());
-        const auto second = HttpServer::listen(options, [](ServerRequest, ReplyHandler) {});
+        const auto second = HttpServer::listen(options, [](ServerRequest, ResponseCallback) {});
         QVERIFY(!second);
         QVERIFY2(second.error().detail.contains(named), qPrintable(second.error().detail));
     }
 
-    void loopbackIsKnown()
+    void recognizesLoopbackAddresses()
     {
         QCOMPARE(isLoopback(QStringLiteral("127.0.0.1")), std::optional(true));
         QCOMPARE(isLoopback(QStringLiteral("::1")), std::optional(true));
@@ -591,8 +591,8 @@ private Q_SLOTS:
     }
 };
 
-DAYBOOK_TEST(HttpTest)
+DAYBOOK_TEST(TestHttpServer)
 
-} // namespace daybook::tst_httpserver
+} // namespace daybook::server::tst_httpserver
 
 #include "tst_httpserver.moc"

@@ -3,18 +3,18 @@
 #include "tests/sync/server/echoserver.h"
 #include "tests/sync/server/rawclient.h"
 
-namespace daybook::tst_requestframing {
+namespace daybook::server::tst_requestframing {
 
 /// Where a request ends, and what is refused because others might see that differently.
-class HttpFramingTest : public QObject
+class TestRequestFraming : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void goodRequestsAreHandedOver_data()
+    void acceptsValidRequests_data()
     {
         QTest::addColumn<QByteArray>("sent");
-        QTest::addColumn<QList<QByteArray>>("seen");
+        QTest::addColumn<QList<QByteArray>>("expected");
 
         QTest::newRow("get") << get("/a?b=c") << QList<QByteArray>{"GET /a?b=c"};
         QTest::newRow("as for a proxy")
@@ -38,26 +38,26 @@ private Q_SLOTS:
             << QList<QByteArray>{"POST /p a", "GET /2"};
     }
 
-    void goodRequestsAreHandedOver()
+    void acceptsValidRequests()
     {
         QFETCH(QByteArray, sent);
-        QFETCH(QList<QByteArray>, seen);
+        QFETCH(QList<QByteArray>, expected);
         EchoServer server;
         RawClient client(server.url());
         client.send(sent);
-        for (qsizetype i = 0; i < seen.size(); ++i) {
-            const Reply reply = client.receive();
-            QCOMPARE(reply.status, 200);
-            QCOMPARE(reply.body, seen.at(i).split(' ').at(1)); // in their order
-            QVERIFY(reply.header("Connection").isEmpty());
+        for (qsizetype i = 0; i < expected.size(); ++i) {
+            const RawResponse response = client.receive();
+            QCOMPARE(response.status, 200);
+            QCOMPARE(response.body, expected.at(i).split(' ').at(1)); // in their order
+            QVERIFY(response.header("Connection").isEmpty());
         }
         client.send(get("/still-open"));
         QCOMPARE(client.receive().body, "/still-open");
-        QCOMPARE(server.seen(), seen + QList<QByteArray>{"GET /still-open"});
-        QCOMPARE(server.mostAtOnce(), 1);
+        QCOMPARE(server.receivedRequests(), expected + QList<QByteArray>{"GET /still-open"});
+        QCOMPARE(server.maxConcurrentRequests(), 1);
     }
 
-    void badRequestsAreRefusedAndNothingBehindThemRuns_data()
+    void rejectsInvalidRequestAndClosesConnection_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::addColumn<int>("status");
@@ -136,24 +136,24 @@ private Q_SLOTS:
         QTest::newRow("endless method") << QByteArray(9000, 'A') << 431 << QByteArray("HEADERS_TOO_LARGE");
     }
 
-    void badRequestsAreRefusedAndNothingBehindThemRuns()
+    void rejectsInvalidRequestAndClosesConnection()
     {
         QFETCH(QByteArray, sent);
         EchoServer server;
         RawClient client(server.url());
         client.send(sent + get("/smuggled"));
-        const Reply reply = client.receive();
-        QTEST(reply.status, "status");
-        QTEST(code(reply), "expectedCode");
-        QCOMPARE(reply.header("Content-Type"), "application/problem+json");
-        QCOMPARE(reply.header("Connection"), "close");
-        QCOMPARE(reply.header("Daybook-Protocol"), "1");
-        QCOMPARE(reply.header("Cache-Control"), "no-store");
+        const RawResponse response = client.receive();
+        QTEST(response.status, "status");
+        QTEST(problemCode(response), "expectedCode");
+        QCOMPARE(response.header("Content-Type"), "application/problem+json");
+        QCOMPARE(response.header("Connection"), "close");
+        QCOMPARE(response.header("Daybook-Protocol"), "1");
+        QCOMPARE(response.header("Cache-Control"), "no-store");
         QVERIFY(client.isClosedByServer());
-        QCOMPARE(server.seen(), QList<QByteArray>());
+        QCOMPARE(server.receivedRequests(), QList<QByteArray>());
     }
 
-    void limitsAreExact_data()
+    void enforcesExactSizeLimits_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::addColumn<int>("status");
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QTest::newRow("chunked body one too long") << chunked(65537) << 413;
     }
 
-    void limitsAreExact()
+    void enforcesExactSizeLimits()
     {
         QFETCH(QByteArray, sent);
         EchoServer server;
@@ -191,29 +191,29 @@ private Q_SLOTS:
         QTEST(client.receive().status, "status");
     }
 
-    void headersBehindTheBodyDoNotCount()
+    void ignoresTrailers()
     {
         EchoServer server;
         RawClient client(server.url());
         client.send(post("Transfer-Encoding: chunked\r\n", "1\r\na\r\n0\r\nAuthorization: Bearer x\r\n\r\n"));
         QCOMPARE(client.receive().status, 200);
-        QVERIFY(server.lastRequest().headerLines("Authorization").isEmpty());
-        QCOMPARE(server.lastRequest().headerLines("Host"), QList<QByteArray>{"localhost"});
+        QVERIFY(server.lastRequest().headerValues("Authorization").isEmpty());
+        QCOMPARE(server.lastRequest().headerValues("Host"), QList<QByteArray>{"localhost"});
     }
 
-    void requestsAreHandedOverWhole()
+    void passesHeadersAndPeerToHandler()
     {
         EchoServer server;
         RawClient client(server.url());
         client.send(get("/", "X-A: 1\r\nx-a: 2\r\nX-Empty:\r\n"));
         QCOMPARE(client.receive().status, 200);
         const ServerRequest request = server.lastRequest();
-        QCOMPARE(request.headerLines("X-A"), (QList<QByteArray>{"1", "2"}));
-        QCOMPARE(request.headerLines("X-Empty"), QList<QByteArray>{""});
+        QCOMPARE(request.headerValues("X-A"), (QList<QByteArray>{"1", "2"}));
+        QCOMPARE(request.headerValues("X-Empty"), QList<QByteArray>{""});
         QCOMPARE(request.peerAddress, QStringLiteral("127.0.0.1"));
     }
 
-    void bodiesMayComeInAnyParts_data()
+    void parsesFragmentedBody_data()
     {
         QTest::addColumn<QByteArray>("headers");
         QTest::addColumn<QByteArray>("sent");
@@ -227,7 +227,7 @@ private Q_SLOTS:
     }
 
     /// Each number of bytes at a time; what is not used up comes again with the next.
-    void bodiesMayComeInAnyParts()
+    void parsesFragmentedBody()
     {
         QFETCH(QByteArray, headers);
         QFETCH(QByteArray, sent);
@@ -249,7 +249,7 @@ private Q_SLOTS:
         }
     }
 
-    void bytesMayComeOneByOne()
+    void acceptsRequestSentByteByByte()
     {
         EchoServer server;
         RawClient client(server.url());
@@ -257,12 +257,12 @@ private Q_SLOTS:
             client.send(QByteArray(1, byte));
         QCOMPARE(client.receive().body, "/p");
         QCOMPARE(client.receive().body, "/2");
-        QCOMPARE(server.seen(), (QList<QByteArray>{"POST /p abc", "GET /2"}));
+        QCOMPARE(server.receivedRequests(), (QList<QByteArray>{"POST /p abc", "GET /2"}));
     }
 };
 
-DAYBOOK_TEST(HttpFramingTest)
+DAYBOOK_TEST(TestRequestFraming)
 
-} // namespace daybook::tst_requestframing
+} // namespace daybook::server::tst_requestframing
 
 #include "tst_requestframing.moc"

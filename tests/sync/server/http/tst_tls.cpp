@@ -3,21 +3,21 @@
 #include "tests/sync/server/rawclient.h"
 #include "tests/sync/server/selfsignedcertificate.h"
 
-namespace daybook::tst_tls {
+namespace daybook::server::tst_tls {
 
 using namespace std::chrono_literals;
 
 /// What TLS changes, and that it changes nothing else.
-class TlsTest : public QObject
+class TestTls : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void requestsAreAnsweredInsideTls()
+    void servesRequestsOverTls()
     {
         EchoServer server(options());
         QCOMPARE(server.url().scheme(), QStringLiteral("https"));
-        RawClient client(server.url(), m_own.certificate());
+        RawClient client(server.url(), m_certificate.certificatePath());
         QVERIFY(client.isConnected());
         client.send(get("/1") + get("/2") + post("Content-Length: 60000\r\n", QByteArray(60000, 'a')));
         for (const char *target : {"/1", "/2", "/p"})
@@ -25,17 +25,17 @@ private Q_SLOTS:
         client.send(get("/last", "Connection: close\r\n"));
         QCOMPARE(client.receive().body, "/last");
         QVERIFY(client.isClosedByServer());
-        QCOMPARE(server.seen().size(), 4);
+        QCOMPARE(server.receivedRequests().size(), 4);
     }
 
-    void anotherCertificateIsNotTrusted()
+    void clientRejectsUnknownCertificate()
     {
-        const Certificate another;
+        const SelfSignedCertificate otherCertificate;
         EchoServer server(options());
-        QVERIFY(!RawClient(server.url(), another.certificate()).isConnected());
+        QVERIFY(!RawClient(server.url(), otherCertificate.certificatePath()).isConnected());
     }
 
-    void whoSpeaksNoTlsIsCut_data()
+    void closesConnectionWithoutHandshake_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::newRow("plain HTTP") << get("/");
@@ -43,77 +43,81 @@ private Q_SLOTS:
         QTest::newRow("half a greeting") << QByteArray("\x16\x03\x01\x02\x00\x01\x00\x01", 8);
     }
 
-    void whoSpeaksNoTlsIsCut()
+    void closesConnectionWithoutHandshake()
     {
         QFETCH(QByteArray, sent);
         HttpOptions limited = options();
-        limited.limits.request = 200ms;
+        limited.limits.requestTimeout = 200ms;
         EchoServer server(limited);
         RawClient client(server.url());
         client.send(sent);
         QCOMPARE(client.receive().status, 0);
-        QVERIFY(server.seen().isEmpty());
+        QVERIFY(server.receivedRequests().isEmpty());
     }
 
-    void deadlinesHold()
+    void enforcesTimeouts()
     {
         HttpOptions limited = options();
-        limited.limits.request = 1s;
-        limited.limits.idle = 2s;
+        limited.limits.requestTimeout = 1s;
+        limited.limits.idleTimeout = 2s;
         EchoServer server(limited);
-        RawClient slow(server.url(), m_own.certificate());
+        RawClient slow(server.url(), m_certificate.certificatePath());
         slow.send(post("Content-Length: 10\r\n", "abc"));
         QCOMPARE(slow.receive().status, 408);
         QVERIFY(slow.isClosedByServer());
-        RawClient idle(server.url(), m_own.certificate());
+        RawClient idle(server.url(), m_certificate.certificatePath());
         QVERIFY(idle.isClosedByServer());
     }
 
-    void drainingAnswersWhatHasBegun()
+    void drainCompletesActiveRequests()
     {
         EchoServer server(options());
         server.hold();
-        RawClient client(server.url(), m_own.certificate());
+        RawClient client(server.url(), m_certificate.certificatePath());
         client.send(get("/"));
-        WAIT_COMPARE(server.seen().size(), 1);
-        std::jthread drainer([&server] { server.http().drain(30s); });
+        WAIT_COMPARE(server.receivedRequests().size(), 1);
+        std::jthread drainer([&server] { server.httpServer().drain(30s); });
         server.release();
         QCOMPARE(client.receive().status, 200);
         QVERIFY(client.isClosedByServer());
     }
 
-    void filesThatCannotBeUsedAreNamed_data()
+    void reportsUnusableTlsFile_data()
     {
         QTest::addColumn<QString>("certificate");
         QTest::addColumn<QString>("key");
         QTest::addColumn<QString>("named");
-        QTest::newRow("no certificate")
-            << QStringLiteral("/does/not/exist") << m_own.key() << QStringLiteral("/does/not/exist");
-        QTest::newRow("no key") << m_own.certificate() << QStringLiteral("/does/not/exist")
+        QTest::newRow("no certificate") << QStringLiteral("/does/not/exist") << m_certificate.keyPath()
+                                        << QStringLiteral("/does/not/exist");
+        QTest::newRow("no key") << m_certificate.certificatePath() << QStringLiteral("/does/not/exist")
                                 << QStringLiteral("/does/not/exist");
-        QTest::newRow("key of another") << m_own.certificate() << m_other.key() << m_other.key();
+        QTest::newRow("key of another") << m_certificate.certificatePath() << m_otherCertificate.keyPath()
+                                        << m_otherCertificate.keyPath();
     }
 
-    void filesThatCannotBeUsedAreNamed()
+    void reportsUnusableTlsFile()
     {
         QFETCH(QString, certificate);
         QFETCH(QString, key);
         QFETCH(QString, named);
         const auto server = HttpServer::listen({.tlsCertificate = certificate, .tlsKey = key},
-                                               [](ServerRequest, ReplyHandler) {});
+                                               [](ServerRequest, ResponseCallback) {});
         QVERIFY(!server);
         QVERIFY2(server.error().detail.contains(named), qPrintable(server.error().detail));
     }
 
 private:
-    HttpOptions options() const { return {.tlsCertificate = m_own.certificate(), .tlsKey = m_own.key()}; }
+    HttpOptions options() const
+    {
+        return {.tlsCertificate = m_certificate.certificatePath(), .tlsKey = m_certificate.keyPath()};
+    }
 
-    const Certificate m_own;
-    const Certificate m_other;
+    const SelfSignedCertificate m_certificate;
+    const SelfSignedCertificate m_otherCertificate;
 };
 
-DAYBOOK_TEST(TlsTest)
+DAYBOOK_TEST(TestTls)
 
-} // namespace daybook::tst_tls
+} // namespace daybook::server::tst_tls
 
 #include "tst_tls.moc"

@@ -1,28 +1,28 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
-namespace daybook::tst_exactcontent {
+namespace daybook::server::tst_exactcontent {
 
 /// What is sent is what is kept and given back, to the digit and the character, or it is refused.
-class TestExactContent : public ConversationTest
+class TestExactContent : public TwoUserServiceTest
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void r14_exactNumbers_data();
-    void r14_exactNumbers();
-    void r15_charactersThatCannotBeStored_data();
-    void r15_charactersThatCannotBeStored();
-    void r15_textsOfAccounts_data();
-    void r15_textsOfAccounts();
+    void r14_preservesExactNumbers_data();
+    void r14_preservesExactNumbers();
+    void r15_rejectsUnstorableCharacters_data();
+    void r15_rejectsUnstorableCharacters();
+    void r15_validatesAccountText_data();
+    void r15_validatesAccountText();
 };
 
-void TestExactContent::r14_exactNumbers_data()
+void TestExactContent::r14_preservesExactNumbers_data()
 {
     QTest::addColumn<QByteArray>("sent");
-    QTest::addColumn<QByteArray>("kept"); // empty: refused
-    const auto row = [](const char *sent, const char *kept) {
-        QTest::newRow(sent) << QByteArray(sent) << QByteArray(kept);
+    QTest::addColumn<QByteArray>("stored"); // empty: refused
+    const auto row = [](const char *sent, const char *stored) {
+        QTest::newRow(sent) << QByteArray(sent) << QByteArray(stored);
     };
     row("0.1", "0.1");
     row("0.07", "0.07");
@@ -43,28 +43,28 @@ void TestExactContent::r14_exactNumbers_data()
 }
 
 /// Sent, read, and saved again as it was read, five times over.
-void TestExactContent::r14_exactNumbers()
+void TestExactContent::r14_preservesExactNumbers()
 {
     QFETCH(const QByteArray, sent);
-    QFETCH(const QByteArray, kept);
+    QFETCH(const QByteArray, stored);
 
-    if (kept.isEmpty()) {
-        m_service->play(
-            {create("k", sent).gets(422, "VALIDATION_FAILED"), read().gets(404, "ENTRY_NOT_FOUND")});
+    if (stored.isEmpty()) {
+        m_service->runSteps(
+            {create("k", sent).expect(422, "VALIDATION_FAILED"), read().expect(404, "ENTRY_NOT_FOUND")});
         return;
     }
-    const QByteArray member = "\"value\":" + kept + ",";
-    QVERIFY(m_service->ask(m_service->request(create("k", sent))).body.contains(member));
+    const QByteArray member = "\"value\":" + stored + ",";
+    QVERIFY(m_service->send(m_service->request(create("k", sent))).body.contains(member));
     for (int version = 1; version <= 5; ++version) {
         const QByteArray number = QByteArray::number(version);
-        const ServerReply saved =
-            m_service->ask(m_service->request(update("k" + number, '"' + number + '"', kept)));
+        const ServerResponse saved =
+            m_service->send(m_service->request(update("k" + number, '"' + number + '"', stored)));
         QVERIFY2(saved.body.contains(member), saved.body);
-        QCOMPARE(m_service->ask(m_service->request(read())).body, saved.body);
+        QCOMPARE(m_service->send(m_service->request(read())).body, saved.body);
     }
 }
 
-void TestExactContent::r15_charactersThatCannotBeStored_data()
+void TestExactContent::r15_rejectsUnstorableCharacters_data()
 {
     QTest::addColumn<QByteArray>("text"); // between the quotes
     QTest::addColumn<QByteArray>("code"); // empty: kept
@@ -96,7 +96,7 @@ void TestExactContent::r15_charactersThatCannotBeStored_data()
         "");
 }
 
-void TestExactContent::r15_charactersThatCannotBeStored()
+void TestExactContent::r15_rejectsUnstorableCharacters()
 {
     QFETCH(const QByteArray, text);
     QFETCH(const QByteArray, code);
@@ -105,16 +105,17 @@ void TestExactContent::r15_charactersThatCannotBeStored()
         Step step = create("k-" + member, "1", member == "note" ? entryOne : entryTwo);
         step.body.replace('"' + member + "\":\"\"", '"' + member + "\":\"" + text + '"');
         QVERIFY(step.body.contains(text));
-        const int refused = code == "VALIDATION_FAILED" ? 422 : 400;
-        m_service->play({code.isEmpty() ? step.gets(201, "\"1\"", "false") : step.gets(refused, code)});
+        const int errorStatus = code == "VALIDATION_FAILED" ? 422 : 400;
+        m_service->runSteps(
+            {code.isEmpty() ? step.expect(201, "\"1\"", "false") : step.expect(errorStatus, code)});
         if (code.isEmpty())
             QVERIFY(
-                m_service->ask(m_service->request(read(step.body.contains(entryOne) ? entryOne : entryTwo)))
+                m_service->send(m_service->request(read(step.body.contains(entryOne) ? entryOne : entryTwo)))
                     .body.contains('"' + member + "\":\"" + text + '"'));
     }
 }
 
-void TestExactContent::r15_textsOfAccounts_data()
+void TestExactContent::r15_validatesAccountText_data()
 {
     QTest::addColumn<QByteArray>("target");
     QTest::addColumn<QByteArray>("body"); // %1 is the text
@@ -134,12 +135,12 @@ void TestExactContent::r15_textsOfAccounts_data()
                                    << QByteArray(R"({"refreshToken":"%1"})");
 }
 
-void TestExactContent::r15_textsOfAccounts()
+void TestExactContent::r15_validatesAccountText()
 {
     QFETCH(const QByteArray, target);
     QFETCH(QByteArray, body);
     const auto status = [&](const QByteArray &text) {
-        return m_service->ask(jsonRequest("POST", target, QByteArray(body).replace("%1", text))).status;
+        return m_service->send(jsonRequest("POST", target, QByteArray(body).replace("%1", text))).status;
     };
     QCOMPARE(status("long enough\\u0000"), 422);
     QCOMPARE(status("long enough\\ud800"), 400);
@@ -147,6 +148,6 @@ void TestExactContent::r15_textsOfAccounts()
 
 DAYBOOK_TEST(TestExactContent)
 
-} // namespace daybook::tst_exactcontent
+} // namespace daybook::server::tst_exactcontent
 
 #include "tst_exactcontent.moc"

@@ -3,252 +3,255 @@
 
 #include <thread>
 
-namespace daybook::tst_idempotency {
+namespace daybook::server::tst_idempotency {
 
 /// What a repeat gets: at once, late, under another payload, after a restart.
-class TestIdempotency : public ConversationTest
+class TestIdempotency : public TwoUserServiceTest
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aReplayIsTheSameToTheByte();
-    void everySpellingOfOneRequestIsOneRequest();
-    void copiesAtOnceAreOneEntry();
-    void aReusedKeySaysWhatDiffers();
-    void aRefusedRequestLeavesTheKeyUnused();
-    void everythingOutlivesARestart();
-    void anExpiredResponseIsNotExecutedAgain_data();
-    void anExpiredResponseIsNotExecutedAgain();
-    void aClockThatWasAheadLeavesNoEmptyReplies();
-    void aPurgedRecordIsNotExecutedAgain();
-    void aPurgedKeyIsNotGivenToAnotherRequest();
-    void aReceiptSaysWhatBecameOfIt();
-    void whatIsWithdrawnNeverHappens();
+    void replayIsByteIdentical();
+    void equivalentJsonIsReplayed();
+    void concurrentDuplicatesCreateOneEntry();
+    void reusedKeyReportsDifferingFields();
+    void invalidRequestDoesNotConsumeKey();
+    void recordsSurviveRestart();
+    void retryAfterResponseExpiryIsNotExecuted_data();
+    void retryAfterResponseExpiryIsNotExecuted();
+    void earlyPurgeDoesNotCauseEmptyReplay();
+    void retryAfterRecordPurgeIsNotExecuted();
+    void purgedKeyCannotBeReused();
+    void receiptReportsOutcome();
+    void withdrawnOperationIsNeverExecuted();
 };
 
-void TestIdempotency::aReplayIsTheSameToTheByte()
+void TestIdempotency::replayIsByteIdentical()
 {
     const ServerRequest request = m_service->request(create("k1", "1.5"));
-    const ServerReply first = m_service->ask(request);
+    const ServerResponse first = m_service->send(request);
     m_service->clock.advance(std::chrono::minutes(10));
-    const ServerReply second = m_service->ask(request);
+    const ServerResponse second = m_service->send(request);
 
     QCOMPARE(first.status, 201);
     QCOMPARE(second.status, first.status);
     QCOMPARE(second.body, first.body);
     QCOMPARE(second.contentType, first.contentType);
-    QCOMPARE(headerOf(second, "Location"), "/v1/entries/" + entryOne);
+    QCOMPARE(headerValue(second, "Location"), "/v1/entries/" + entryOne);
     for (const char *name : {"Location", "ETag", "Idempotency-Expires"})
-        QCOMPARE(headerOf(second, name), headerOf(first, name));
-    QCOMPARE(headerOf(first, "Idempotency-Expires"), QByteArray("Thu, 12 Feb 2026 08:00:00 GMT"));
-    QCOMPARE(headerOf(first, "Idempotent-Replayed"), QByteArray("false"));
-    QCOMPARE(headerOf(second, "Idempotent-Replayed"), QByteArray("true"));
+        QCOMPARE(headerValue(second, name), headerValue(first, name));
+    QCOMPARE(headerValue(first, "Idempotency-Expires"), QByteArray("Thu, 12 Feb 2026 08:00:00 GMT"));
+    QCOMPARE(headerValue(first, "Idempotent-Replayed"), QByteArray("false"));
+    QCOMPARE(headerValue(second, "Idempotent-Replayed"), QByteArray("true"));
     QCOMPARE(second.headers.size(), first.headers.size());
 }
 
-void TestIdempotency::everySpellingOfOneRequestIsOneRequest()
+void TestIdempotency::equivalentJsonIsReplayed()
 {
-    m_service->play({create("k1", "1.50").gets(201, "\"1\"", "false")});
+    m_service->runSteps({create("k1", "1.50").expect(201, "\"1\"", "false")});
     Step other = create("\"k1\"", "15e-1");
     other.body = "{ \"note\": null, \"value\": 15e-1, \"recordedAt\": \"2026-01-13T00:10:00Z\","
                  " \"clientEntryId\": \"" +
                  entryOne.toUpper() + "\", \"schemaVersion\": 1 }";
-    m_service->play({other.gets(201, "\"1\"", "true")});
+    m_service->runSteps({other.expect(201, "\"1\"", "true")});
 }
 
-void TestIdempotency::copiesAtOnceAreOneEntry()
+void TestIdempotency::concurrentDuplicatesCreateOneEntry()
 {
     constexpr int copies = 5;
     const ServerRequest request = m_service->request(create("k1", "1.5"));
-    std::vector<std::future<ServerReply>> answers(copies);
+    std::vector<std::future<ServerResponse>> futures(copies);
     std::vector<std::thread> threads;
-    for (auto &answer : answers)
-        threads.emplace_back([&] { answer = m_service->askAtOnce(request); });
+    for (auto &future : futures)
+        threads.emplace_back([&] { future = m_service->sendAsync(request); });
     for (auto &thread : threads)
         thread.join();
 
     QByteArray body;
     int replayed = 0;
-    for (auto &answer : answers) {
-        const ServerReply reply = answer.get();
-        QCOMPARE(reply.status, 201);
-        QVERIFY(body.isEmpty() || reply.body == body);
-        body = reply.body;
-        replayed += headerOf(reply, "Idempotent-Replayed") == "true" ? 1 : 0;
+    for (auto &future : futures) {
+        const ServerResponse response = future.get();
+        QCOMPARE(response.status, 201);
+        QVERIFY(body.isEmpty() || response.body == body);
+        body = response.body;
+        replayed += headerValue(response, "Idempotent-Replayed") == "true" ? 1 : 0;
     }
     QCOMPARE(replayed, copies - 1);
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500"));
 }
 
-void TestIdempotency::aReusedKeySaysWhatDiffers()
+void TestIdempotency::reusedKeyReportsDifferingFields()
 {
     Step step = create("k1", "1.5");
-    m_service->ask(m_service->request(step));
+    m_service->send(m_service->request(step));
     step.body = createJson(entryOne, "2", "secret words");
-    const ServerReply reply = m_service->ask(m_service->request(step));
+    const ServerResponse response = m_service->send(m_service->request(step));
 
-    const auto problem = decodeProblem(reply.body, reply.status);
+    const auto problem = decodeProblem(response.body, response.status);
     QVERIFY(problem);
     QCOMPARE(problem->code, ProblemCode::IdempotencyKeyReused);
     QCOMPARE(problem->differingFields, QStringList({QStringLiteral("value"), QStringLiteral("note")}));
-    QVERIFY(!reply.body.contains("secret"));
-    QVERIFY(headerOf(reply, "Retry-After").isEmpty());
+    QVERIFY(!response.body.contains("secret"));
+    QVERIFY(headerValue(response, "Retry-After").isEmpty());
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500"));
 }
 
-void TestIdempotency::aRefusedRequestLeavesTheKeyUnused()
+void TestIdempotency::invalidRequestDoesNotConsumeKey()
 {
     Step step = remove("k1", "\"1\"");
     step.body = "{}";
-    m_service->play({step.gets(400, "MALFORMED_REQUEST"), create("k1", "1.5").gets(201, "\"1\"", "false")});
+    m_service->runSteps(
+        {step.expect(400, "MALFORMED_REQUEST"), create("k1", "1.5").expect(201, "\"1\"", "false")});
 }
 
-void TestIdempotency::everythingOutlivesARestart()
+void TestIdempotency::recordsSurviveRestart()
 {
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false"),
-                     update("k2", "\"1\"", "3").gets(200, "\"2\"", "false")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"),
+                         update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")});
     m_service->stop();
     m_service->start();
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "true"),
-                     update("k2", "\"1\"", "3").gets(200, "\"2\"", "true"),
-                     update("k3", "\"1\"", "4").gets(412, "VERSION_CONFLICT", "false"),
-                     read().gets(200, "\"2\"")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "true"),
+                         update("k2", "\"1\"", "3").expect(200, "\"2\"", "true"),
+                         update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", "false"),
+                         read().expect(200, "\"2\"")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 3000"));
 }
 
-void TestIdempotency::anExpiredResponseIsNotExecutedAgain_data()
+void TestIdempotency::retryAfterResponseExpiryIsNotExecuted_data()
 {
     QTest::addColumn<QList<Step>>("before");
-    QTest::addColumn<Step>("late");
+    QTest::addColumn<Step>("retry");
     QTest::addColumn<QString>("entriesAfter");
 
-    const Step created = create("k1", "1.5").gets(201, "\"1\"", "false");
+    const Step created = create("k1", "1.5").expect(201, "\"1\"", "false");
     QTest::newRow("create, still the last writer")
-        << QList<Step>{created} << create("k1", "1.5").gets(200, "\"1\"") << QStringLiteral("ann 1 1500");
+        << QList<Step>{created} << create("k1", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
     QTest::newRow("nothing new, and another's ever since")
-        << QList<Step>{created, create("k2", "1.5").gets(200, "\"1\"", "false")}
-        << create("k2", "1.5").gets(200, "\"1\"") << QStringLiteral("ann 1 1500");
+        << QList<Step>{created, create("k2", "1.5").expect(200, "\"1\"", "false")}
+        << create("k2", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
     QTest::newRow("create, changed since")
-        << QList<Step>{created, update("k2", "\"1\"", "3").gets(200, "\"2\"", "false")}
-        << create("k1", "1.5").gets(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 2 3000");
+        << QList<Step>{created, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
+        << create("k1", "1.5").expect(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 2 3000");
     QTest::newRow("update, still the last writer")
-        << QList<Step>{created, update("k2", "\"1\"", "3").gets(200, "\"2\"", "false")}
-        << update("k2", "\"1\"", "3").gets(200, "\"2\"") << QStringLiteral("ann 2 3000");
+        << QList<Step>{created, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
+        << update("k2", "\"1\"", "3").expect(200, "\"2\"") << QStringLiteral("ann 2 3000");
     QTest::newRow("delete, still the last writer")
-        << QList<Step>{created, remove("k2", "\"1\"").gets(204, "\"2\"", "false")}
-        << remove("k2", "\"1\"").gets(204, "\"2\"") << QStringLiteral("ann 2 0 deleted");
+        << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false")}
+        << remove("k2", "\"1\"").expect(204, "\"2\"") << QStringLiteral("ann 2 0 deleted");
     QTest::newRow("delete, brought back since")
-        << QList<Step>{created, remove("k2", "\"1\"").gets(204, "\"2\"", "false"),
-                       update("k3", "\"2\"", "3").gets(200, "\"3\"", "false")}
-        << remove("k2", "\"1\"").gets(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 3 3000");
+        << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false"),
+                       update("k3", "\"2\"", "3").expect(200, "\"3\"", "false")}
+        << remove("k2", "\"1\"").expect(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 3 3000");
     QTest::newRow("a refusal stays one")
-        << QList<Step>{created, update("k2", "\"7\"", "3").gets(412, "VERSION_CONFLICT", "false")}
-        << update("k2", "\"7\"", "3").gets(412, "VERSION_CONFLICT") << QStringLiteral("ann 1 1500");
+        << QList<Step>{created, update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", "false")}
+        << update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT") << QStringLiteral("ann 1 1500");
     QTest::newRow("another payload") << QList<Step>{created}
-                                     << create("k1", "9").gets(
+                                     << create("k1", "9").expect(
                                             409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")
                                      << QStringLiteral("ann 1 1500");
 }
 
-void TestIdempotency::anExpiredResponseIsNotExecutedAgain()
+void TestIdempotency::retryAfterResponseExpiryIsNotExecuted()
 {
     QFETCH(const QList<Step>, before);
-    QFETCH(const Step, late);
+    QFETCH(const Step, retry);
     QFETCH(const QString, entriesAfter);
 
-    m_service->play(before);
+    m_service->runSteps(before);
     m_service->clock.advance(m_service->options.responseRetention);
-    const Person annLater = signIn(*m_service, QStringLiteral("ann"), QStringLiteral("a long secret"));
-    const ServerReply reply = m_service->ask(requestOf(late, annLater));
+    const TestAccount annLater = signIn(*m_service, QStringLiteral("ann"), QStringLiteral("a long secret"));
+    const ServerResponse response = m_service->send(makeRequest(retry, annLater));
 
-    QCOMPARE(reply.status, late.status);
-    QCOMPARE(reply.status < 300 ? headerOf(reply, "ETag") : codeOf(reply).toLatin1(), late.says);
-    const bool isReplay = late.status != 409;
-    QCOMPARE(headerOf(reply, "Idempotent-Replayed"), isReplay ? QByteArray("true") : QByteArray());
-    QVERIFY(headerOf(reply, "Idempotency-Expires").isEmpty());
+    QCOMPARE(response.status, retry.status);
+    QCOMPARE(response.status < 300 ? headerValue(response, "ETag") : problemCode(response).toLatin1(),
+             retry.tagOrCode);
+    const bool isReplay = retry.status != 409;
+    QCOMPARE(headerValue(response, "Idempotent-Replayed"), isReplay ? QByteArray("true") : QByteArray());
+    QVERIFY(headerValue(response, "Idempotency-Expires").isEmpty());
     QCOMPARE(m_service->entries(), entriesAfter);
 }
 
 /// The purge has let go of the response before its time.
-void TestIdempotency::aClockThatWasAheadLeavesNoEmptyReplies()
+void TestIdempotency::earlyPurgeDoesNotCauseEmptyReplay()
 {
     const ServerRequest request = m_service->request(create("k1", "1.5"));
-    const ServerReply first = m_service->ask(request);
+    const ServerResponse first = m_service->send(request);
     m_service->clock.advance(m_service->options.responseRetention);
     QVERIFY(m_service->service().purge());
     m_service->clock.advance(-m_service->options.responseRetention);
-    const ServerReply late = m_service->ask(request);
-    QCOMPARE(late.status, 200);
-    QCOMPARE(late.body, first.body);
-    QCOMPARE(headerOf(late, "ETag"), QByteArray("\"1\""));
-    QCOMPARE(headerOf(late, "Idempotent-Replayed"), QByteArray("true"));
-    QVERIFY(headerOf(late, "Idempotency-Expires").isEmpty());
+    const ServerResponse retry = m_service->send(request);
+    QCOMPARE(retry.status, 200);
+    QCOMPARE(retry.body, first.body);
+    QCOMPARE(headerValue(retry, "ETag"), QByteArray("\"1\""));
+    QCOMPARE(headerValue(retry, "Idempotent-Replayed"), QByteArray("true"));
+    QVERIFY(headerValue(retry, "Idempotency-Expires").isEmpty());
 }
 
 /// Long after the tombstone has gone too, the entry itself knows who wrote it last.
-void TestIdempotency::aPurgedRecordIsNotExecutedAgain()
+void TestIdempotency::retryAfterRecordPurgeIsNotExecuted()
 {
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false"),
-                     update("k2", "\"1\"", "3").gets(200, "\"2\"", "false")});
-    m_service->forgetRecords();
-    m_service->play({update("k2", "\"1\"", "3").gets(200, "\"2\"", "false"),
-                     create("k1", "1.5").gets(409, "CLIENT_ENTRY_ID_TAKEN", "false")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"),
+                         update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")});
+    m_service->purgeAllRecords();
+    m_service->runSteps({update("k2", "\"1\"", "3").expect(200, "\"2\"", "false"),
+                         create("k1", "1.5").expect(409, "CLIENT_ENTRY_ID_TAKEN", "false")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 3000"));
 }
 
 /// Nor is another request under its key, and the key keeps its meaning.
-void TestIdempotency::aPurgedKeyIsNotGivenToAnotherRequest()
+void TestIdempotency::purgedKeyCannotBeReused()
 {
     const QByteArray reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
-    m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false")});
-    m_service->forgetRecords();
-    m_service->play({create("k1", "9").gets(409, reused), update("k1", "\"1\"", "9").gets(409, reused),
-                     remove("k1", "\"1\"").gets(409, reused), create("k1", "1.5").gets(200, "\"1\"", "false"),
-                     remove("k2", "\"1\"").gets(204, "\"2\"", "false")});
-    m_service->forgetRecords();
-    m_service->play(
-        {update("k2", "\"2\"", "9").gets(409, reused), remove("k2", "\"1\"").gets(204, "\"2\"", "false")});
+    m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
+    m_service->purgeAllRecords();
+    m_service->runSteps(
+        {create("k1", "9").expect(409, reused), update("k1", "\"1\"", "9").expect(409, reused),
+         remove("k1", "\"1\"").expect(409, reused), create("k1", "1.5").expect(200, "\"1\"", "false"),
+         remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
+    m_service->purgeAllRecords();
+    m_service->runSteps({update("k2", "\"2\"", "9").expect(409, reused),
+                         remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 0 deleted"));
 }
 
-void TestIdempotency::aReceiptSaysWhatBecameOfIt()
+void TestIdempotency::receiptReportsOutcome()
 {
-    m_service->play({receipt("k1").gets(404, "OPERATION_UNKNOWN"),
-                     create("k1", "1.5").gets(201, "\"1\"", "false"),
-                     update("k2", "\"1\"", "3").gets(200, "\"2\"", "false")});
+    m_service->runSteps({receipt("k1").expect(404, "OPERATION_UNKNOWN"),
+                         create("k1", "1.5").expect(201, "\"1\"", "false"),
+                         update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")});
     const Instant doneAt = m_service->clock.now();
     m_service->clock.advance(std::chrono::minutes(1));
 
     ServerRequest request = m_service->request(receipt("k2"));
     request.headers.removeIf([](const auto &line) { return line.first == "Daybook-Account"; });
-    const ServerReply reply = m_service->ask(request);
-    QCOMPARE(reply.status, 200);
+    const ServerResponse response = m_service->send(request);
+    QCOMPARE(response.status, 200);
     const Receipt expected{200,
                            OperationType::UpdateEntry,
                            *ClientEntryId::fromString(QString::fromLatin1(entryOne)),
                            2,
                            doneAt,
                            doneAt + m_service->options.responseRetention};
-    QVERIFY(decodeReceipt(reply.body) == expected);
-    m_service->play({receipt("").gets(400, "IDEMPOTENCY_KEY_MISSING"),
-                     receipt("a b").gets(400, "IDEMPOTENCY_KEY_INVALID")});
+    QVERIFY(decodeReceipt(response.body) == expected);
+    m_service->runSteps({receipt("").expect(400, "IDEMPOTENCY_KEY_MISSING"),
+                         receipt("a b").expect(400, "IDEMPOTENCY_KEY_INVALID")});
 }
 
 /// Whoever was told that nothing was done has gone on from there, while a copy may still be on its way.
-void TestIdempotency::whatIsWithdrawnNeverHappens()
+void TestIdempotency::withdrawnOperationIsNeverExecuted()
 {
     const char *reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
-    m_service->play({withdraw("k1").gets(404, "OPERATION_UNKNOWN"), create("k1", "1.5").gets(409, reused),
-                     withdraw("k1").gets(404, "OPERATION_UNKNOWN"),
-                     receipt("k1").gets(404, "OPERATION_UNKNOWN"),
-                     create("k1", "1.5").by(Bob).gets(201, "\"1\"", "false"),
-                     create("k2", "1.5").gets(201, "\"1\"", "false"), withdraw("k2").gets(200, ""),
-                     create("k2", "1.5").gets(201, "\"1\"", "true")});
+    m_service->runSteps(
+        {withdraw("k1").expect(404, "OPERATION_UNKNOWN"), create("k1", "1.5").expect(409, reused),
+         withdraw("k1").expect(404, "OPERATION_UNKNOWN"), receipt("k1").expect(404, "OPERATION_UNKNOWN"),
+         create("k1", "1.5").by(Bob).expect(201, "\"1\"", "false"),
+         create("k2", "1.5").expect(201, "\"1\"", "false"), withdraw("k2").expect(200, ""),
+         create("k2", "1.5").expect(201, "\"1\"", "true")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500; bob 1 1500"));
 }
 
 DAYBOOK_TEST(TestIdempotency)
 
-} // namespace daybook::tst_idempotency
+} // namespace daybook::server::tst_idempotency
 
 #include "tst_idempotency.moc"

@@ -8,7 +8,7 @@
 #include <array>
 #include <vector>
 
-namespace daybook::tst_idempotencyproperties {
+namespace daybook::server::tst_idempotencyproperties {
 
 namespace {
 
@@ -48,32 +48,32 @@ rc::Gen<Change> changes()
 }
 
 /// One operation and what was answered to it so far.
-struct Sent
+struct SentOperation
 {
     Change change;
     ServerRequest request;
-    std::vector<ServerReply> replies = {};
+    std::vector<ServerResponse> responses = {};
 
     int executions() const
     {
         int count = 0;
-        for (const ServerReply &reply : replies)
-            count += headerOf(reply, "Idempotent-Replayed") == "false" ? 1 : 0;
+        for (const ServerResponse &response : responses)
+            count += headerValue(response, "Idempotent-Replayed") == "false" ? 1 : 0;
         return count;
     }
-    bool isAnsweredAlike() const
+    bool hasIdenticalResponses() const
     {
-        const ServerReply &first = replies.front();
-        return std::all_of(replies.begin(), replies.end(), [&first](const ServerReply &reply) {
-            return reply.status == first.status && reply.body == first.body &&
-                   reply.contentType == first.contentType &&
-                   headerOf(reply, "ETag") == headerOf(first, "ETag");
+        const ServerResponse &first = responses.front();
+        return std::all_of(responses.begin(), responses.end(), [&first](const ServerResponse &response) {
+            return response.status == first.status && response.body == first.body &&
+                   response.contentType == first.contentType &&
+                   headerValue(response, "ETag") == headerValue(first, "ETag");
         });
     }
     /// Whether it made a version; a create of what is there just so does not.
-    bool changedSomething() const
+    bool createdVersion() const
     {
-        const int status = replies.front().status;
+        const int status = responses.front().status;
         return status == 201 || status == 204 || (status == 200 && change.type == OperationType::UpdateEntry);
     }
 };
@@ -88,66 +88,67 @@ class TestIdempotencyProperties : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        m_server = std::make_unique<Conversation>(TwoPeople::signedUp());
+        m_server = std::make_unique<TwoUserService>(SeedDatabase::build());
         auto opened = Service::open(m_server->options, m_server->clock);
         QVERIFY(opened);
-        m_second = std::move(opened).value();
+        m_secondInstance = std::move(opened).value();
     }
     void cleanupTestCase()
     {
-        m_second.reset();
+        m_secondInstance.reset();
         m_server.reset();
     }
 
-    void anOperationIsExecutedOnce();
-    void theSameContentIsTheSameRequest();
+    void executesOperationExactlyOnce();
+    void fingerprintMatchesStoredContent();
 
 private:
     QByteArray newId() { return ClientEntryId::random(m_random).toString().toLatin1(); }
     /// All at the same moment, to both services in turn.
-    void deliver(const std::vector<size_t> &numbers, std::vector<Sent> &operations);
+    void deliver(const std::vector<size_t> &numbers, std::vector<SentOperation> &operations);
 
-    std::unique_ptr<Conversation> m_server;
-    std::unique_ptr<Service> m_second; ///< another process, as far as the database can tell
+    std::unique_ptr<TwoUserService> m_server;
+    std::unique_ptr<Service> m_secondInstance; ///< another process, as far as the database can tell
     SeededRandom m_random{1};
 };
 
-void TestIdempotencyProperties::deliver(const std::vector<size_t> &numbers, std::vector<Sent> &operations)
+void TestIdempotencyProperties::deliver(const std::vector<size_t> &numbers,
+                                        std::vector<SentOperation> &operations)
 {
-    std::vector<std::future<ServerReply>> answers;
+    std::vector<std::future<ServerResponse>> futures;
     for (const size_t number : numbers) {
-        Service &service = answers.size() % 2 == 0 ? m_server->service() : *m_second;
-        answers.push_back(askAtOnce(service, operations[number].request));
+        Service &service = futures.size() % 2 == 0 ? m_server->service() : *m_secondInstance;
+        futures.push_back(sendAsync(service, operations[number].request));
     }
     for (size_t i = 0; i < numbers.size(); ++i)
-        operations[numbers[i]].replies.push_back(answers[i].get());
+        operations[numbers[i]].responses.push_back(futures[i].get());
     m_server->clock.advance(Milliseconds(1)); // what is done again would bear another time
 }
 
-void TestIdempotencyProperties::anOperationIsExecutedOnce()
+void TestIdempotencyProperties::executesOperationExactlyOnce()
 {
     const bool holds = rc::check("however often, in whatever order and company it comes", [this] {
         const std::array entries = {newId(), newId()};
-        std::vector<Sent> operations;
+        std::vector<SentOperation> operations;
         for (const Change &change : *gen::nonEmpty(gen::container<std::vector<Change>>(changes())))
             operations.push_back({change, m_server->request(change.step(newId(), entries.at(change.entry)))});
         const auto number = gen::inRange<size_t>(0, operations.size());
-        const auto atOnce = gen::container<std::vector<size_t>>(number);
-        for (const auto &numbers : *gen::container<std::vector<std::vector<size_t>>>(atOnce))
+        const auto concurrentGroup = gen::container<std::vector<size_t>>(number);
+        for (const auto &numbers : *gen::container<std::vector<std::vector<size_t>>>(concurrentGroup))
             deliver(numbers, operations);
 
         std::array<int, 2> versions = {};
-        for (const Sent &operation : operations) {
-            if (operation.replies.empty())
+        for (const SentOperation &operation : operations) {
+            if (operation.responses.empty())
                 continue;
             RC_ASSERT(operation.executions() == 1);
-            RC_ASSERT(operation.isAnsweredAlike());
-            versions.at(operation.change.entry) += operation.changedSomething() ? 1 : 0;
+            RC_ASSERT(operation.hasIdenticalResponses());
+            versions.at(operation.change.entry) += operation.createdVersion() ? 1 : 0;
         }
         for (size_t i = 0; i < entries.size(); ++i) {
             const QString stored =
-                m_server->read(QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
-                                   .arg(QLatin1String(entries.at(i))));
+                m_server->querySql(QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
+                                       .arg(QLatin1String(entries.at(i))));
             RC_ASSERT(stored == (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
         }
     });
@@ -155,35 +156,35 @@ void TestIdempotencyProperties::anOperationIsExecutedOnce()
 }
 
 /// Both a key and an entry know what they were used for, by what the database kept of it.
-void TestIdempotencyProperties::theSameContentIsTheSameRequest()
+void TestIdempotencyProperties::fingerprintMatchesStoredContent()
 {
     const bool holds = rc::check("a request is known again exactly when it would store the same", [this] {
         const auto id = ClientEntryId::random(m_random);
-        const EntryFields first = *gen::oneOf(anyFields(), fewFields());
-        const EntryFields other = *gen::oneOf(anyFields(), fewFields());
+        const EntryFields first = *gen::oneOf(arbitraryFields(), similarFields());
+        const EntryFields other = *gen::oneOf(arbitraryFields(), similarFields());
         const EntryFields second{
             *gen::element(first.value, first.value, other.value),
             {*gen::element(first.recordedAt.instant, first.recordedAt.instant, other.recordedAt.instant),
              other.recordedAt.utcOffset},
             *gen::element(first.category, first.category, other.category),
             *gen::element(first.note, first.note, other.note)};
-        const bool alike = storedAlike(first, second);
-        RC_CLASSIFY(alike, "alike");
-        const auto ask = [&](const QByteArray &key, const EntryFields &fields) {
+        const bool isEqual = isSameContent(first, second);
+        RC_CLASSIFY(isEqual, "alike");
+        const auto sendCreate = [&](const QByteArray &key, const EntryFields &fields) {
             Step step = create(key, {});
             step.body = encodeCreateEntry(id, fields);
-            return m_server->ask(m_server->request(step)).status;
+            return m_server->send(m_server->request(step)).status;
         };
         const QByteArray key = newId();
-        RC_ASSERT(ask(key, first) == 201);
-        RC_ASSERT(ask(key, second) == (alike ? 201 : 409));
-        RC_ASSERT(ask(newId(), second) == (alike ? 200 : 409));
+        RC_ASSERT(sendCreate(key, first) == 201);
+        RC_ASSERT(sendCreate(key, second) == (isEqual ? 201 : 409));
+        RC_ASSERT(sendCreate(newId(), second) == (isEqual ? 200 : 409));
     });
     QVERIFY(holds);
 }
 
 DAYBOOK_TEST(TestIdempotencyProperties)
 
-} // namespace daybook::tst_idempotencyproperties
+} // namespace daybook::server::tst_idempotencyproperties
 
 #include "tst_idempotencyproperties.moc"

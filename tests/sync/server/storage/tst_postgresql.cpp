@@ -6,7 +6,7 @@
 
 #include <latch>
 
-namespace daybook::tst_postgresql {
+namespace daybook::server::tst_postgresql {
 
 using namespace std::chrono_literals;
 
@@ -21,32 +21,32 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void manyMayBeginOnANewDatabase();
-    void whoeverHoldsAClaimIsWaitedForNotForEver();
-    void aLockedAccountIsToldAndNothingIsRemembered();
-    void whatIsInTheWayOfOthersIsRunAgain();
-    void aCrowdOfOneSessionHoldsNobodyUp();
+    void concurrentMigrationsSucceed();
+    void heldClaimTimesOutAsInProgress();
+    void lockedAccountReturns503WithoutRecord();
+    void retriesAfterDeadlock();
+    void busySessionDoesNotBlockWriters();
     void commitFailsOnClosedConnection();
-    void aLostCommitIsLookedUp();
-    void aCommitThatCannotBeLookedUpIsNotDenied();
-    void twoMayPurgeAtOnce();
-    void theDatabaseMayGoAndComeBack();
-    void whoWaitsHearsOfTheOther();
-    void theFeedHasNoGapsWhileManyWrite();
-    void aRefreshTokenIsGoodForOneSessionHoweverItIsUsed();
-    void aPairIsEitherUsedOrVoided();
-    void aRemovedAccountWritesNothingMore();
-    void whoHangsLeavesTheOthersReady();
+    void lostCommitIsResolvedByRetry();
+    void unresolvedCommitReportsInProgress();
+    void concurrentPurgesSucceed();
+    void recoversAfterDatabaseRestart();
+    void longPollWakesAcrossInstances();
+    void feedHasNoGapsUnderConcurrentWrites();
+    void concurrentRefreshYieldsOneValidPair();
+    void firstUseAndRefreshAreMutuallyExclusive();
+    void rejectsWriteDuringAccountRemoval();
+    void readinessIgnoresLocksOfOtherInstances();
 
 private:
-    ServerRequest request(const Step &step) const { return requestOf(step, m_ann); }
-    ServerRequest changes(const QString &query) const
+    ServerRequest request(const Step &step) const { return makeRequest(step, m_ann); }
+    ServerRequest changesRequest(const QString &query) const
     {
-        return asked({"GET", "/v1/changes?" + query.toLatin1(), {}, {}, {}}, m_ann);
+        return authenticated({"GET", "/v1/changes?" + query.toLatin1(), {}, {}, {}}, m_ann);
     }
     /// A connection beside those of the services, in the middle of a transaction.
-    std::unique_ptr<Database> rival(const char *sql) const;
-    ServerReply answerWithoutTheWord(const std::function<void()> &goes) const;
+    std::unique_ptr<Database> openTransaction(const char *sql) const;
+    ServerResponse sendWithLostCommit(const std::function<void()> &interrupt) const;
     void waitForLock() const;
     void stopServer();
 
@@ -55,9 +55,9 @@ private:
                                QStringLiteral("synchronous_commit=local"),
                                QStringLiteral("synchronous_standby_names=nobody")}};
     QString m_template;
-    Person m_ann;
-    std::unique_ptr<ServiceFixture> m_one;
-    std::unique_ptr<ServiceFixture> m_other;
+    TestAccount m_ann;
+    std::unique_ptr<ServiceFixture> m_first;
+    std::unique_ptr<ServiceFixture> m_second;
 };
 
 namespace {
@@ -65,46 +65,46 @@ namespace {
 const QString waitingForStandbys =
     QStringLiteral("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
 
-std::unique_ptr<ServiceFixture> serviceOn(const QString &address)
+std::unique_ptr<ServiceFixture> startService(const QString &address)
 {
     auto fixture = std::make_unique<ServiceFixture>();
-    fixture->options.databasePath = address;
+    fixture->options.databaseLocation = address;
     fixture->start();
     return fixture;
 }
 
-void verifyIsToComeAgain(const ServerReply &reply, const char *code)
+void verifyRetryable(const ServerResponse &response, const char *code)
 {
-    QCOMPARE(codeOf(reply), QString::fromLatin1(code));
-    QVERIFY(!headerOf(reply, "Retry-After").isEmpty());
+    QCOMPARE(problemCode(response), QString::fromLatin1(code));
+    QVERIFY(!headerValue(response, "Retry-After").isEmpty());
 }
 
 } // namespace
 
 void TestPostgresql::initTestCase()
 {
-    m_template = m_server.newDatabase();
-    m_ann = signUp(*serviceOn(m_template), QStringLiteral("ann"));
+    m_template = m_server.createDatabase();
+    m_ann = signUp(*startService(m_template), QStringLiteral("ann"));
 }
 
 void TestPostgresql::init()
 {
-    const QString address = m_server.newDatabase(m_template);
-    m_one = serviceOn(address);
-    m_other = serviceOn(address);
-    QCOMPARE(m_one->ask(request(read())).status, 404); // notes the first use of the token
+    const QString address = m_server.createDatabase(m_template);
+    m_first = startService(address);
+    m_second = startService(address);
+    QCOMPARE(m_first->send(request(read())).status, 404); // notes the first use of the token
 }
 
 void TestPostgresql::cleanup()
 {
-    QCOMPARE(m_one->service().check().value(), QStringList());
-    m_one.reset();
-    m_other.reset();
+    QCOMPARE(m_first->service().check().value(), QStringList());
+    m_first.reset();
+    m_second.reset();
 }
 
-std::unique_ptr<Database> TestPostgresql::rival(const char *sql) const
+std::unique_ptr<Database> TestPostgresql::openTransaction(const char *sql) const
 {
-    auto database = Database::open(m_one->options.databasePath).value();
+    auto database = Database::open(m_first->options.databaseLocation).value();
     if (!database->run("BEGIN") || !database->run(sql))
         qFatal("No rival.");
     return database;
@@ -115,7 +115,7 @@ void TestPostgresql::waitForLock() const
 {
     const QString waiting =
         QStringLiteral("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
-    WAIT_COMPARE(m_one->read(waiting), QStringLiteral("1"));
+    WAIT_COMPARE(m_first->querySql(waiting), QStringLiteral("1"));
 }
 
 /// The services connect on background threads, and the QPSQL driver logs libpq's errors as Qt warnings if
@@ -126,198 +126,200 @@ void TestPostgresql::stopServer()
     m_server.stop();
 }
 
-void TestPostgresql::manyMayBeginOnANewDatabase()
+void TestPostgresql::concurrentMigrationsSucceed()
 {
-    const QString address = m_server.newDatabase();
-    std::latch together(8);
+    const QString address = m_server.createDatabase();
+    std::latch barrier(8);
     std::array<std::future<bool>, 8> processes;
     for (auto &process : processes)
         process = std::async(std::launch::async, [&] {
-            together.arrive_and_wait();
-            return Storage::open(address).ok();
+            barrier.arrive_and_wait();
+            return TransactionExecutor::open(address).has_value();
         });
     for (auto &process : processes)
         QVERIFY(process.get());
 }
 
-void TestPostgresql::whoeverHoldsAClaimIsWaitedForNotForEver()
+void TestPostgresql::heldClaimTimesOutAsInProgress()
 {
-    const auto other =
-        rival("INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
-              " fingerprint_version, status, client_entry_id, created_at, response_expires_at,"
-              " tombstone_expires_at)"
-              " SELECT actor_id, 'k1', 1, '', 1, 'processing', '', 0, 0, 0 FROM accounts");
-    auto alone = m_one->askAtOnce(request(create("k1", "1")));
-    auto asked = m_one->askAtOnce(request(receipt("k1")));
-    auto withoutVersion = m_other->askAtOnce(request(update("k1", "", "1")));
-    auto together = m_other->askAtOnce(
-        batchOf({create("k1", "1"), create("k2", "2", entryTwo), update("k1", "\"1\"", "1")}, m_ann));
-    verifyIsToComeAgain(alone.get(), "OPERATION_IN_PROGRESS");
-    verifyIsToComeAgain(asked.get(), "OPERATION_IN_PROGRESS");
-    verifyIsToComeAgain(withoutVersion.get(), "OPERATION_IN_PROGRESS");
-    const std::vector<ServerReply> replies = repliesIn(together.get());
-    QCOMPARE(replies.size(), std::size_t(3));
-    verifyIsToComeAgain(replies[0], "OPERATION_IN_PROGRESS");
-    QCOMPARE(replies[1].status, 201);
-    verifyIsToComeAgain(replies[2], "OPERATION_IN_PROGRESS"); // also behind a refusal
+    const auto blocker = openTransaction(
+        "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
+        " fingerprint_version, status, client_entry_id, created_at, response_expires_at,"
+        " tombstone_expires_at)"
+        " SELECT actor_id, 'k1', 1, '', 1, 'processing', '', 0, 0, 0 FROM accounts");
+    auto standalone = m_first->sendAsync(request(create("k1", "1")));
+    auto receiptResponse = m_first->sendAsync(request(receipt("k1")));
+    auto withoutVersion = m_second->sendAsync(request(update("k1", "", "1")));
+    auto batch = m_second->sendAsync(makeBatchRequest(
+        {create("k1", "1"), create("k2", "2", entryTwo), update("k1", "\"1\"", "1")}, m_ann));
+    verifyRetryable(standalone.get(), "OPERATION_IN_PROGRESS");
+    verifyRetryable(receiptResponse.get(), "OPERATION_IN_PROGRESS");
+    verifyRetryable(withoutVersion.get(), "OPERATION_IN_PROGRESS");
+    const std::vector<ServerResponse> responses = batchResponses(batch.get());
+    QCOMPARE(responses.size(), std::size_t(3));
+    verifyRetryable(responses[0], "OPERATION_IN_PROGRESS");
+    QCOMPARE(responses[1].status, 201);
+    verifyRetryable(responses[2], "OPERATION_IN_PROGRESS"); // also behind a refusal
 
-    QVERIFY(other->run("ROLLBACK"));
-    QCOMPARE(codeOf(m_one->ask(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
-    const ServerReply done = m_one->ask(request(create("k1", "1")));
-    QCOMPARE(done.status, 201);
-    QCOMPARE(headerOf(done, "Idempotent-Replayed"), QByteArray("false"));
+    QVERIFY(blocker->run("ROLLBACK"));
+    QCOMPARE(problemCode(m_first->send(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
+    const ServerResponse executed = m_first->send(request(create("k1", "1")));
+    QCOMPARE(executed.status, 201);
+    QCOMPARE(headerValue(executed, "Idempotent-Replayed"), QByteArray("false"));
 }
 
-void TestPostgresql::aLockedAccountIsToldAndNothingIsRemembered()
+void TestPostgresql::lockedAccountReturns503WithoutRecord()
 {
-    const auto other = rival("SELECT 1 FROM accounts FOR UPDATE");
-    verifyIsToComeAgain(m_one->ask(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
-    QVERIFY(other->run("ROLLBACK"));
-    QCOMPARE(codeOf(m_other->ask(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
+    const auto blocker = openTransaction("SELECT 1 FROM accounts FOR UPDATE");
+    verifyRetryable(m_first->send(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
+    QVERIFY(blocker->run("ROLLBACK"));
+    QCOMPARE(problemCode(m_second->send(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
 }
 
-void TestPostgresql::whatIsInTheWayOfOthersIsRunAgain()
+void TestPostgresql::retriesAfterDeadlock()
 {
-    const auto storage = Storage::open(m_one->options.databasePath).value();
-    std::latch bothHaveOne(2);
+    const auto executor = TransactionExecutor::open(m_first->options.databaseLocation).value();
+    std::latch firstLocksHeld(2);
     std::atomic<int> runs = 0;
-    const auto crossing = [&](const QString &first, const QString &second) {
-        return [&, first, second](StorageTransaction &transaction) {
+    const auto lockInOrder = [&](const QString &first, const QString &second) {
+        return [&, first, second](Transaction &transaction) {
             const auto touch = [&transaction](const QString &name) {
                 transaction.execute(
                     "INSERT INTO meta VALUES (?, '') ON CONFLICT (name) DO UPDATE SET value = 'x'", {name});
             };
             touch(first);
             if (++runs <= 2)
-                bothHaveOne.arrive_and_wait();
+                firstLocksHeld.arrive_and_wait();
             touch(second);
         };
     };
-    std::promise<Storage::Outcome> end;
-    storage->write({crossing(QStringLiteral("a"), QStringLiteral("b")),
-                    [&end](Storage::Outcome outcome) { end.set_value(outcome); }});
-    QCOMPARE(storage->writeNow(crossing(QStringLiteral("b"), QStringLiteral("a"))),
-             Storage::Outcome::Durable);
-    QCOMPARE(end.get_future().get(), Storage::Outcome::Durable);
+    std::promise<TransactionExecutor::Outcome> result;
+    executor->write({lockInOrder(QStringLiteral("a"), QStringLiteral("b")),
+                     [&result](TransactionExecutor::Outcome outcome) { result.set_value(outcome); }});
+    QCOMPARE(executor->writeBlocking(lockInOrder(QStringLiteral("b"), QStringLiteral("a"))),
+             TransactionExecutor::Outcome::Committed);
+    QCOMPARE(result.get_future().get(), TransactionExecutor::Outcome::Committed);
     QVERIFY(runs >= 3);
 }
 
-void TestPostgresql::aCrowdOfOneSessionHoldsNobodyUp()
+void TestPostgresql::busySessionDoesNotBlockWriters()
 {
-    const auto storage = Storage::open(m_one->options.databasePath).value();
+    const auto executor = TransactionExecutor::open(m_first->options.databaseLocation).value();
     std::promise<void> released;
-    const auto wait = [release = released.get_future().share()](StorageTransaction &) { release.wait(); };
+    const auto wait = [release = released.get_future().share()](Transaction &) { release.wait(); };
     std::atomic<int> finished = 0;
     for (int i = 0; i < 50; ++i)
-        storage->write({wait, [&finished](Storage::Outcome) { ++finished; }, "ann"});
-    QCOMPARE(storage->writeNow([](StorageTransaction &) {}), Storage::Outcome::Durable);
+        executor->write({wait, [&finished](TransactionExecutor::Outcome) { ++finished; }, "ann"});
+    QCOMPARE(executor->writeBlocking([](Transaction &) {}), TransactionExecutor::Outcome::Committed);
     QCOMPARE(finished.load(), 0);
     released.set_value();
     WAIT_COMPARE(finished.load(), 50);
 }
 
-void TestPostgresql::twoMayPurgeAtOnce()
+void TestPostgresql::concurrentPurgesSucceed()
 {
     for (int i = 0; i < 20; ++i)
-        QCOMPARE(m_one->ask(request(create("k" + QByteArray::number(i), "1"))).status, i == 0 ? 201 : 200);
-    m_one->read(
+        QCOMPARE(m_first->send(request(create("k" + QByteArray::number(i), "1"))).status, i == 0 ? 201 : 200);
+    m_first->querySql(
         QStringLiteral("UPDATE idempotency_records SET response_expires_at = 0, tombstone_expires_at = 0"
                        " RETURNING 1"));
-    auto other = std::async(std::launch::async, [this] { return m_other->service().purge().ok(); });
-    QVERIFY(m_one->service().purge());
+    auto other = std::async(std::launch::async, [this] { return m_second->service().purge().has_value(); });
+    QVERIFY(m_first->service().purge());
     QVERIFY(other.get());
-    QCOMPARE(m_one->read(QStringLiteral("SELECT count(*) FROM idempotency_records")), QStringLiteral("0"));
+    QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records")),
+             QStringLiteral("0"));
 }
 
 /// The answer to a write whose COMMIT was done, while \p goes happened before the word of it came.
-ServerReply TestPostgresql::answerWithoutTheWord(const std::function<void()> &goes) const
+ServerResponse TestPostgresql::sendWithLostCommit(const std::function<void()> &interrupt) const
 {
-    const auto operator_ = rival("COMMIT");
-    const QString address = m_one->options.databasePath;
-    const auto wait = [&](const char *how) {
+    const auto admin = openTransaction("COMMIT");
+    const QString address = m_first->options.databaseLocation;
+    const auto alterDatabase = [&](const char *clause) {
         const QByteArray name = address.section(QLatin1Char('/'), -1).toLatin1();
-        return operator_->run(("ALTER DATABASE " + name + how).constData());
+        return admin->run(("ALTER DATABASE " + name + clause).constData());
     };
-    if (!wait(" SET synchronous_commit = on")) // for the standby that there is not
+    if (!alterDatabase(" SET synchronous_commit = on")) // for the standby that there is not
         qFatal("No such setting.");
-    const auto service = serviceOn(address);
-    auto answer = service->askAtOnce(request(create("k1", "1")));
-    if (!QTest::qWaitFor([this] { return m_one->read(waitingForStandbys) == QStringLiteral("1"); },
+    const auto service = startService(address);
+    auto future = service->sendAsync(request(create("k1", "1")));
+    if (!QTest::qWaitFor([this] { return m_first->querySql(waitingForStandbys) == QStringLiteral("1"); },
                          testTimeoutMs) ||
-        !wait(" RESET synchronous_commit"))
+        !alterDatabase(" RESET synchronous_commit"))
         qFatal("No COMMIT waits.");
-    goes();
-    return answer.get();
+    interrupt();
+    return future.get();
 }
 
 void TestPostgresql::commitFailsOnClosedConnection()
 {
-    const auto database = rival("SELECT 1");
+    const auto database = openTransaction("SELECT 1");
     QVERIFY(!database->run("SELECT pg_terminate_backend(pg_backend_pid())"));
     QVERIFY(!database->isOpen());
-    QVERIFY(database->execute("COMMIT") == Failure::Again);
+    QVERIFY(database->execute("COMMIT") == Failure::Retryable);
 }
 
-void TestPostgresql::aLostCommitIsLookedUp()
+void TestPostgresql::lostCommitIsResolvedByRetry()
 {
-    const ServerReply reply = answerWithoutTheWord([this] {
-        m_one->read(QString(waitingForStandbys)
-                        .replace(QLatin1Char('*'), QStringLiteral("pg_terminate_backend(pid)")));
+    const ServerResponse response = sendWithLostCommit([this] {
+        m_first->querySql(QString(waitingForStandbys)
+                              .replace(QLatin1Char('*'), QStringLiteral("pg_terminate_backend(pid)")));
     });
-    QCOMPARE(reply.status, 201);
-    QCOMPARE(headerOf(reply, "Idempotent-Replayed"), QByteArray("true"));
-    QCOMPARE(m_one->read(QStringLiteral("SELECT count(*) FROM entries")), QStringLiteral("1"));
+    QCOMPARE(response.status, 201);
+    QCOMPARE(headerValue(response, "Idempotent-Replayed"), QByteArray("true"));
+    QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM entries")), QStringLiteral("1"));
 }
 
 /// Whoever was told that nothing was done would go on without it.
-void TestPostgresql::aCommitThatCannotBeLookedUpIsNotDenied()
+void TestPostgresql::unresolvedCommitReportsInProgress()
 {
-    verifyIsToComeAgain(answerWithoutTheWord([this] { stopServer(); }), "OPERATION_IN_PROGRESS");
+    verifyRetryable(sendWithLostCommit([this] { stopServer(); }), "OPERATION_IN_PROGRESS");
     m_server.start();
-    const ServerReply reply = m_one->ask(request(create("k1", "1")));
-    QCOMPARE(reply.status, 201);
-    QCOMPARE(headerOf(reply, "Idempotent-Replayed"), QByteArray("true"));
+    const ServerResponse response = m_first->send(request(create("k1", "1")));
+    QCOMPARE(response.status, 201);
+    QCOMPARE(headerValue(response, "Idempotent-Replayed"), QByteArray("true"));
 }
 
-void TestPostgresql::theDatabaseMayGoAndComeBack()
+void TestPostgresql::recoversAfterDatabaseRestart()
 {
     const ServerRequest ready{"GET", "/readyz", {}, {}, {}};
-    QCOMPARE(m_one->ask(ready).status, 200);
+    QCOMPARE(m_first->send(ready).status, 200);
     stopServer();
-    verifyIsToComeAgain(m_one->ask(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
-    verifyIsToComeAgain(m_one->ask(ready), "STORAGE_UNAVAILABLE");
+    verifyRetryable(m_first->send(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
+    verifyRetryable(m_first->send(ready), "STORAGE_UNAVAILABLE");
     m_server.start();
-    QCOMPARE(m_one->ask(ready).status, 200);
-    const ServerReply done = m_one->ask(request(create("k1", "1")));
-    QCOMPARE(done.status, 201);
-    QCOMPARE(headerOf(done, "Idempotent-Replayed"), QByteArray("false"));
-    whoWaitsHearsOfTheOther();
+    QCOMPARE(m_first->send(ready).status, 200);
+    const ServerResponse executed = m_first->send(request(create("k1", "1")));
+    QCOMPARE(executed.status, 201);
+    QCOMPARE(headerValue(executed, "Idempotent-Replayed"), QByteArray("false"));
+    longPollWakesAcrossInstances();
 }
 
-void TestPostgresql::whoWaitsHearsOfTheOther()
+void TestPostgresql::longPollWakesAcrossInstances()
 {
-    const ChangePage before = decodeChangePage(m_one->ask(changes({})).body).value();
-    auto waiting = m_one->askAtOnce(changes(QStringLiteral("wait=30&cursor=") + before.nextCursor));
-    QCOMPARE(waiting.wait_for(1s), std::future_status::timeout); // it has looked, and found nothing
-    QCOMPARE(m_other->ask(request(create("k9", "1", entryTwo))).status, 201);
-    QCOMPARE(waiting.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
-    QCOMPARE(decodeChangePage(waiting.get().body)->changes.size(), std::size_t(1));
+    const ChangePage before = decodeChangePage(m_first->send(changesRequest({})).body).value();
+    auto longPoll = m_first->sendAsync(changesRequest(QStringLiteral("wait=30&cursor=") + before.nextCursor));
+    QCOMPARE(longPoll.wait_for(1s), std::future_status::timeout); // it has looked, and found nothing
+    QCOMPARE(m_second->send(request(create("k9", "1", entryTwo))).status, 201);
+    QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
+    QCOMPARE(decodeChangePage(longPoll.get().body)->changes.size(), std::size_t(1));
 }
 
 /// Every change makes another entry, so that the number in the cursor is that of the entries read so far.
-void TestPostgresql::theFeedHasNoGapsWhileManyWrite()
+void TestPostgresql::feedHasNoGapsUnderConcurrentWrites()
 {
     constexpr std::size_t count = 300;
-    std::vector<std::future<ServerReply>> writes;
+    std::vector<std::future<ServerResponse>> writes;
     for (std::size_t i = 0; i < count; ++i) {
         const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
-        writes.push_back((i % 2 == 0 ? m_one : m_other)->askAtOnce(request(create(id, "1", id))));
+        writes.push_back((i % 2 == 0 ? m_first : m_second)->sendAsync(request(create(id, "1", id))));
     }
     QString cursor;
     for (std::size_t seen = 0, turn = 0; seen < count; ++turn) {
-        const ServerReply reply = (turn % 2 == 0 ? m_one : m_other)
-                                      ->ask(changes(QStringLiteral("wait=5&limit=7&cursor=") + cursor));
-        const ChangePage page = decodeChangePage(reply.body).value();
+        const ServerResponse response =
+            (turn % 2 == 0 ? m_first : m_second)
+                ->send(changesRequest(QStringLiteral("wait=5&limit=7&cursor=") + cursor));
+        const ChangePage page = decodeChangePage(response.body).value();
         QVERIFY(!page.changes.empty());
         seen += page.changes.size();
         cursor = page.nextCursor;
@@ -327,67 +329,67 @@ void TestPostgresql::theFeedHasNoGapsWhileManyWrite()
         QCOMPARE(write.get().status, 201);
 }
 
-void TestPostgresql::aRefreshTokenIsGoodForOneSessionHoweverItIsUsed()
+void TestPostgresql::concurrentRefreshYieldsOneValidPair()
 {
-    QByteArray token = signIn(*m_one, QStringLiteral("ann"), QStringLiteral("a long secret")).refreshToken;
+    QByteArray token = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret")).refreshToken;
     for (int round = 0; round < 10; ++round) {
         const ServerRequest refresh =
             jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(QString::fromLatin1(token)));
-        auto one = m_one->askAtOnce(refresh);
-        auto other = m_other->askAtOnce(refresh);
-        QList<Person> pairs = {personOf(one.get()), personOf(other.get())};
-        const auto works = [this](const Person &person) {
-            return m_one->ask(requestOf(read(), person)).status == 404;
+        auto one = m_first->sendAsync(refresh);
+        auto other = m_second->sendAsync(refresh);
+        QList<TestAccount> pairs = {accountFromSession(one.get()), accountFromSession(other.get())};
+        const auto isValid = [this](const TestAccount &account) {
+            return m_first->send(makeRequest(read(), account)).status == 404;
         };
-        QCOMPARE(works(pairs[0]) + works(pairs[1]), 1);
-        token = pairs[works(pairs[0]) ? 0 : 1].refreshToken;
+        QCOMPARE(isValid(pairs[0]) + isValid(pairs[1]), 1);
+        token = pairs[isValid(pairs[0]) ? 0 : 1].refreshToken;
     }
 }
 
 /// While it is used for the first time, somebody renews the session with the token before; and the other way
 /// round.
-void TestPostgresql::aPairIsEitherUsedOrVoided()
+void TestPostgresql::firstUseAndRefreshAreMutuallyExclusive()
 {
-    const Person first = signIn(*m_one, QStringLiteral("ann"), QStringLiteral("a long secret"));
+    const TestAccount first = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
     const ServerRequest refresh =
         jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(QString::fromLatin1(first.refreshToken)));
-    const Person second = personOf(m_one->ask(refresh));
+    const TestAccount second = accountFromSession(m_first->send(refresh));
 
-    const auto user = rival("UPDATE token_pairs SET first_used_at = 1 WHERE number = 2");
-    auto renewed = m_one->askAtOnce(refresh);
+    const auto user = openTransaction("UPDATE token_pairs SET first_used_at = 1 WHERE number = 2");
+    auto refreshResponse = m_first->sendAsync(refresh);
     waitForLock();
     QVERIFY(user->run("COMMIT"));
-    QCOMPARE(renewed.get().status, 401);
-    QCOMPARE(m_one->ask(requestOf(read(), second)).status, 404);
+    QCOMPARE(refreshResponse.get().status, 401);
+    QCOMPARE(m_first->send(makeRequest(read(), second)).status, 404);
 
-    const Person other = signIn(*m_one, QStringLiteral("ann"), QStringLiteral("a long secret"));
-    const auto renewer = rival("DELETE FROM token_pairs WHERE first_used_at IS NULL");
-    auto used = m_one->askAtOnce(requestOf(read(), other));
+    const TestAccount other = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
+    const auto refresher = openTransaction("DELETE FROM token_pairs WHERE first_used_at IS NULL");
+    auto used = m_first->sendAsync(makeRequest(read(), other));
     waitForLock();
-    QVERIFY(renewer->run("COMMIT"));
+    QVERIFY(refresher->run("COMMIT"));
     QCOMPARE(used.get().status, 401);
 }
 
 /// Somebody was let in, and waits for the account that is just being removed.
-void TestPostgresql::aRemovedAccountWritesNothingMore()
+void TestPostgresql::rejectsWriteDuringAccountRemoval()
 {
-    const auto remover = rival("DELETE FROM sessions; DELETE FROM accounts");
-    auto late = m_one->askAtOnce(request(create("k1", "1")));
+    const auto remover = openTransaction("DELETE FROM sessions; DELETE FROM accounts");
+    auto blockedWrite = m_first->sendAsync(request(create("k1", "1")));
     waitForLock();
     QVERIFY(remover->run("COMMIT"));
-    QCOMPARE(late.get().status, 401);
+    QCOMPARE(blockedWrite.get().status, 401);
 }
 
-void TestPostgresql::whoHangsLeavesTheOthersReady()
+void TestPostgresql::readinessIgnoresLocksOfOtherInstances()
 {
     const ServerRequest ready{"GET", "/readyz", {}, {}, {}};
-    QCOMPARE(m_other->ask(ready).status, 200);
-    const auto hanging = rival("SELECT 1 FROM meta FOR UPDATE");
-    QCOMPARE(m_one->ask(ready).status, 200);
+    QCOMPARE(m_second->send(ready).status, 200);
+    const auto hanging = openTransaction("SELECT 1 FROM meta FOR UPDATE");
+    QCOMPARE(m_first->send(ready).status, 200);
 }
 
 DAYBOOK_TEST(TestPostgresql)
 
-} // namespace daybook::tst_postgresql
+} // namespace daybook::server::tst_postgresql
 
 #include "tst_postgresql.moc"

@@ -1,42 +1,42 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
-namespace daybook::tst_serverintegrity {
+namespace daybook::server::tst_serverintegrity {
 
 /// What `check` finds, and what `restored` changes.
-class TestCheck : public QObject
+class TestServerIntegrity : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_known = TwoPeople::signedUp(); }
+    void initTestCase() { m_seed = SeedDatabase::build(); }
     void init()
     {
-        m_service = std::make_unique<Conversation>(m_known);
-        m_service->play({create("k1", "1.5").gets(201, "\"1\"", "false"),
-                         update("k2", "\"1\"", "3").gets(200, "\"2\"", "false"),
-                         update("k3", "\"1\"", "4").gets(412, "VERSION_CONFLICT", "false"),
-                         create("k4", "9", entryTwo).by(Bob).gets(201, "\"1\"", "false")});
+        m_service = std::make_unique<TwoUserService>(m_seed);
+        m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"),
+                             update("k2", "\"1\"", "3").expect(200, "\"2\"", "false"),
+                             update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", "false"),
+                             create("k4", "9", entryTwo).by(Bob).expect(201, "\"1\"", "false")});
         QCOMPARE(m_service->service().check().value(), QStringList());
     }
     void cleanup() { m_service.reset(); }
 
-    void damageIsFound_data();
-    void damageIsFound();
-    void aRestoredDatabaseHasANewEpoch();
+    void reportsViolation_data();
+    void reportsViolation();
+    void restoreChangesEpoch();
 
 private:
-    TwoPeople m_known;
-    std::unique_ptr<Conversation> m_service;
+    SeedDatabase m_seed;
+    std::unique_ptr<TwoUserService> m_service;
 };
 
-void TestCheck::damageIsFound_data()
+void TestServerIntegrity::reportsViolation_data()
 {
-    QTest::addColumn<QString>("damage");
-    QTest::addColumn<QString>("found");
+    QTest::addColumn<QString>("corruptingSql");
+    QTest::addColumn<QString>("expectedMessage");
 
-    const auto row = [](const char *name, const char *damage, const char *found) {
-        QTest::newRow(name) << QString::fromLatin1(damage) << QString::fromLatin1(found);
+    const auto row = [](const char *name, const char *corruptingSql, const char *expectedMessage) {
+        QTest::newRow(name) << QString::fromLatin1(corruptingSql) << QString::fromLatin1(expectedMessage);
     };
     row("a change without its number", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
         "1 accounts have changes without a number");
@@ -56,28 +56,28 @@ void TestCheck::damageIsFound_data()
     row("entries of nobody", "DELETE FROM accounts WHERE username = 'bob'", "rows belong to nobody");
 }
 
-void TestCheck::damageIsFound()
+void TestServerIntegrity::reportsViolation()
 {
-    QFETCH(const QString, damage);
-    QFETCH(const QString, found);
-    m_service->write(damage);
-    const QString all = m_service->service().check().value().join(QLatin1Char('\n'));
-    QVERIFY2(all.contains(found), qPrintable(all));
+    QFETCH(const QString, corruptingSql);
+    QFETCH(const QString, expectedMessage);
+    m_service->executeSql(corruptingSql);
+    const QString report = m_service->service().check().value().join(QLatin1Char('\n'));
+    QVERIFY2(report.contains(expectedMessage), qPrintable(report));
 }
 
-void TestCheck::aRestoredDatabaseHasANewEpoch()
+void TestServerIntegrity::restoreChangesEpoch()
 {
     const QString epoch = QStringLiteral("SELECT value FROM meta WHERE name = 'epoch'");
-    const QString before = m_service->read(epoch);
+    const QString before = m_service->querySql(epoch);
     QVERIFY(m_service->service().beginEpoch());
-    const QString after = m_service->read(epoch);
+    const QString after = m_service->querySql(epoch);
     QCOMPARE(after.size(), before.size());
     QVERIFY(after != before);
-    m_service->play({read().gets(200, "\"2\"")});
+    m_service->runSteps({read().expect(200, "\"2\"")});
 }
 
-DAYBOOK_TEST(TestCheck)
+DAYBOOK_TEST(TestServerIntegrity)
 
-} // namespace daybook::tst_serverintegrity
+} // namespace daybook::server::tst_serverintegrity
 
 #include "tst_serverintegrity.moc"

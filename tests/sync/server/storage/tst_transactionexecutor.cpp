@@ -7,12 +7,12 @@
 
 #include <future>
 
-namespace daybook::tst_transactionexecutor {
+namespace daybook::server::tst_transactionexecutor {
 
-using Outcome = Storage::Outcome;
+using Outcome = TransactionExecutor::Outcome;
 
 /// Groups, savepoints, and what a failure leaves behind.
-class TestStorage : public QObject
+class TestTransactionExecutor : public QObject
 {
     Q_OBJECT
 
@@ -20,60 +20,59 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void aWriteIsThereWhenItIsToldOf();
-    void whatArrivesTogetherIsCommittedTogether();
-    void aFailedWorkLeavesItsNeighboursAlone();
-    void aFailedGroupIsUndoneAsAWhole_data();
-    void aFailedGroupIsUndoneAsAWhole();
-    void aSpoiledTransactionDoesNothingMore();
-    void aReadMayTurnIntoAWrite();
-    void theEndFinishesWhatWasHandedOver();
-    void aNewerDatabaseIsRefused();
-    void noDatabaseIsRefused();
-    void anUnusableFolderIsRefused();
-    void emptyTextIsText();
-    void textComesBackAsItWas_data();
-    void textComesBackAsItWas();
+    void writeIsCommittedBeforeCallback();
+    void commitsQueuedWritesAsGroup();
+    void failedTaskDoesNotAffectGroup();
+    void failedGroupIsRolledBack_data();
+    void failedGroupIsRolledBack();
+    void failedTransactionSkipsLaterStatements();
+    void readCanRestartAsWrite();
+    void destructorFinishesQueuedTasks();
+    void rejectsNewerSchema();
+    void rejectsNonDatabaseFile();
+    void rejectsUnusableFolder();
+    void bindsNullStringAsEmptyText();
+    void preservesLeadingByteOrderMark_data();
+    void preservesLeadingByteOrderMark();
 
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("server.sqlite")); }
     qint64 count(const QString &name) const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Storage> m_storage;
+    std::unique_ptr<TransactionExecutor> m_executor;
 };
 
 namespace {
 
 /// Keeps the writer busy until it is released: what is written meanwhile is one group.
-class HeldWriter
+class WriterBlocker
 {
 public:
-    explicit HeldWriter(Storage &storage)
+    explicit WriterBlocker(TransactionExecutor &executor)
     {
-        const auto hold = [this](StorageTransaction &) {
-            m_begun.set_value();
+        const auto hold = [this](Transaction &) {
+            m_started.set_value();
             m_released.get_future().wait();
         };
-        storage.write({hold, [](Outcome) {}});
-        m_begun.get_future().wait(); // else it might take along what comes next
+        executor.write({hold, [](Outcome) {}});
+        m_started.get_future().wait(); // else it might take along what comes next
     }
 
     void release() { m_released.set_value(); }
 
 private:
-    std::promise<void> m_begun;
+    std::promise<void> m_started;
     std::promise<void> m_released;
 };
 
-void addSetting(StorageTransaction &transaction, const QString &name,
-                const QVariant &value = QStringLiteral("x"))
+void addSetting(Transaction &transaction, const QString &name, const QVariant &value = QStringLiteral("x"))
 {
     transaction.execute("INSERT INTO meta (name, value) VALUES (?, ?)", {name, value});
 }
 
 /// Runs \p statement on a connection of its own.
-QVariant runAlone(const QString &path, const QString &statement)
+QVariant queryDirectly(const QString &path, const QString &statement)
 {
     const QString name = QStringLiteral("alone");
     QVariant value;
@@ -92,89 +91,89 @@ QVariant runAlone(const QString &path, const QString &statement)
 
 } // namespace
 
-void TestStorage::init()
+void TestTransactionExecutor::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
-    auto opened = Storage::open(path());
+    auto opened = TransactionExecutor::open(path());
     QVERIFY(opened);
-    m_storage = std::move(opened).value();
+    m_executor = std::move(opened).value();
 }
 
-void TestStorage::cleanup()
+void TestTransactionExecutor::cleanup()
 {
-    m_storage.reset();
+    m_executor.reset();
     m_folder.reset();
 }
 
 /// What another connection sees, so what is committed.
-qint64 TestStorage::count(const QString &name) const
+qint64 TestTransactionExecutor::count(const QString &name) const
 {
-    return runAlone(path(), QStringLiteral("SELECT count(*) FROM meta WHERE name = '%1'").arg(name))
+    return queryDirectly(path(), QStringLiteral("SELECT count(*) FROM meta WHERE name = '%1'").arg(name))
         .toLongLong();
 }
 
-void TestStorage::aWriteIsThereWhenItIsToldOf()
+void TestTransactionExecutor::writeIsCommittedBeforeCallback()
 {
-    QCOMPARE(m_storage->writeNow(
-                 [](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("a")); }),
-             Outcome::Durable);
+    QCOMPARE(m_executor->writeBlocking(
+                 [](Transaction &transaction) { addSetting(transaction, QStringLiteral("a")); }),
+             Outcome::Committed);
     QCOMPARE(count(QStringLiteral("a")), 1);
 }
 
-void TestStorage::whatArrivesTogetherIsCommittedTogether()
+void TestTransactionExecutor::commitsQueuedWritesAsGroup()
 {
     std::promise<void> done;
     std::atomic<int> committedEarly = 0;
     std::atomic<int> unfinished = 3;
-    HeldWriter writer(*m_storage);
+    WriterBlocker writer(*m_executor);
     for (const auto &name : {QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")}) {
-        m_storage->write({[&, name](StorageTransaction &transaction) {
-                              committedEarly += static_cast<int>(count(QStringLiteral("a")));
-                              addSetting(transaction, name);
-                          },
-                          [&](Outcome outcome) {
-                              if (outcome == Outcome::Durable && --unfinished == 0)
-                                  done.set_value();
-                          }});
+        m_executor->write({[&, name](Transaction &transaction) {
+                               committedEarly += static_cast<int>(count(QStringLiteral("a")));
+                               addSetting(transaction, name);
+                           },
+                           [&](Outcome outcome) {
+                               if (outcome == Outcome::Committed && --unfinished == 0)
+                                   done.set_value();
+                           }});
     }
-    QCOMPARE(m_storage->writesWaiting(), std::size_t(3));
+    QCOMPARE(m_executor->pendingWrites(), std::size_t(3));
     writer.release();
     done.get_future().wait();
-    QCOMPARE(m_storage->writesWaiting(), std::size_t(0));
-    QCOMPARE(m_storage->lastGroup(), std::size_t(3));
+    QCOMPARE(m_executor->pendingWrites(), std::size_t(0));
+    QCOMPARE(m_executor->lastGroupSize(), std::size_t(3));
     QCOMPARE(committedEarly.load(), 0);
     QCOMPARE(count(QStringLiteral("a")) + count(QStringLiteral("b")) + count(QStringLiteral("c")), 3);
 }
 
-void TestStorage::aFailedWorkLeavesItsNeighboursAlone()
+void TestTransactionExecutor::failedTaskDoesNotAffectGroup()
 {
     std::promise<void> done;
     QList<Outcome> outcomes;
-    const auto note = [&](Outcome outcome) {
+    const auto recordOutcome = [&](Outcome outcome) {
         outcomes.append(outcome);
         if (outcomes.size() == 3)
             done.set_value();
     };
-    HeldWriter writer(*m_storage);
-    m_storage->write(
-        {[](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("a")); }, note});
-    m_storage->write({[](StorageTransaction &transaction) {
-                          addSetting(transaction, QStringLiteral("b"));
-                          addSetting(transaction, QStringLiteral("a")); // violates the primary key
-                      },
-                      note});
-    m_storage->write(
-        {[](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("c")); }, note});
+    WriterBlocker writer(*m_executor);
+    m_executor->write(
+        {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("a")); }, recordOutcome});
+    m_executor->write({[](Transaction &transaction) {
+                           addSetting(transaction, QStringLiteral("b"));
+                           addSetting(transaction, QStringLiteral("a")); // violates the primary key
+                       },
+                       recordOutcome});
+    m_executor->write(
+        {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("c")); }, recordOutcome});
     writer.release();
     done.get_future().wait();
 
-    QCOMPARE(outcomes, (QList<Outcome>{Outcome::Durable, Outcome::Fault, Outcome::Durable}));
+    QCOMPARE(outcomes, (QList<Outcome>{Outcome::Committed, Outcome::InternalError, Outcome::Committed}));
     QCOMPARE(count(QStringLiteral("a")), 1);
     QCOMPARE(count(QStringLiteral("b")), 0);
     QCOMPARE(count(QStringLiteral("c")), 1);
 }
 
-void TestStorage::aFailedGroupIsUndoneAsAWhole_data()
+void TestTransactionExecutor::failedGroupIsRolledBack_data()
 {
     QTest::addColumn<QStringList>("statements");
     QTest::newRow("COMMIT fails") << QStringList{
@@ -183,7 +182,7 @@ void TestStorage::aFailedGroupIsUndoneAsAWhole_data()
     QTest::newRow("RELEASE fails") << QStringList{QStringLiteral("ROLLBACK")}; // as SQLite does it by itself
 }
 
-void TestStorage::aFailedGroupIsUndoneAsAWhole()
+void TestTransactionExecutor::failedGroupIsRolledBack()
 {
     QFETCH(const QStringList, statements);
     QList<QByteArray> literals;
@@ -191,89 +190,89 @@ void TestStorage::aFailedGroupIsUndoneAsAWhole()
         literals.append(statement.toLatin1());
     std::promise<void> done;
     QList<Outcome> outcomes;
-    const auto note = [&](Outcome outcome) {
+    const auto recordOutcome = [&](Outcome outcome) {
         outcomes.append(outcome);
         if (outcomes.size() == 3)
             done.set_value();
     };
-    HeldWriter writer(*m_storage);
-    m_storage->write(
-        {[](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("a")); }, note});
-    m_storage->write({[&](StorageTransaction &transaction) {
-                          for (const QByteArray &literal : literals)
-                              transaction.execute(literal.constData());
-                      },
-                      note});
-    m_storage->write(
-        {[](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("b")); }, note});
+    WriterBlocker writer(*m_executor);
+    m_executor->write(
+        {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("a")); }, recordOutcome});
+    m_executor->write({[&](Transaction &transaction) {
+                           for (const QByteArray &literal : literals)
+                               transaction.execute(literal.constData());
+                       },
+                       recordOutcome});
+    m_executor->write(
+        {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("b")); }, recordOutcome});
     writer.release();
     done.get_future().wait();
 
     QCOMPARE(outcomes, QList<Outcome>(3, Outcome::Unavailable));
     for (const auto &name : {QStringLiteral("a"), QStringLiteral("b")}) {
         QCOMPARE(count(name), 0);
-        const auto again = [name](StorageTransaction &transaction) { addSetting(transaction, name); };
-        QCOMPARE(m_storage->writeNow(again), Outcome::Durable);
+        const auto insert = [name](Transaction &transaction) { addSetting(transaction, name); };
+        QCOMPARE(m_executor->writeBlocking(insert), Outcome::Committed);
         QCOMPARE(count(name), 1);
     }
 }
 
-void TestStorage::aSpoiledTransactionDoesNothingMore()
+void TestTransactionExecutor::failedTransactionSkipsLaterStatements()
 {
     bool found = true;
     bool changed = true;
-    const Outcome outcome = m_storage->writeNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor->writeBlocking([&](Transaction &transaction) {
         transaction.execute("SELECT nonsense FROM nowhere");
         found = transaction.execute("SELECT value FROM meta WHERE name = 'epoch'").next();
-        changed = transaction.execute("INSERT INTO meta VALUES ('a', 'x')").changedSomething();
+        changed = transaction.execute("INSERT INTO meta VALUES ('a', 'x')").hasAffectedRows();
     });
-    QCOMPARE(outcome, Outcome::Fault);
+    QCOMPARE(outcome, Outcome::InternalError);
     QVERIFY(!found);
     QVERIFY(!changed);
     QCOMPARE(count(QStringLiteral("a")), 0);
 }
 
-void TestStorage::aReadMayTurnIntoAWrite()
+void TestTransactionExecutor::readCanRestartAsWrite()
 {
     int runs = 0;
-    const Outcome outcome = m_storage->readNow([&](StorageTransaction &transaction) {
+    const Outcome outcome = m_executor->readBlocking([&](Transaction &transaction) {
         ++runs;
-        if (transaction.mayWrite())
+        if (transaction.isWritable())
             addSetting(transaction, QStringLiteral("a"));
         else
-            transaction.repeatAsWrite();
+            transaction.restartAsWrite();
     });
-    QCOMPARE(outcome, Outcome::Durable);
+    QCOMPARE(outcome, Outcome::Committed);
     QCOMPARE(runs, 2);
     QCOMPARE(count(QStringLiteral("a")), 1);
 }
 
-void TestStorage::theEndFinishesWhatWasHandedOver()
+void TestTransactionExecutor::destructorFinishesQueuedTasks()
 {
     std::atomic<int> finished = 0;
     for (int i = 0; i < 50; ++i) {
-        m_storage->write({[](StorageTransaction &) {}, [&](Outcome) { ++finished; }});
-        m_storage->read({[](StorageTransaction &transaction) {
-                             if (!transaction.mayWrite())
-                                 transaction.repeatAsWrite();
-                         },
-                         [&](Outcome) { ++finished; }});
+        m_executor->write({[](Transaction &) {}, [&](Outcome) { ++finished; }});
+        m_executor->read({[](Transaction &transaction) {
+                              if (!transaction.isWritable())
+                                  transaction.restartAsWrite();
+                          },
+                          [&](Outcome) { ++finished; }});
     }
-    m_storage.reset();
+    m_executor.reset();
     QCOMPARE(finished.load(), 100);
 }
 
-void TestStorage::aNewerDatabaseIsRefused()
+void TestTransactionExecutor::rejectsNewerSchema()
 {
-    m_storage.reset();
-    runAlone(path(), QStringLiteral("PRAGMA user_version = 1000"));
-    const auto opened = Storage::open(path());
+    m_executor.reset();
+    queryDirectly(path(), QStringLiteral("PRAGMA user_version = 1000"));
+    const auto opened = TransactionExecutor::open(path());
     QVERIFY(!opened);
     QCOMPARE(opened.error().kind, ErrorKind::StoreTooNew);
-    QCOMPARE(runAlone(path(), QStringLiteral("PRAGMA user_version")).toInt(), 1000);
+    QCOMPARE(queryDirectly(path(), QStringLiteral("PRAGMA user_version")).toInt(), 1000);
 }
 
-void TestStorage::noDatabaseIsRefused()
+void TestTransactionExecutor::rejectsNonDatabaseFile()
 {
     const QString other = m_folder->filePath(QStringLiteral("letter.txt"));
     const QByteArray letter = QByteArray("Dear reader, this is no database. ").repeated(100);
@@ -282,28 +281,28 @@ void TestStorage::noDatabaseIsRefused()
     file.write(letter);
     file.close();
 
-    const auto opened = Storage::open(other);
+    const auto opened = TransactionExecutor::open(other);
     QVERIFY(!opened);
     QCOMPARE(opened.error().kind, ErrorKind::StoreCorrupt);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), letter);
 }
 
-void TestStorage::anUnusableFolderIsRefused()
+void TestTransactionExecutor::rejectsUnusableFolder()
 {
-    const auto opened = Storage::open(path() + QStringLiteral("/below/a/file"));
+    const auto opened = TransactionExecutor::open(path() + QStringLiteral("/below/a/file"));
     QVERIFY(!opened);
     QCOMPARE(opened.error().kind, ErrorKind::StoreUnavailable);
 }
 
-void TestStorage::emptyTextIsText()
+void TestTransactionExecutor::bindsNullStringAsEmptyText()
 {
-    const Outcome outcome = m_storage->writeNow(
-        [](StorageTransaction &transaction) { addSetting(transaction, QStringLiteral("a"), QString()); });
-    QCOMPARE(outcome, Outcome::Durable); // the column refuses NULL
+    const Outcome outcome = m_executor->writeBlocking(
+        [](Transaction &transaction) { addSetting(transaction, QStringLiteral("a"), QString()); });
+    QCOMPARE(outcome, Outcome::Committed); // the column refuses NULL
 }
 
-void TestStorage::textComesBackAsItWas_data()
+void TestTransactionExecutor::preservesLeadingByteOrderMark_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("expected");
@@ -313,23 +312,23 @@ void TestStorage::textComesBackAsItWas_data()
         << QChar(0xFFFE) + QStringLiteral("ab") << QStringLiteral("\uFFFDab");
 }
 
-void TestStorage::textComesBackAsItWas()
+void TestTransactionExecutor::preservesLeadingByteOrderMark()
 {
     QFETCH(const QString, text);
     QFETCH(const QString, expected);
-    QString found;
-    const Outcome outcome = m_storage->writeNow([&](StorageTransaction &transaction) {
+    QString stored;
+    const Outcome outcome = m_executor->writeBlocking([&](Transaction &transaction) {
         addSetting(transaction, QStringLiteral("a"), text);
         Rows rows = transaction.execute("SELECT value FROM meta WHERE name = 'a'");
         if (rows.next())
-            found = rows.text(0);
+            stored = rows.text(0);
     });
-    QCOMPARE(outcome, Outcome::Durable);
-    QCOMPARE(found.replace(QChar(0xFFFE), QChar::ReplacementCharacter), expected);
+    QCOMPARE(outcome, Outcome::Committed);
+    QCOMPARE(stored.replace(QChar(0xFFFE), QChar::ReplacementCharacter), expected);
 }
 
-DAYBOOK_TEST(TestStorage)
+DAYBOOK_TEST(TestTransactionExecutor)
 
-} // namespace daybook::tst_transactionexecutor
+} // namespace daybook::server::tst_transactionexecutor
 
 #include "tst_transactionexecutor.moc"

@@ -3,15 +3,15 @@
 
 #include <arpa/inet.h>
 
-namespace daybook::tst_ssrffilter {
+namespace daybook::server::tst_ssrffilter {
 
 /// Where webhooks may go without being allowed to.
-class PublicAddressTest : public QObject
+class TestSsrfFilter : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void isPublic_data()
+    void classifiesAddress_data()
     {
         QTest::addColumn<bool>("expected");
         for (const char *address :
@@ -48,7 +48,7 @@ private Q_SLOTS:
             QTest::newRow(address) << false;
     }
 
-    void isPublic()
+    void classifiesAddress()
     {
         const char *const text = QTest::currentDataTag();
         sockaddr_storage address{};
@@ -58,12 +58,12 @@ private Q_SLOTS:
             address.ss_family = AF_INET6;
         else
             QFAIL("no address");
-        QTEST(daybook::isPublic(reinterpret_cast<const sockaddr &>(address)), "expected");
+        QTEST(server::isPublicAddress(reinterpret_cast<const sockaddr &>(address)), "expected");
     }
 };
 
-DAYBOOK_TEST(PublicAddressTest)
+DAYBOOK_TEST(TestSsrfFilter)
 
-} // namespace daybook::tst_ssrffilter
+} // namespace daybook::server::tst_ssrffilter
 
 #include "tst_ssrffilter.moc"

@@ -11,17 +11,17 @@ namespace daybook::tst_integritycheck {
 
 namespace {
 
-QString describe(const AuditReport &report)
+QString describe(const IntegrityReport &report)
 {
     QStringList lines;
-    for (const Finding &finding : report.findings)
-        lines += QStringLiteral("%1: %2").arg(finding.invariant).arg(finding.detail);
+    for (const Violation &violation : report.violations)
+        lines += QStringLiteral("%1: %2").arg(violation.invariant).arg(violation.detail);
     return lines.join(QLatin1Char('\n'));
 }
 
 } // namespace
 
-class TestAudit : public QObject
+class TestIntegrityCheck : public QObject
 {
     Q_OBJECT
 
@@ -29,7 +29,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         const auto connection = Connection::open(m_template.filePath(m_fileName));
-        QVERIFY(connection.ok());
+        QVERIFY(connection.has_value());
         StoreBuilder store(**connection);
         store.run(QStringLiteral("BEGIN"));
         buildAccounts(store);
@@ -43,18 +43,18 @@ private Q_SLOTS:
         QVERIFY(QFile::copy(m_template.filePath(m_fileName), m_folder->filePath(m_fileName)));
     }
 
-    void cleanStore()
+    void acceptsConsistentDatabase()
     {
-        const auto report = audit(*open());
-        QVERIFY(report.ok());
-        QVERIFY2(report->clean(), qPrintable(describe(*report)));
+        const auto report = checkIntegrity(*open());
+        QVERIFY(report.has_value());
+        QVERIFY2(report->isClean(), qPrintable(describe(*report)));
         QCOMPARE(report->entries, 12);
         QCOMPARE(report->operations, 12);
         QCOMPARE(report->attempts, 7);
     }
 
-    void brokenStore_data();
-    void brokenStore()
+    void reportsViolation_data();
+    void reportsViolation()
     {
         QFETCH(int, invariant);
         QFETCH(QString, statements);
@@ -65,20 +65,20 @@ private Q_SLOTS:
             for (const QString &sql : statements.split(QLatin1Char(';')))
                 store.run(sql);
         }
-        const auto report = audit(*open());
-        QVERIFY2(report.ok(), qPrintable(report ? QString() : report.error().detail));
-        QVERIFY(!report->clean());
-        for (const Finding &finding : report->findings) {
-            QCOMPARE(finding.invariant, invariant);
-            QVERIFY2(!finding.detail.contains(QLatin1StringView("secret")), qPrintable(finding.detail));
+        const auto report = checkIntegrity(*open());
+        QVERIFY2(report.has_value(), qPrintable(report ? QString() : report.error().detail));
+        QVERIFY(!report->isClean());
+        for (const Violation &violation : report->violations) {
+            QCOMPARE(violation.invariant, invariant);
+            QVERIFY2(!violation.detail.contains(QLatin1StringView("secret")), qPrintable(violation.detail));
         }
         if (invariant == 0)
             return; // SQLite's own words, and as many as it likes
-        QVERIFY2(report->findings.size() == 1, qPrintable(describe(*report)));
-        QVERIFY2(report->findings.first().detail.startsWith(subject), qPrintable(describe(*report)));
+        QVERIFY2(report->violations.size() == 1, qPrintable(describe(*report)));
+        QVERIFY2(report->violations.first().detail.startsWith(subject), qPrintable(describe(*report)));
     }
 
-    void manyFindingsAreCountedAndCut()
+    void truncatesViolationList()
     {
         const auto connection = open();
         StoreBuilder(*connection)
@@ -86,17 +86,17 @@ private Q_SLOTS:
                 R"(WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 150)
 INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
     deleted, sync_state, sync_error) SELECT i * 32768, 1, randomblob(16), i, i, 0, '', '', 0, 0, '' FROM n)"));
-        const auto report = audit(*connection);
-        QVERIFY(report.ok());
-        QCOMPARE(report->found.at(7), 150);
-        QCOMPARE(report->findings.size(), maximumFindingsPerInvariant);
+        const auto report = checkIntegrity(*connection);
+        QVERIFY(report.has_value());
+        QCOMPARE(report->violationCounts.at(7), 150);
+        QCOMPARE(report->violations.size(), maxViolationsPerInvariant);
     }
 
     void leavesNoTransactionOpen()
     {
         const auto connection = open();
-        QVERIFY(audit(*connection).ok());
-        QVERIFY(audit(*connection).ok());
+        QVERIFY(checkIntegrity(*connection).has_value());
+        QVERIFY(checkIntegrity(*connection).has_value());
         StoreBuilder(*connection).run(QStringLiteral("BEGIN IMMEDIATE"));
     }
 
@@ -112,7 +112,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TestAudit::brokenStore_data()
+void TestIntegrityCheck::reportsViolation_data()
 {
     QTest::addColumn<int>("invariant");
     QTest::addColumn<QString>("subject");
@@ -122,12 +122,12 @@ void TestAudit::brokenStore_data()
     };
     const auto operation = [](int seq, int account = 2) {
         return QStringLiteral("operation %1 of account %2: ")
-            .arg(idNumber<OperationId>(seq).toString())
+            .arg(numberedId<OperationId>(seq).toString())
             .arg(account);
     };
     const auto entry = [](int id, int account = 2) {
         return QStringLiteral("entry %1 of account %2: ")
-            .arg(idNumber<ClientEntryId>(id).toString())
+            .arg(numberedId<ClientEntryId>(id).toString())
             .arg(account);
     };
 
@@ -260,7 +260,7 @@ void TestAudit::brokenStore_data()
         "UPDATE accounts SET change_cursor = 'c' WHERE account_id = 1");
 }
 
-DAYBOOK_TEST(TestAudit)
+DAYBOOK_TEST(TestIntegrityCheck)
 
 } // namespace daybook::tst_integritycheck
 

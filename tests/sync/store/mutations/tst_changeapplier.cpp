@@ -9,64 +9,66 @@
 namespace daybook::tst_changeapplier {
 
 /// What the server says has changed, and what becomes of it here.
-class TestPullWriter : public QObject
+class TestChangeApplier : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
 
     void cleanup()
     {
-        QCOMPARE(w().audited(), QString());
-        m_world.reset();
+        QCOMPARE(fixture().integrityViolations(), QString());
+        m_fixture.reset();
     }
 
-    void whatIsNewIsShownAndFound()
+    void insertsAndIndexesNewEntry()
     {
-        const auto id = ClientEntryId::random(w().random);
-        const auto gone = ClientEntryId::random(w().random);
-        const Pulled pulled = pull({{id, serverHas(3, fieldsWith(5, {}, QStringLiteral("from afar")))},
-                                    {gone, serverHas(2, fieldsWith(6), true)}});
-        QCOMPARE(pulled.changed, ChangedEntries{id});
-        QVERIFY(pulled.isUpToDate);
-        QCOMPARE(shown(w(), id), QStringLiteral("5 synced"));
-        QCOMPARE(must(w().store->entry(id)).server->version, 3);
-        QCOMPARE(shown(w(), gone), QStringLiteral("gone"));
+        const auto id = ClientEntryId::random(fixture().random);
+        const auto deleted = ClientEntryId::random(fixture().random);
+        const PullResult result =
+            pull({{id, makeServerState(3, fieldsWith(5, {}, QStringLiteral("from afar")))},
+                  {deleted, makeServerState(2, fieldsWith(6), true)}});
+        QCOMPARE(result.changed, ChangedEntries{id});
+        QVERIFY(result.isUpToDate);
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
+        QCOMPARE(unwrap(fixture().store->entry(id)).server->version, 3);
+        QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
         EntryFilter filter;
         filter.search = QStringLiteral("afar");
-        QCOMPARE(must(w().store->entriesAfter(filter, {}, 10)).size(), 1);
+        QCOMPARE(unwrap(fixture().store->entriesAfter(filter, {}, 10)).size(), 1);
     }
 
     /// The cursor moves with its page, so that two programs take each page once.
-    void aPageFromAnotherPlaceIsLeftAlone()
+    void ignoresPageWithStaleCheckpoint()
     {
-        const PullPlace before = must(w().journal->pullPlace());
-        const auto id = ClientEntryId::random(w().random);
-        pull({{id, serverHas(2, fieldsWith(5))}});
-        const auto late = w().openJournal("two")->takeChanges(before, {{id, serverHas(3, fieldsWith(6))}},
-                                                              QStringLiteral("elsewhere"), true);
-        QVERIFY(!must(late).isTaken);
-        QCOMPARE(shown(w(), id), QStringLiteral("5 synced"));
-        QCOMPARE(must(w().journal->pullPlace()).cursor, QStringLiteral("cursor-%1").arg(m_pages));
+        const PullCheckpoint before = unwrap(fixture().syncStore->pullCheckpoint());
+        const auto id = ClientEntryId::random(fixture().random);
+        pull({{id, makeServerState(2, fieldsWith(5))}});
+        const auto late = fixture().openSyncStore("two")->applyChanges(
+            before, {{id, makeServerState(3, fieldsWith(6))}}, QStringLiteral("elsewhere"), true);
+        QVERIFY(!unwrap(late).isApplied);
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
+        QCOMPARE(unwrap(fixture().syncStore->pullCheckpoint()).cursor,
+                 QStringLiteral("cursor-%1").arg(m_pages));
     }
 
-    void whatAnotherDeviceWroteReplacesWhatIsSynced()
+    void remoteChangeReplacesSyncedEntry()
     {
-        const ClientEntryId id = w().synced(1);
-        const ClientEntryId deleted = w().synced(2);
-        pull({{id, serverHas(2, fieldsWith(5))}, {deleted, serverHas(2, fieldsWith(0), true)}});
-        QCOMPARE(shown(w(), id), QStringLiteral("5 synced"));
-        QCOMPARE(shown(w(), deleted), QStringLiteral("gone"));
-        for (const auto &[past, value] :
-             {std::pair(w().history(id), 1), std::pair(w().history(deleted), 2)}) {
-            QCOMPARE(past.size(), 1);
-            QCOMPARE(past.first().reason, HistoryReason::ChangedRemotely);
-            QCOMPARE(past.first().fields, fieldsWith(value));
+        const ClientEntryId id = fixture().addSynced(1);
+        const ClientEntryId deleted = fixture().addSynced(2);
+        pull({{id, makeServerState(2, fieldsWith(5))}, {deleted, makeServerState(2, fieldsWith(0), true)}});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
+        QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
+        for (const auto &[revisions, value] :
+             {std::pair(fixture().history(id), 1), std::pair(fixture().history(deleted), 2)}) {
+            QCOMPARE(revisions.size(), 1);
+            QCOMPARE(revisions.first().reason, RevisionReason::ChangedRemotely);
+            QCOMPARE(revisions.first().fields, fieldsWith(value));
         }
     }
 
-    void whatIsNotSentYetStays_data()
+    void keepsUnsyncedLocalState_data()
     {
         QTest::addColumn<QString>("steps");
         QTest::addColumn<QString>("expected");
@@ -86,227 +88,231 @@ private Q_SLOTS:
                                                  << "102 unanswered";
     }
 
-    void whatIsNotSentYetStays()
+    void keepsUnsyncedLocalState()
     {
         QFETCH(QString, steps);
         QFETCH(QString, expected);
-        const ClientEntryId id = w().synced(1);
-        play(w(), id, steps);
-        const QString operations = w().operations(id);
-        QCOMPARE(pull({{id, serverHas(20, fieldsWith(50))}}).changed, ChangedEntries{id});
-        QCOMPARE(shown(w(), id), expected);
-        QCOMPARE(must(w().store->entry(id)).server, serverHas(20, fieldsWith(50)));
-        QCOMPARE(w().operations(id), operations);
+        const ClientEntryId id = fixture().addSynced(1);
+        play(fixture(), id, steps);
+        const QString operations = fixture().operations(id);
+        QCOMPARE(pull({{id, makeServerState(20, fieldsWith(50))}}).changed, ChangedEntries{id});
+        QCOMPARE(describeEntry(fixture(), id), expected);
+        QCOMPARE(unwrap(fixture().store->entry(id)).server, makeServerState(20, fieldsWith(50)));
+        QCOMPARE(fixture().operations(id), operations);
     }
 
     /// What comes may be the very change that was given up: the server did it, and nobody has heard so yet.
-    void aGivenUpChangeIsNotShownAsTheServers_data()
+    void hidesCanceledChangeInPulledState_data()
     {
         QTest::addColumn<QString>("steps");
-        QTest::addColumn<bool>("deletes");
+        QTest::addColumn<bool>("isDeletion");
         QTest::addColumn<QString>("expected");
         QTest::newRow("edit") << "edit lease no-answer discard" << false << "1";
         QTest::newRow("deletion") << "delete lease no-answer discard" << true << "1";
         QTest::newRow("edit, heard of before") << "edit lease no-answer" << false << "1";
     }
 
-    void aGivenUpChangeIsNotShownAsTheServers()
+    void hidesCanceledChangeInPulledState()
     {
         QFETCH(const QString, steps);
-        QFETCH(const bool, deletes);
+        QFETCH(const bool, isDeletion);
         QFETCH(const QString, expected);
-        const ClientEntryId id = w().synced(1);
-        play(w(), id, steps);
-        pull({{id, serverHas(2, fieldsWith(101), deletes)}});
+        const ClientEntryId id = fixture().addSynced(1);
+        play(fixture(), id, steps);
+        pull({{id, makeServerState(2, fieldsWith(101), isDeletion)}});
         if (!steps.endsWith(QLatin1String("discard")))
-            must(w().store->discardChange(id));
-        QCOMPARE(shown(w(), id), expected + QStringLiteral(" unanswered"));
-        const Lease asked = w().lease();
-        w().confirm(asked, serverHas(2, fieldsWith(101), deletes));
-        QCOMPARE(shown(w(), id), expected + QStringLiteral(" waiting"));
-        w().confirm(w().lease(), serverHas(3, fieldsWith(1)));
-        QCOMPARE(shown(w(), id), expected + QStringLiteral(" synced"));
+            unwrap(fixture().store->discardChange(id));
+        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" unanswered"));
+        const Lease cancellation = fixture().lease();
+        fixture().acknowledge(cancellation, makeServerState(2, fieldsWith(101), isDeletion));
+        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" waiting"));
+        fixture().acknowledge(fixture().lease(), makeServerState(3, fieldsWith(1)));
+        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" synced"));
     }
 
-    void aGivenUpReturnOfWhatIsDeletedIsNotShown_data()
+    void hidesCanceledRestore_data()
     {
-        QTest::addColumn<bool>("isHeardOfBefore");
+        QTest::addColumn<bool>("pullsBeforeCancel");
         QTest::newRow("given up, then heard of") << false;
         QTest::newRow("heard of, then given up") << true;
     }
 
-    void aGivenUpReturnOfWhatIsDeletedIsNotShown()
+    void hidesCanceledRestore()
     {
-        QFETCH(const bool, isHeardOfBefore);
-        const ClientEntryId id = w().synced(1);
-        must(w().store->deleteEntries({id}));
-        w().confirm(w().lease(), serverHas(2, fieldsWith(0), true));
-        must(w().store->undo());
-        const Lease lease = w().lease();
-        if (isHeardOfBefore)
-            pull({{id, serverHas(3, fieldsWith(1))}});
-        must(w().store->discardChange(id));
-        if (!isHeardOfBefore)
-            pull({{id, serverHas(3, fieldsWith(1))}});
-        QCOMPARE(shown(w(), id), QStringLiteral("deleted sending"));
-        w().confirm(lease, serverHas(3, fieldsWith(1)));
-        QCOMPARE(shown(w(), id), QStringLiteral("deleted waiting"));
-        w().confirm(w().lease(), serverHas(4, fieldsWith(0), true));
-        QCOMPARE(shown(w(), id), QStringLiteral("gone"));
+        QFETCH(const bool, pullsBeforeCancel);
+        const ClientEntryId id = fixture().addSynced(1);
+        unwrap(fixture().store->deleteEntries({id}));
+        fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
+        unwrap(fixture().store->undo());
+        const Lease lease = fixture().lease();
+        if (pullsBeforeCancel)
+            pull({{id, makeServerState(3, fieldsWith(1))}});
+        unwrap(fixture().store->discardChange(id));
+        if (!pullsBeforeCancel)
+            pull({{id, makeServerState(3, fieldsWith(1))}});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted sending"));
+        fixture().acknowledge(lease, makeServerState(3, fieldsWith(1)));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
+        fixture().acknowledge(fixture().lease(), makeServerState(4, fieldsWith(0), true));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
-    void aGivenUpChangeOfWhatIsDeletedIsNotShown()
+    void appliesTombstoneDuringCancellation()
     {
-        const ClientEntryId id = w().synced(1);
-        play(w(), id, QStringLiteral("edit lease no-answer discard"));
-        pull({{id, serverHas(20, fieldsWith(0), true)}});
-        QCOMPARE(shown(w(), id), QStringLiteral("deleted unanswered"));
+        const ClientEntryId id = fixture().addSynced(1);
+        play(fixture(), id, QStringLiteral("edit lease no-answer discard"));
+        pull({{id, makeServerState(20, fieldsWith(0), true)}});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted unanswered"));
     }
 
-    void anOlderPageReplacesNothing()
+    void ignoresOutdatedVersion()
     {
-        const ClientEntryId id = w().synced(1);
-        QVERIFY(pull({{id, serverHas(1, fieldsWith(5))}}).changed.isEmpty());
-        QCOMPARE(shown(w(), id), QStringLiteral("1 synced"));
+        const ClientEntryId id = fixture().addSynced(1);
+        QVERIFY(pull({{id, makeServerState(1, fieldsWith(5))}}).changed.isEmpty());
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 synced"));
     }
 
     /// It was asked for before the server had the deletion.
-    void anOlderPageBringsNothingBack()
+    void stalePageDoesNotResurrectEntry()
     {
-        const ClientEntryId id = w().synced(1);
-        const PullPlace before = must(w().journal->pullPlace());
-        must(w().store->deleteEntries({id}));
-        w().confirm(w().lease(), serverHas(2, fieldsWith(0), true));
-        QCOMPARE(shown(w(), id), QStringLiteral("gone"));
-        const auto late = w().journal->takeChanges(before, {{id, serverHas(1, fieldsWith(1))}},
-                                                   QStringLiteral("next"), true);
-        QVERIFY(!must(late).isTaken);
-        QCOMPARE(shown(w(), id), QStringLiteral("gone"));
+        const ClientEntryId id = fixture().addSynced(1);
+        const PullCheckpoint before = unwrap(fixture().syncStore->pullCheckpoint());
+        unwrap(fixture().store->deleteEntries({id}));
+        fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
+        const auto late = fixture().syncStore->applyChanges(before, {{id, makeServerState(1, fieldsWith(1))}},
+                                                            QStringLiteral("next"), true);
+        QVERIFY(!unwrap(late).isApplied);
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
     /// A question only while both sides say different things.
-    void aConflictEndsWhereTheOthersCameRound()
+    void matchingRemoteChangeResolvesConflict()
     {
-        const ClientEntryId edited = w().synced(1);
-        const ClientEntryId deleted = w().synced(2);
-        must(w().edit(edited, fieldsWith(5)));
-        must(w().store->deleteEntries({deleted}));
+        const ClientEntryId edited = fixture().addSynced(1);
+        const ClientEntryId deleted = fixture().addSynced(2);
+        unwrap(fixture().edit(edited, fieldsWith(5)));
+        unwrap(fixture().store->deleteEntries({deleted}));
         for (int i = 0; i < 2; ++i)
-            must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict),
-                                             serverHas(2, fieldsWith(6))));
-        pull({{edited, serverHas(3, fieldsWith(7))}, {deleted, serverHas(3, fieldsWith(7))}});
-        QCOMPARE(shown(w(), edited), QStringLiteral("5 conflict"));
-        QCOMPARE(shown(w(), deleted), QStringLiteral("deleted conflict"));
-        pull({{edited, serverHas(4, fieldsWith(5))}, {deleted, serverHas(4, fieldsWith(7), true)}});
-        QCOMPARE(shown(w(), edited), QStringLiteral("5 synced"));
-        QCOMPARE(shown(w(), deleted), QStringLiteral("gone"));
+            unwrap(fixture().syncStore->recordConflict(fixture().lease(),
+                                                       attemptOutcome(AttemptResult::Conflict),
+                                                       makeServerState(2, fieldsWith(6))));
+        pull({{edited, makeServerState(3, fieldsWith(7))}, {deleted, makeServerState(3, fieldsWith(7))}});
+        QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("5 conflict"));
+        QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("deleted conflict"));
+        pull({{edited, makeServerState(4, fieldsWith(5))},
+              {deleted, makeServerState(4, fieldsWith(7), true)}});
+        QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("5 synced"));
+        QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
     }
 
     // --- A server whose database was restored ------------------------------------------------------------
 
-    void whatARestoredServerHasIsComparedAnew()
+    void fullResyncReplacesVersions()
     {
-        const ClientEntryId same = w().synced(1);
-        const ClientEntryId newer = w().synced(2);
-        startOver();
-        pull({{same, serverHas(1, fieldsWith(1))}, {newer, serverHas(2, fieldsWith(5))}});
-        QCOMPARE(shown(w(), same), QStringLiteral("1 synced"));
-        QCOMPARE(shown(w(), newer), QStringLiteral("5 synced"));
-        QCOMPARE(w().number(QStringLiteral("SELECT compared_epoch FROM accounts WHERE server_origin <> ''")),
+        const ClientEntryId same = fixture().addSynced(1);
+        const ClientEntryId newer = fixture().addSynced(2);
+        beginFullResync();
+        pull({{same, makeServerState(1, fieldsWith(1))}, {newer, makeServerState(2, fieldsWith(5))}});
+        QCOMPARE(describeEntry(fixture(), same), QStringLiteral("1 synced"));
+        QCOMPARE(describeEntry(fixture(), newer), QStringLiteral("5 synced"));
+        QCOMPARE(fixture().queryNumber(
+                     QStringLiteral("SELECT compared_epoch FROM accounts WHERE server_origin <> ''")),
                  1);
     }
 
-    void whatARestoredServerLostCanBeSentAgain()
+    void resendsChangesLostInRestore()
     {
-        const ClientEntryId entry = w().synced(1);
-        const ClientEntryId edit = w().synced(2);
-        must(w().edit(edit, fieldsWith(3)));
-        w().confirm(w().lease(), serverHas(2, fieldsWith(3)));
-        startOver();
-        QVERIFY(pull({{edit, serverHas(1, fieldsWith(2))}}).changed.contains(entry));
-        QCOMPARE(shown(w(), entry), QStringLiteral("1 attention"));
-        QCOMPARE(shown(w(), edit), QStringLiteral("3 attention"));
-        QCOMPARE(must(w().store->retryRefused(clientcode::lostByServer)), 2);
-        const Lease update = w().lease();
+        const ClientEntryId entry = fixture().addSynced(1);
+        const ClientEntryId edit = fixture().addSynced(2);
+        unwrap(fixture().edit(edit, fieldsWith(3)));
+        fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(3)));
+        beginFullResync();
+        QVERIFY(pull({{edit, makeServerState(1, fieldsWith(2))}}).changed.contains(entry));
+        QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 attention"));
+        QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 attention"));
+        QCOMPARE(unwrap(fixture().store->retryRejected(clientcode::lostByServer)), 2);
+        const Lease update = fixture().lease();
         QCOMPARE(update.operation.type, OperationType::UpdateEntry);
         QCOMPARE(update.operation.baseVersion, 1);
-        w().confirm(update, serverHas(2, fieldsWith(3)));
-        const Lease create = w().lease();
+        fixture().acknowledge(update, makeServerState(2, fieldsWith(3)));
+        const Lease create = fixture().lease();
         QCOMPARE(create.operation.type, OperationType::CreateEntry);
-        w().confirm(create, serverHas(1, fieldsWith(1)));
-        QCOMPARE(shown(w(), entry), QStringLiteral("1 synced"));
-        QCOMPARE(shown(w(), edit), QStringLiteral("3 synced"));
+        fixture().acknowledge(create, makeServerState(1, fieldsWith(1)));
+        QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 synced"));
+        QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 synced"));
     }
 
-    void deletionsThatARestoredServerLostCanBeSentAgain()
+    void resendsDeletionsLostInRestore()
     {
-        const QList<ClientEntryId> ids = {w().synced(1), w().synced(2), w().synced(3), w().synced(4)};
-        must(w().store->deleteEntries(ids));
+        const QList<ClientEntryId> ids = {fixture().addSynced(1), fixture().addSynced(2),
+                                          fixture().addSynced(3), fixture().addSynced(4)};
+        unwrap(fixture().store->deleteEntries(ids));
         for (int left = 4; left > 0; --left)
-            w().confirm(w().lease(), serverHas(2, fieldsWith(0), true));
-        startOver();
-        pull({{ids[0], serverHas(1, fieldsWith(1))},
-              {ids[1], serverHas(1, fieldsWith(2))},
-              {ids[2], serverHas(1, fieldsWith(3))},
-              {ids[3], serverHas(3, fieldsWith(4))}}); // somebody brought it back before
+            fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
+        beginFullResync();
+        pull({{ids[0], makeServerState(1, fieldsWith(1))},
+              {ids[1], makeServerState(1, fieldsWith(2))},
+              {ids[2], makeServerState(1, fieldsWith(3))},
+              {ids[3], makeServerState(3, fieldsWith(4))}}); // somebody brought it back before
         for (const ClientEntryId &id : ids.first(3))
-            QCOMPARE(shown(w(), id), QStringLiteral("deleted attention"));
-        QCOMPARE(shown(w(), ids[3]), QStringLiteral("4 synced"));
-        pull({{ids[0], serverHas(2, fieldsWith(0), true)}}); // another computer was faster
-        QCOMPARE(shown(w(), ids[0]), QStringLiteral("gone"));
-        must(w().store->discardChange(ids[1]));
-        QCOMPARE(shown(w(), ids[1]), QStringLiteral("2 synced"));
-        QCOMPARE(must(w().store->retryRefused(clientcode::lostByServer)), 1);
-        const Lease lease = w().lease();
+            QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted attention"));
+        QCOMPARE(describeEntry(fixture(), ids[3]), QStringLiteral("4 synced"));
+        pull({{ids[0], makeServerState(2, fieldsWith(0), true)}}); // another computer was faster
+        QCOMPARE(describeEntry(fixture(), ids[0]), QStringLiteral("gone"));
+        unwrap(fixture().store->discardChange(ids[1]));
+        QCOMPARE(describeEntry(fixture(), ids[1]), QStringLiteral("2 synced"));
+        QCOMPARE(unwrap(fixture().store->retryRejected(clientcode::lostByServer)), 1);
+        const Lease lease = fixture().lease();
         QCOMPARE(lease.operation.type, OperationType::DeleteEntry);
         QCOMPARE(lease.operation.baseVersion, 1);
-        w().confirm(lease, serverHas(2, fieldsWith(0), true));
-        QCOMPARE(shown(w(), ids[2]), QStringLiteral("gone"));
+        fixture().acknowledge(lease, makeServerState(2, fieldsWith(0), true));
+        QCOMPARE(describeEntry(fixture(), ids[2]), QStringLiteral("gone"));
     }
 
     /// Each of an account's computers offers what was lost, and one of them is enough.
-    void whatAnotherComputerSentAgainIsThere()
+    void acceptsLostChangeResentByOtherDevice()
     {
-        const ClientEntryId entry = w().synced(1);
-        const ClientEntryId edit = w().synced(3);
-        const ClientEntryId other = w().synced(5);
-        startOver();
-        pull({{edit, serverHas(1, fieldsWith(2))}});
-        QCOMPARE(shown(w(), edit), QStringLiteral("3 attention"));
-        pull({{entry, serverHas(1, fieldsWith(1))},
-              {edit, serverHas(2, fieldsWith(3))},
-              {other, serverHas(1, fieldsWith(6))}});
-        QCOMPARE(shown(w(), entry), QStringLiteral("1 synced"));
-        QCOMPARE(shown(w(), edit), QStringLiteral("3 synced"));
-        QCOMPARE(shown(w(), other), QStringLiteral("5 attention"));
+        const ClientEntryId entry = fixture().addSynced(1);
+        const ClientEntryId edit = fixture().addSynced(3);
+        const ClientEntryId other = fixture().addSynced(5);
+        beginFullResync();
+        pull({{edit, makeServerState(1, fieldsWith(2))}});
+        QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 attention"));
+        pull({{entry, makeServerState(1, fieldsWith(1))},
+              {edit, makeServerState(2, fieldsWith(3))},
+              {other, makeServerState(1, fieldsWith(6))}});
+        QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 synced"));
+        QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 synced"));
+        QCOMPARE(describeEntry(fixture(), other), QStringLiteral("5 attention"));
     }
 
-    void aContestedDeletionOfWhatWasLostIsOver()
+    void conflictingDeletionEndsIfEntryWasLost()
     {
-        const ClientEntryId id = w().synced(1);
-        must(w().store->deleteEntries({id}));
-        must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict),
-                                         serverHas(2, fieldsWith(6))));
-        startOver();
+        const ClientEntryId id = fixture().addSynced(1);
+        unwrap(fixture().store->deleteEntries({id}));
+        unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
+                                                   makeServerState(2, fieldsWith(6))));
+        beginFullResync();
         pull({});
-        QCOMPARE(shown(w(), id), QStringLiteral("gone"));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
-    void whatWasNotSentOutlivesARestoredServer()
+    void unsentChangesSurviveRestore()
     {
-        const ClientEntryId edited = w().synced(2);
-        const ClientEntryId never = w().add(1);
-        must(w().edit(edited, fieldsWith(3)));
-        startOver();
+        const ClientEntryId edited = fixture().addSynced(2);
+        const ClientEntryId unsent = fixture().add(1);
+        unwrap(fixture().edit(edited, fieldsWith(3)));
+        beginFullResync();
         pull({});
-        QCOMPARE(shown(w(), never), QStringLiteral("1 waiting"));
-        QCOMPARE(shown(w(), edited), QStringLiteral("3 waiting"));
-        QVERIFY(!must(w().store->entry(edited)).server);
+        QCOMPARE(describeEntry(fixture(), unsent), QStringLiteral("1 waiting"));
+        QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("3 waiting"));
+        QVERIFY(!unwrap(fixture().store->entry(edited)).server);
     }
 
     /// Its refusal comes before anybody has read that it was restored. What it lost was changed back by
     /// nobody.
-    void anEditThatARestoredServerRefuses_data()
+    void handlesConflictFromRestoredServer_data()
     {
         QTest::addColumn<EntryFields>("server");
         QTest::addColumn<QString>("expected");
@@ -316,51 +322,53 @@ private Q_SLOTS:
             << fieldsWith(3, QStringLiteral("mine")) << QStringLiteral("3 synced");
     }
 
-    void anEditThatARestoredServerRefuses()
+    void handlesConflictFromRestoredServer()
     {
         QFETCH(const EntryFields, server);
         QFETCH(const QString, expected);
-        const ClientEntryId id = w().synced(2);
-        must(w().edit(id, fieldsWith(3)));
-        w().confirm(w().lease(), serverHas(5, fieldsWith(3)));
-        must(w().edit(id, fieldsWith(3, QStringLiteral("mine"))));
-        must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict),
-                                         serverHas(4, server)));
-        QCOMPARE(shown(w(), id), expected);
-        QCOMPARE(must(w().store->entry(id)).server, std::optional(serverHas(4, server)));
+        const ClientEntryId id = fixture().addSynced(2);
+        unwrap(fixture().edit(id, fieldsWith(3)));
+        fixture().acknowledge(fixture().lease(), makeServerState(5, fieldsWith(3)));
+        unwrap(fixture().edit(id, fieldsWith(3, QStringLiteral("mine"))));
+        unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
+                                                   makeServerState(4, server)));
+        QCOMPARE(describeEntry(fixture(), id), expected);
+        QCOMPARE(unwrap(fixture().store->entry(id)).server, std::optional(makeServerState(4, server)));
         if (expected.endsWith(QLatin1String("conflict"))) {
-            must(w().store->sendAsNew(id));
-            QCOMPARE(must(w().store->entry(id)).fields, fieldsWith(3, QStringLiteral("mine")));
+            unwrap(fixture().store->sendAsNew(id));
+            QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(3, QStringLiteral("mine")));
         }
     }
 
     /// Whoever saves waits meanwhile, so it goes past only so many entries at once, whosever they are.
-    void theManyEntriesOfOthersAreNoLongLook()
+    void scansForLostEntriesInBatches()
     {
-        const AccountId others = must(AccountRepository(*w().connection).localOnly()).id;
-        const auto writer = must(ImportWriter::open(w().path, others, false, w().clock, w().random));
-        must(writer->add(QList<ImportedEntry>(3000, {fieldsWith(1)})));
-        const ClientEntryId id = w().synced(1);
-        startOver();
-        QVERIFY(!take({}).isUpToDate);
+        const AccountId localAccount = unwrap(AccountRepository(*fixture().connection).localOnly()).id;
+        const auto writer = unwrap(
+            ImportWriter::open(fixture().path, localAccount, false, fixture().clock, fixture().random));
+        unwrap(writer->add(QList<ImportedEntry>(3000, {fieldsWith(1)})));
+        const ClientEntryId id = fixture().addSynced(1);
+        beginFullResync();
+        QVERIFY(!applyPage({}).isUpToDate);
         pull({});
-        QCOMPARE(shown(w(), id), QStringLiteral("1 attention"));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 attention"));
     }
 
-    void whatWasLostIsNotGivenUpWithAnEdit()
+    void canceledEditKeepsLostEntry()
     {
-        const ClientEntryId id = w().synced(1);
-        play(w(), id, QStringLiteral("edit lease no-answer discard"));
-        startOver();
+        const ClientEntryId id = fixture().addSynced(1);
+        play(fixture(), id, QStringLiteral("edit lease no-answer discard"));
+        beginFullResync();
         pull({});
-        must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
-        QCOMPARE(shown(w(), id), QStringLiteral("1 waiting"));
+        unwrap(fixture().syncStore->recordRejected(fixture().lease(),
+                                                   attemptOutcome(AttemptResult::NotExecuted)));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 waiting"));
     }
 
     /// Nor with a change that was made before the server was restored: it had been confirmed.
-    void whatWasLostIsNotDiscardedWithAHeldChange_data()
+    void discardKeepsLostEntry_data()
     {
-        QTest::addColumn<QString>("held");
+        QTest::addColumn<QString>("steps");
         QTest::addColumn<QString>("becomes");
         QTest::newRow("refused edit") << QStringLiteral("edit lease refuse") << QStringLiteral("1 attention");
         QTest::newRow("refused deletion")
@@ -368,77 +376,78 @@ private Q_SLOTS:
         QTest::newRow("edit without an answer")
             << QStringLiteral("edit lease no-answer") << QStringLiteral("1 waiting");
     }
-    void whatWasLostIsNotDiscardedWithAHeldChange()
+    void discardKeepsLostEntry()
     {
-        QFETCH(QString, held);
-        const ClientEntryId id = w().synced(1);
-        play(w(), id, held);
-        startOver();
+        QFETCH(QString, steps);
+        const ClientEntryId id = fixture().addSynced(1);
+        play(fixture(), id, steps);
+        beginFullResync();
         pull({});
-        play(w(), id, QStringLiteral("discard"));
-        if (w().lastOperation(id).state == OperationState::Pending) // the given-up one goes first
-            must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
-        QTEST(shown(w(), id), "becomes");
+        play(fixture(), id, QStringLiteral("discard"));
+        if (fixture().lastOperation(id).state == OperationState::Pending) // the given-up one goes first
+            unwrap(fixture().syncStore->recordRejected(fixture().lease(),
+                                                       attemptOutcome(AttemptResult::NotExecuted)));
+        QTEST(describeEntry(fixture(), id), "becomes");
     }
 
-    void whatCouldNotBeWrittenIsLookedForAnew()
+    void repeatsScanAfterFailedWrite()
     {
-        constexpr qint64 all = 60; // more than one piece
-        for (qint64 i = 0; i < all; ++i)
-            w().synced(i);
-        startOver();
-        const PullPlace place = must(w().journal->pullPlace());
+        constexpr qint64 count = 60; // more than one piece
+        for (qint64 i = 0; i < count; ++i)
+            fixture().addSynced(i);
+        beginFullResync();
+        const PullCheckpoint checkpoint = unwrap(fixture().syncStore->pullCheckpoint());
         {
             const FullDisk full;
-            QVERIFY(!w().journal->takeChanges(place, {}, QStringLiteral("cursor"), true));
+            QVERIFY(!fixture().syncStore->applyChanges(checkpoint, {}, QStringLiteral("cursor"), true));
         }
-        QCOMPARE(must(w().store->entryCounts()).needAttention, 0);
+        QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, 0);
         pull({});
-        QCOMPARE(must(w().store->entryCounts()).needAttention, all);
+        QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, count);
     }
 
     /// What is sent while everything is read again is not lost.
-    void whatIsConfirmedMeanwhileIsThere()
+    void entryAcknowledgedDuringResyncIsNotLost()
     {
-        const ClientEntryId id = w().add(1);
-        startOver();
-        w().confirm(w().lease(), serverHas(1, fieldsWith(1)));
+        const ClientEntryId id = fixture().add(1);
+        beginFullResync();
+        fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
         pull({});
-        QCOMPARE(shown(w(), id), QStringLiteral("1 synced"));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 synced"));
     }
 
 private:
-    StoreWorld &w() { return *m_world; }
+    StoreFixture &fixture() { return *m_fixture; }
 
-    Pulled take(const QList<RemoteEntry> &page)
+    PullResult applyPage(const QList<RemoteEntry> &page)
     {
-        return must(w().journal->takeChanges(must(w().journal->pullPlace()), page,
-                                             QStringLiteral("cursor-%1").arg(++m_pages), true));
+        return unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), page,
+                                                        QStringLiteral("cursor-%1").arg(++m_pages), true));
     }
 
     /// The last page there is, taken from where the account stands; until all is done about it.
-    Pulled pull(const QList<RemoteEntry> &page)
+    PullResult pull(const QList<RemoteEntry> &page)
     {
-        Pulled all = take(page);
-        while (!all.isUpToDate) {
-            const Pulled rest = take({});
-            all.changed += rest.changed;
-            all.isUpToDate = rest.isUpToDate;
+        PullResult total = applyPage(page);
+        while (!total.isUpToDate) {
+            const PullResult next = applyPage({});
+            total.changed += next.changed;
+            total.isUpToDate = next.isUpToDate;
         }
-        return all;
+        return total;
     }
 
-    void startOver()
+    void beginFullResync()
     {
-        must(w().journal->startOver(must(w().journal->pullPlace())));
-        QCOMPARE(must(w().journal->pullPlace()).cursor, QString());
+        unwrap(fixture().syncStore->beginFullResync(unwrap(fixture().syncStore->pullCheckpoint())));
+        QCOMPARE(unwrap(fixture().syncStore->pullCheckpoint()).cursor, QString());
     }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
     int m_pages = 0;
 };
 
-DAYBOOK_TEST(TestPullWriter)
+DAYBOOK_TEST(TestChangeApplier)
 
 } // namespace daybook::tst_changeapplier
 

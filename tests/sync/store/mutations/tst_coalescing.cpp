@@ -7,16 +7,16 @@ namespace daybook::tst_coalescing {
 
 namespace {
 
-EntryFields valued(qint64 thousandths)
+EntryFields fieldsWithValue(qint64 thousandths)
 {
     EntryFields fields;
-    fields.value = DecimalValue::fromThousandths(thousandths).value();
+    fields.value = Decimal::fromThousandths(thousandths).value();
     return fields;
 }
 
 ServerState serverState(qint64 version, bool deleted = false)
 {
-    return {QStringLiteral("s"), version, valued(version), deleted};
+    return {QStringLiteral("s"), version, fieldsWithValue(version), deleted};
 }
 
 QByteArray rowName(const char *text, OperationState state)
@@ -25,88 +25,92 @@ QByteArray rowName(const char *text, OperationState state)
 }
 
 /// An update makes 3 of what it started from to \p wanted.
-Operation operation(OperationType type, OperationState state, bool left, qint64 wanted = 9)
+Operation operation(OperationType type, OperationState state, bool wasSent, qint64 wanted = 9)
 {
-    const EntryFields fields = valued(wanted);
-    const bool creates = type == OperationType::CreateEntry;
+    const EntryFields fields = fieldsWithValue(wanted);
+    const bool isCreate = type == OperationType::CreateEntry;
     SeededRandom random(1);
-    Operation made =
-        makeOperation(type, ClientEntryId::random(random), &fields, creates ? std::nullopt : std::optional(3),
-                      creates ? std::nullopt : std::optional(valued(3)), random, fromEpochMilliseconds(0));
-    made.state = state;
-    if (left)
-        made.firstAttemptAt = fromEpochMilliseconds(1);
-    return made;
+    Operation result = makeOperation(
+        type, ClientEntryId::random(random), &fields, isCreate ? std::nullopt : std::optional(3),
+        isCreate ? std::nullopt : std::optional(fieldsWithValue(3)), random, fromEpochMilliseconds(0));
+    result.state = state;
+    if (wasSent)
+        result.firstAttemptAt = fromEpochMilliseconds(1);
+    return result;
 }
 
 } // namespace
 
 /// Rows are named "what is unfinished, what the server has: what the person does".
-class TestIntentPlan : public QObject
+class TestCoalescing : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void plans_data();
-    void plans();
-    void backToWhatWas_data();
-    void backToWhatWas();
-    void whatMayHaveArrivedIsNotReplacedAtOnce_data();
-    void whatMayHaveArrivedIsNotReplacedAtOnce();
+    void plansMutation_data();
+    void plansMutation();
+    void plansReturnToEarlierState_data();
+    void plansReturnToEarlierState();
+    void queuesBehindPossiblyDeliveredOperation_data();
+    void queuesBehindPossiblyDeliveredOperation();
 };
 
-void TestIntentPlan::plans_data()
+void TestCoalescing::plansMutation_data()
 {
     using enum OperationType;
     using enum OperationState;
-    using Replaces = IntentPlan::Replaces;
+    using Supersedes = CoalescingPlan::Supersedes;
     using Operations = QList<Operation>;
     using Server = std::optional<ServerState>;
 
-    QTest::addColumn<Operations>("unfinished");
+    QTest::addColumn<Operations>("pending");
     QTest::addColumn<Server>("server");
-    QTest::addColumn<Intent>("intent");
-    QTest::addColumn<IntentPlan>("expected");
+    QTest::addColumn<Mutation>("mutation");
+    QTest::addColumn<CoalescingPlan>("expected");
 
-    const Intent edit{valued(71), valued(70), 5};
-    const Intent remove{{}, valued(70), 5};
-    const auto row = [](const QByteArray &name, const Operations &unfinished, const Server &server,
-                        const Intent &intent, const IntentPlan &expected) {
-        QTest::newRow(name.constData()) << unfinished << server << intent << expected;
+    const Mutation edit{fieldsWithValue(71), fieldsWithValue(70), 5};
+    const Mutation remove{{}, fieldsWithValue(70), 5};
+    const auto row = [](const QByteArray &name, const Operations &pending, const Server &server,
+                        const Mutation &mutation, const CoalescingPlan &expected) {
+        QTest::newRow(name.constData()) << pending << server << mutation << expected;
     };
-    const Operation freshCreate = operation(CreateEntry, Pending, false);
-    const Operation freshUpdate = operation(UpdateEntry, Pending, false);
+    const Operation unsentCreate = operation(CreateEntry, Pending, false);
+    const Operation unsentUpdate = operation(UpdateEntry, Pending, false);
     const Operation sending = operation(UpdateEntry, Sending, true);
 
-    row("nothing, v5: edit", {}, serverState(5), {valued(71), valued(5), 5},
-        {Replaces::Nothing, UpdateEntry, 5, valued(5)});
-    row("nothing, v5: delete", {}, serverState(5), {{}, valued(5), 5},
-        {Replaces::Nothing, DeleteEntry, 5, valued(5)});
+    row("nothing, v5: edit", {}, serverState(5), {fieldsWithValue(71), fieldsWithValue(5), 5},
+        {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(5)});
+    row("nothing, v5: delete", {}, serverState(5), {{}, fieldsWithValue(5), 5},
+        {Supersedes::Nothing, DeleteEntry, 5, fieldsWithValue(5)});
     row("nothing, v5: edit of a change of it that was discarded", {}, serverState(5), edit,
-        {Replaces::Nothing, UpdateEntry, 0, valued(70)});
+        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
     row("nothing, v6 by now: edit of v5", {}, serverState(6), edit,
-        {Replaces::Nothing, UpdateEntry, 5, valued(70)});
-    row("nothing, v7 with what the editor showed: edit of v5", {}, serverState(7), {valued(71), valued(7), 5},
-        {Replaces::Nothing, UpdateEntry, 7, valued(7)});
-    row("nothing, v1 by now: edit from before", {}, serverState(1), {valued(71), valued(1), {}},
-        {Replaces::Nothing, UpdateEntry, 1, valued(1)});
-    row("nothing, others' v4 by now: edit from before", {}, serverState(4), {valued(71), valued(1), {}},
-        {Replaces::Nothing, UpdateEntry, 0, valued(1)});
-    row("nothing, others' v1 by now: edit from before", {}, serverState(1), {valued(71), valued(70), {}},
-        {Replaces::Nothing, UpdateEntry, 0, valued(70)});
+        {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(70)});
+    row("nothing, v7 with what the editor showed: edit of v5", {}, serverState(7),
+        {fieldsWithValue(71), fieldsWithValue(7), 5},
+        {Supersedes::Nothing, UpdateEntry, 7, fieldsWithValue(7)});
+    row("nothing, v1 by now: edit from before", {}, serverState(1),
+        {fieldsWithValue(71), fieldsWithValue(1), {}},
+        {Supersedes::Nothing, UpdateEntry, 1, fieldsWithValue(1)});
+    row("nothing, others' v4 by now: edit from before", {}, serverState(4),
+        {fieldsWithValue(71), fieldsWithValue(1), {}},
+        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(1)});
+    row("nothing, others' v1 by now: edit from before", {}, serverState(1),
+        {fieldsWithValue(71), fieldsWithValue(70), {}},
+        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
 
-    row("unsent create: edit", {freshCreate}, {}, edit, {Replaces::LastOperation, CreateEntry, {}, {}});
-    row("unsent create: delete", {freshCreate}, {}, remove, {Replaces::LastOperation, {}, {}, {}});
-    row("unsent update, v5: edit", {freshUpdate}, serverState(5), edit,
-        {Replaces::LastOperation, UpdateEntry, 3, valued(3)});
-    row("unsent update, v5: delete", {freshUpdate}, serverState(5), remove,
-        {Replaces::LastOperation, DeleteEntry, 3, valued(3)});
+    row("unsent create: edit", {unsentCreate}, {}, edit, {Supersedes::LastOperation, CreateEntry, {}, {}});
+    row("unsent create: delete", {unsentCreate}, {}, remove, {Supersedes::LastOperation, {}, {}, {}});
+    row("unsent update, v5: edit", {unsentUpdate}, serverState(5), edit,
+        {Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)});
+    row("unsent update, v5: delete", {unsentUpdate}, serverState(5), remove,
+        {Supersedes::LastOperation, DeleteEntry, 3, fieldsWithValue(3)});
 
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
         const Operation create = operation(CreateEntry, state, true);
         const Operation update = operation(UpdateEntry, state, true);
         const auto behind = [&](OperationType type) {
-            return IntentPlan{Replaces::Nothing, type, {}, valued(70)};
+            return CoalescingPlan{Supersedes::Nothing, type, {}, fieldsWithValue(70)};
         };
         row(rowName("create that left: edit", state), {create}, {}, edit, behind(UpdateEntry));
         row(rowName("create that left: delete", state), {create}, {}, remove, behind(DeleteEntry));
@@ -115,182 +119,189 @@ void TestIntentPlan::plans_data()
         row(rowName("update that left, v5: delete", state), {update}, serverState(5), remove,
             behind(DeleteEntry));
     }
-    Operation waitsForReply = freshUpdate;
-    waitsForReply.baseVersion.reset();
-    row("sending and unsent update, v5: edit", {sending, waitsForReply}, serverState(5), edit,
-        {Replaces::LastOperation, UpdateEntry, {}, valued(3)});
-    row("sending and unsent update, v5: delete", {sending, waitsForReply}, serverState(5), remove,
-        {Replaces::LastOperation, DeleteEntry, {}, valued(3)});
+    Operation withoutBaseVersion = unsentUpdate;
+    withoutBaseVersion.baseVersion.reset();
+    row("sending and unsent update, v5: edit", {sending, withoutBaseVersion}, serverState(5), edit,
+        {Supersedes::LastOperation, UpdateEntry, {}, fieldsWithValue(3)});
+    row("sending and unsent update, v5: delete", {sending, withoutBaseVersion}, serverState(5), remove,
+        {Supersedes::LastOperation, DeleteEntry, {}, fieldsWithValue(3)});
 
     row("refused create: edit", {operation(CreateEntry, PermanentFailed, true)}, {}, edit,
-        {Replaces::AllOperations, CreateEntry, {}, {}});
+        {Supersedes::AllOperations, CreateEntry, {}, {}});
     row("refused create: delete", {operation(CreateEntry, PermanentFailed, true)}, {}, remove,
-        {Replaces::AllOperations, {}, {}, {}});
+        {Supersedes::AllOperations, {}, {}, {}});
     row("refused create and unsent update: edit",
-        {operation(CreateEntry, PermanentFailed, true), freshUpdate}, {}, edit,
-        {Replaces::AllOperations, CreateEntry, {}, {}});
+        {operation(CreateEntry, PermanentFailed, true), unsentUpdate}, {}, edit,
+        {Supersedes::AllOperations, CreateEntry, {}, {}});
     row("refused create, v5 from elsewhere: edit", {operation(CreateEntry, PermanentFailed, true)},
-        serverState(5), edit, {Replaces::AllOperations, UpdateEntry, 0, valued(70)});
+        serverState(5), edit, {Supersedes::AllOperations, UpdateEntry, 0, fieldsWithValue(70)});
     row("refused update, v5: edit", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), edit,
-        {Replaces::AllOperations, UpdateEntry, 3, valued(3)});
+        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
     row("refused update, v5: delete", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), remove,
-        {Replaces::AllOperations, DeleteEntry, 3, valued(3)});
+        {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
     row("refused delete, v5: delete again", {operation(DeleteEntry, PermanentFailed, true)}, serverState(5),
-        remove, {Replaces::AllOperations, DeleteEntry, 3, valued(3)});
+        remove, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
 
-    const Intent decision{valued(71), valued(70), 6, false, true};
-    row("conflict, v6: decided", {operation(UpdateEntry, Conflict, true)}, serverState(6), decision,
-        {Replaces::AllOperations, UpdateEntry, 6, valued(6)});
+    const Mutation resolution{fieldsWithValue(71), fieldsWithValue(70), 6, false, true};
+    row("conflict, v6: decided", {operation(UpdateEntry, Conflict, true)}, serverState(6), resolution,
+        {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
     row("conflict, v6: decided to delete", {operation(UpdateEntry, Conflict, true)}, serverState(6),
-        {{}, valued(70), 6, false, true}, {Replaces::AllOperations, DeleteEntry, 6, valued(6)});
+        {{}, fieldsWithValue(70), 6, false, true},
+        {Supersedes::AllOperations, DeleteEntry, 6, fieldsWithValue(6)});
     row("conflict, v6: edit, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
-        {valued(71), valued(70), 6}, {Replaces::AllOperations, UpdateEntry, 3, valued(3)});
+        {fieldsWithValue(71), fieldsWithValue(70), 6},
+        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
     row("conflict, v6: delete, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
-        {{}, valued(70), 6}, {Replaces::AllOperations, DeleteEntry, 3, valued(3)});
+        {{}, fieldsWithValue(70), 6}, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
     row("conflict about the id, v6: edit", {operation(CreateEntry, Conflict, true)}, serverState(6), edit,
-        {Replaces::AllOperations, UpdateEntry, 6, valued(6)});
+        {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
     row("conflict, deleted there: decided to bring it back", {operation(UpdateEntry, Conflict, true)},
-        serverState(6, true), decision, {Replaces::AllOperations, UpdateEntry, 6, valued(6)});
+        serverState(6, true), resolution, {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
     row("conflict, deleted there: delete", {operation(UpdateEntry, Conflict, true)}, serverState(6, true),
-        remove, {Replaces::AllOperations, {}, {}, {}});
+        remove, {Supersedes::AllOperations, {}, {}, {}});
     row("conflict, unknown there: edit", {operation(UpdateEntry, Conflict, true)}, {}, edit,
-        {Replaces::AllOperations, CreateEntry, {}, {}});
+        {Supersedes::AllOperations, CreateEntry, {}, {}});
     row("conflict, unknown there: delete", {operation(UpdateEntry, Conflict, true)}, {}, remove,
-        {Replaces::AllOperations, {}, {}, {}});
+        {Supersedes::AllOperations, {}, {}, {}});
 
     row("quarantined, v5: edit", {operation(UpdateEntry, Quarantined, false)}, serverState(5), edit,
-        {Replaces::Nothing, UpdateEntry, {}, valued(70)});
+        {Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)});
 }
 
-void TestIntentPlan::plans()
+void TestCoalescing::plansMutation()
 {
-    QFETCH(QList<Operation>, unfinished);
+    QFETCH(QList<Operation>, pending);
     QFETCH(std::optional<ServerState>, server);
-    QFETCH(Intent, intent);
-    QFETCH(IntentPlan, expected);
-    const IntentPlan plan = planIntent(intent, server, {unfinished});
-    QCOMPARE(plan.replaces, expected.replaces);
-    QCOMPARE(plan.sends, expected.sends);
+    QFETCH(Mutation, mutation);
+    QFETCH(CoalescingPlan, expected);
+    const CoalescingPlan plan = coalesce(mutation, server, {pending});
+    QCOMPARE(plan.supersedes, expected.supersedes);
+    QCOMPARE(plan.operationType, expected.operationType);
     QCOMPARE(plan.baseVersion, expected.baseVersion);
     QVERIFY(plan.base == expected.base);
 }
 
-void TestIntentPlan::backToWhatWas_data()
+void TestCoalescing::plansReturnToEarlierState_data()
 {
     using enum OperationType;
     using enum OperationState;
-    using Replaces = IntentPlan::Replaces;
-    using Plans = QList<IntentPlan>;
-    QTest::addColumn<QList<Operation>>("unfinished");
+    using Supersedes = CoalescingPlan::Supersedes;
+    using Plans = QList<CoalescingPlan>;
+    QTest::addColumn<QList<Operation>>("pending");
     QTest::addColumn<std::optional<ServerState>>("server");
     QTest::addColumn<bool>("mayHaveArrived");
     QTest::addColumn<qint64>("wanted");
     QTest::addColumn<Plans>("plans"); ///< of an edit, and of what takes one back
-    const auto row = [](const QByteArray &name, const QList<Operation> &unfinished,
+    const auto row = [](const QByteArray &name, const QList<Operation> &pending,
                         const std::optional<ServerState> &server, bool mayHaveArrived, qint64 wanted,
                         const Plans &plans) {
-        QTest::newRow(name.constData()) << unfinished << server << mayHaveArrived << wanted << plans;
+        QTest::newRow(name.constData()) << pending << server << mayHaveArrived << wanted << plans;
     };
-    const IntentPlan withdrawn{Replaces::LastOperation, {}, {}, {}};
-    const IntentPlan merged{Replaces::LastOperation, UpdateEntry, 3, valued(3)};
-    const IntentPlan made{Replaces::LastOperation, CreateEntry, {}, {}};
-    const IntentPlan decidedSilently{Replaces::AllOperations, {}, {}, {}};
-    const IntentPlan decided{Replaces::AllOperations, UpdateEntry, 3, valued(3)};
+    const CoalescingPlan canceled{Supersedes::LastOperation, {}, {}, {}};
+    const CoalescingPlan merged{Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)};
+    const CoalescingPlan created{Supersedes::LastOperation, CreateEntry, {}, {}};
+    const CoalescingPlan supersededByNothing{Supersedes::AllOperations, {}, {}, {}};
+    const CoalescingPlan supersededByUpdate{Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)};
     const Operation update = operation(UpdateEntry, Pending, false);
     const Operation remove = operation(DeleteEntry, Pending, false);
 
-    row("unsent update, server's", {update}, serverState(5), false, 5, {withdrawn, withdrawn});
+    row("unsent update, server's", {update}, serverState(5), false, 5, {canceled, canceled});
     row("unsent update, not the server's", {update}, serverState(5), false, 3, {merged, merged});
     row("unsent update, deleted there", {update}, serverState(5, true), false, 5, {merged, merged});
-    row("unsent delete, server's", {remove}, serverState(5), false, 5, {withdrawn, withdrawn});
+    row("unsent delete, server's", {remove}, serverState(5), false, 5, {canceled, canceled});
     row("unsent delete of a merged edit", {remove}, serverState(5), false, 8, {merged, merged});
-    row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {made, made});
+    row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {created, created});
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
         const QList<Operation> behind = {operation(UpdateEntry, state, true, 8), update};
         row(rowName("behind one that left, back to it", state), behind, serverState(5), true, 8,
-            {withdrawn, withdrawn});
+            {canceled, canceled});
         row(rowName("behind one that left, before it", state), behind, serverState(5), true, 5,
             {merged, merged});
         row(rowName("delete behind a create that left", state),
-            {operation(CreateEntry, state, true, 8), remove}, {}, true, 8, {withdrawn, withdrawn});
-        const IntentPlan queued{Replaces::Nothing, UpdateEntry, {}, valued(70)};
+            {operation(CreateEntry, state, true, 8), remove}, {}, true, 8, {canceled, canceled});
+        const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
         row(rowName("left", state), {operation(UpdateEntry, state, true)}, serverState(5), true, 5,
             {queued, queued});
     }
     for (const OperationState state : {RetryWaiting, Pending}) {
-        const QList<Operation> late = {operation(UpdateEntry, state, true)};
-        const IntentPlan queued{Replaces::Nothing, UpdateEntry, {}, valued(70)};
-        row(rowName("left but never arrived, server's", state), late, serverState(5), false, 5,
-            {queued, decidedSilently});
-        row(rowName("left but never arrived, not the server's", state), late, serverState(5), false, 3,
-            {queued, decided});
+        const QList<Operation> undelivered = {operation(UpdateEntry, state, true)};
+        const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
+        row(rowName("left but never arrived, server's", state), undelivered, serverState(5), false, 5,
+            {queued, supersededByNothing});
+        row(rowName("left but never arrived, not the server's", state), undelivered, serverState(5), false, 3,
+            {queued, supersededByUpdate});
     }
-    Operation givenUp = operation(UpdateEntry, Pending, true, 8);
-    givenUp.discardWanted = true;
-    row("behind one that was given up, server's", {givenUp, update}, serverState(5), true, 5,
-        {withdrawn, withdrawn});
-    row("behind one that was given up, back to it", {givenUp, update}, serverState(5), true, 8,
+    Operation cancelRequested = operation(UpdateEntry, Pending, true, 8);
+    cancelRequested.cancelRequested = true;
+    row("behind one that was given up, server's", {cancelRequested, update}, serverState(5), true, 5,
+        {canceled, canceled});
+    row("behind one that was given up, back to it", {cancelRequested, update}, serverState(5), true, 8,
         {merged, merged});
-    const Operation refused = operation(UpdateEntry, PermanentFailed, true, 8);
-    row("refused, server's", {refused}, serverState(5), false, 5, {decidedSilently, decidedSilently});
-    row("behind a refused one, back to it", {refused, update}, serverState(5), false, 8,
-        {decided, withdrawn});
-    row("behind a refused one, server's", {refused, update}, serverState(5), false, 5,
-        {decidedSilently, decidedSilently});
-    const Operation contested = operation(UpdateEntry, Conflict, true, 8);
-    row("conflict, theirs", {contested}, serverState(6), false, 6, {decidedSilently, decidedSilently});
-    row("behind a conflict, back to it", {contested, remove}, serverState(6), false, 8, {decided, withdrawn});
+    const Operation rejected = operation(UpdateEntry, PermanentFailed, true, 8);
+    row("refused, server's", {rejected}, serverState(5), false, 5,
+        {supersededByNothing, supersededByNothing});
+    row("behind a refused one, back to it", {rejected, update}, serverState(5), false, 8,
+        {supersededByUpdate, canceled});
+    row("behind a refused one, server's", {rejected, update}, serverState(5), false, 5,
+        {supersededByNothing, supersededByNothing});
+    const Operation conflicting = operation(UpdateEntry, Conflict, true, 8);
+    row("conflict, theirs", {conflicting}, serverState(6), false, 6,
+        {supersededByNothing, supersededByNothing});
+    row("behind a conflict, back to it", {conflicting, remove}, serverState(6), false, 8,
+        {supersededByUpdate, canceled});
 }
-void TestIntentPlan::backToWhatWas()
+void TestCoalescing::plansReturnToEarlierState()
 {
-    QFETCH(QList<Operation>, unfinished);
+    QFETCH(QList<Operation>, pending);
     QFETCH(std::optional<ServerState>, server);
     QFETCH(bool, mayHaveArrived);
     QFETCH(qint64, wanted);
-    QFETCH(QList<IntentPlan>, plans);
-    const auto plan = [&](bool takesBack) {
-        const std::optional<qint64> seen = server ? std::optional(server->version) : std::nullopt;
-        return planIntent({valued(wanted), valued(70), seen, takesBack}, server,
-                          {unfinished, mayHaveArrived});
+    QFETCH(QList<CoalescingPlan>, plans);
+    const auto plan = [&](bool isUndo) {
+        const std::optional<qint64> baseVersion = server ? std::optional(server->version) : std::nullopt;
+        return coalesce({fieldsWithValue(wanted), fieldsWithValue(70), baseVersion, isUndo}, server,
+                        {pending, mayHaveArrived});
     };
     QCOMPARE(plan(false), plans[0]);
     QCOMPARE(plan(true), plans[1]);
 }
 
-void TestIntentPlan::whatMayHaveArrivedIsNotReplacedAtOnce_data()
+void TestCoalescing::queuesBehindPossiblyDeliveredOperation_data()
 {
     using enum OperationType;
     using enum OperationState;
-    using Replaces = IntentPlan::Replaces;
+    using Supersedes = CoalescingPlan::Supersedes;
     QTest::addColumn<Operation>("head");
     QTest::addColumn<std::optional<ServerState>>("server");
-    QTest::addColumn<bool>("deletes");
-    QTest::addColumn<IntentPlan>("plan");
+    QTest::addColumn<bool>("isDeletion");
+    QTest::addColumn<CoalescingPlan>("plan");
     const auto row = [](const char *name, const Operation &head, const std::optional<ServerState> &server,
-                        bool deletes,
-                        const IntentPlan &plan) { QTest::newRow(name) << head << server << deletes << plan; };
+                        bool isDeletion, const CoalescingPlan &plan) {
+        QTest::newRow(name) << head << server << isDeletion << plan;
+    };
     const Operation create = operation(CreateEntry, PermanentFailed, true);
     const Operation update = operation(UpdateEntry, PermanentFailed, true);
-    const IntentPlan updateBehind{Replaces::Nothing, UpdateEntry, {}, valued(70)};
-    const IntentPlan deleteBehind{Replaces::Nothing, DeleteEntry, {}, valued(70)};
+    const CoalescingPlan updateBehind{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
+    const CoalescingPlan deleteBehind{Supersedes::Nothing, DeleteEntry, {}, fieldsWithValue(70)};
     row("create: edit", create, {}, false, updateBehind);
     row("create: delete", create, {}, true, deleteBehind);
     row("update: edit", update, serverState(5), false, updateBehind);
     row("update: delete", update, serverState(5), true, deleteBehind);
     // The server's word about this very operation.
     row("conflict: edit", operation(UpdateEntry, Conflict, true), serverState(6), false,
-        {Replaces::AllOperations, UpdateEntry, 3, valued(3)});
+        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
 }
-void TestIntentPlan::whatMayHaveArrivedIsNotReplacedAtOnce()
+void TestCoalescing::queuesBehindPossiblyDeliveredOperation()
 {
     QFETCH(Operation, head);
     QFETCH(std::optional<ServerState>, server);
-    QFETCH(bool, deletes);
-    const Intent intent{deletes ? std::nullopt : std::optional(valued(71)), valued(70), 6};
-    QTEST(planIntent(intent, server, {{head}, true}), "plan");
+    QFETCH(bool, isDeletion);
+    const Mutation mutation{isDeletion ? std::nullopt : std::optional(fieldsWithValue(71)),
+                            fieldsWithValue(70), 6};
+    QTEST(coalesce(mutation, server, {{head}, true}), "plan");
 }
 
-DAYBOOK_TEST(TestIntentPlan)
+DAYBOOK_TEST(TestCoalescing)
 
 } // namespace daybook::tst_coalescing
 

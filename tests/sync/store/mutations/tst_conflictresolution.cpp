@@ -6,57 +6,57 @@
 namespace daybook::tst_conflictresolution {
 
 /// What becomes of a conflict that a person decides. Each test ends with what `verify` says.
-class TestConflictDecision : public QObject
+class TestConflictResolution : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void tellsBothSides();
-    void decides_data();
-    void decides();
-    void keepsFieldsOfEither();
-    void keepsBoth();
-    void decidesOnlyWhatWasSeen();
-    void editDecidesNothing_data();
-    void editDecidesNothing();
-    void editOverMergedValueIsConflict_data();
-    void editOverMergedValueIsConflict();
-    void deletionDecidesNothing();
-    void sendingAsNewKeepsWhatOnlyOthersChanged();
+    void reportsBothSides();
+    void resolvesConflict_data();
+    void resolvesConflict();
+    void combinesFieldsFromBothSides();
+    void keepsBothVersions();
+    void rejectsStaleResolution();
+    void editDoesNotResolveConflict_data();
+    void editDoesNotResolveConflict();
+    void editOfMergedFieldConflicts_data();
+    void editOfMergedFieldConflicts();
+    void deletionDoesNotResolveConflict();
+    void sendAsNewKeepsRemoteOnlyChanges();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    EntryConflict conflictAbout(const ClientEntryId &id)
+    StoreFixture &fixture() { return *m_fixture; }
+    EntryConflict currentConflict(const ClientEntryId &id)
     {
-        return conflictOf(must(w().store->details(id))).value();
+        return findConflict(unwrap(fixture().store->details(id))).value();
     }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestConflictDecision::tellsBothSides()
+void TestConflictResolution::reportsBothSides()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok"));
-    QVERIFY(!conflictOf(must(w().store->details(id))));
-    play(w(), id, QStringLiteral("edit lease"));
-    QVERIFY(!conflictOf(must(w().store->details(id))));
-    must(w().journal->releaseLeases());
-    play(w(), id, QStringLiteral("lease conflict"));
-    QCOMPARE(conflictAbout(id), (EntryConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5}));
-    play(w(), id, QStringLiteral("delete lease vanished"));
-    QVERIFY(!conflictOf(EntryDetails{{id, fieldsWith(1), false, {}, {}}, {}}));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok"));
+    QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
+    play(fixture(), id, QStringLiteral("edit lease"));
+    QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
+    unwrap(fixture().syncStore->releaseLeases());
+    play(fixture(), id, QStringLiteral("lease conflict"));
+    QCOMPARE(currentConflict(id), (EntryConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5}));
+    play(fixture(), id, QStringLiteral("delete lease vanished"));
+    QVERIFY(!findConflict(EntryDetails{{id, fieldsWith(1), false, {}, {}}, {}}));
 }
 
-void TestConflictDecision::decides_data()
+void TestConflictResolution::resolvesConflict_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<QString>("shown");
-    QTest::addColumn<QList<qint64>>("past"); ///< values, the latest last
+    QTest::addColumn<QList<qint64>>("revisionValues"); ///< values, the latest last
     const auto row = [](const char *steps, const char *operations, const char *shown,
                         const QList<qint64> &past) {
         QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations)
@@ -81,78 +81,81 @@ void TestConflictDecision::decides_data()
     row("edit lease conflict theirs undo!", "C:done U:superseded", "7 synced", {100, 101});
 }
 
-void TestConflictDecision::decides()
+void TestConflictResolution::resolvesConflict()
 {
     QFETCH(QString, steps);
-    QFETCH(QList<qint64>, past);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok ") + steps);
-    QTEST(w().operations(id), "operations");
-    QTEST(shown(w(), id), "shown");
+    QFETCH(QList<qint64>, revisionValues);
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok ") + steps);
+    QTEST(fixture().operations(id), "operations");
+    QTEST(describeEntry(fixture(), id), "shown");
     QList<qint64> values;
-    for (const PastEntry &each : w().history(id))
-        values.append(each.fields.value.thousandths() / 1000);
-    QCOMPARE(values, past);
+    for (const Revision &revision : fixture().history(id))
+        values.append(revision.fields.value.thousandths() / 1000);
+    QCOMPARE(values, revisionValues);
 }
 
-void TestConflictDecision::keepsFieldsOfEither()
+void TestConflictResolution::combinesFieldsFromBothSides()
 {
-    const ClientEntryId id = w().synced(100);
-    must(w().edit(id, fieldsWith(101, QStringLiteral("mine"))));
-    const ServerState theirs = serverHas(2, fieldsWith(7, QStringLiteral("theirs")));
-    must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict), theirs));
+    const ClientEntryId id = fixture().addSynced(100);
+    unwrap(fixture().edit(id, fieldsWith(101, QStringLiteral("mine"))));
+    const ServerState theirs = makeServerState(2, fieldsWith(7, QStringLiteral("theirs")));
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
+                                               theirs));
     const EntryFields chosen = fieldsWith(101, QStringLiteral("theirs"));
-    must(w().store->decideConflict({id, 2, chosen, {}}));
-    const Operation decision = w().lastOperation(id);
-    QCOMPARE(must(payloadFields(decision)), chosen);
-    QCOMPARE(decision.baseVersion, std::optional<qint64>(2));
-    QCOMPARE(decision.base, std::optional(theirs.fields));
-    const QList<PastEntry> past = must(w().store->details(id)).past;
-    QCOMPARE(past.size(), 3);
-    QCOMPARE(past[0].fields, fieldsWith(101, QStringLiteral("mine")));
-    QCOMPARE(past[1].fields, theirs.fields);
-    QCOMPARE(past[0].reason, HistoryReason::Decided);
-    QCOMPARE(past[1].reason, HistoryReason::Decided);
+    unwrap(fixture().store->resolveConflict({id, 2, chosen, {}}));
+    const Operation resolution = fixture().lastOperation(id);
+    QCOMPARE(unwrap(payloadFields(resolution)), chosen);
+    QCOMPARE(resolution.baseVersion, std::optional<qint64>(2));
+    QCOMPARE(resolution.base, std::optional(theirs.fields));
+    const QList<Revision> revisions = unwrap(fixture().store->details(id)).revisions;
+    QCOMPARE(revisions.size(), 3);
+    QCOMPARE(revisions[0].fields, fieldsWith(101, QStringLiteral("mine")));
+    QCOMPARE(revisions[1].fields, theirs.fields);
+    QCOMPARE(revisions[0].reason, RevisionReason::ConflictResolved);
+    QCOMPARE(revisions[1].reason, RevisionReason::ConflictResolved);
 }
 
-void TestConflictDecision::keepsBoth()
+void TestConflictResolution::keepsBothVersions()
 {
-    const ClientEntryId id = w().synced(100);
-    play(w(), id, QStringLiteral("edit lease conflict"));
-    QSignalSpy changed(w().store.get(), &AccountStore::entriesChanged);
-    QSignalSpy queued(w().store.get(), &AccountStore::operationQueued);
-    play(w(), id, QStringLiteral("both"));
+    const ClientEntryId id = fixture().addSynced(100);
+    play(fixture(), id, QStringLiteral("edit lease conflict"));
+    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
+    play(fixture(), id, QStringLiteral("both"));
     QCOMPARE(queued.size(), 1);
-    const auto told = changed.first().first().value<QList<ClientEntryId>>();
-    QCOMPARE(told.size(), 2);
-    QCOMPARE(told.first(), id);
-    QCOMPARE(shown(w(), id), QStringLiteral("7 synced"));
-    QCOMPARE(shown(w(), told.last()), QStringLiteral("101 waiting"));
-    QCOMPARE(w().operations(told.last()), QStringLiteral("C:pending"));
+    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    QCOMPARE(changedIds.size(), 2);
+    QCOMPARE(changedIds.first(), id);
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("7 synced"));
+    QCOMPARE(describeEntry(fixture(), changedIds.last()), QStringLiteral("101 waiting"));
+    QCOMPARE(fixture().operations(changedIds.last()), QStringLiteral("C:pending"));
 }
 
 /// Whoever decides has the latest of the other side before them, or is told.
-void TestConflictDecision::decidesOnlyWhatWasSeen()
+void TestConflictResolution::rejectsStaleResolution()
 {
-    const ClientEntryId id = w().synced(100);
-    QCOMPARE(w().store->decideConflict({id, 1, fieldsWith(3), {}}).error().kind, ErrorKind::Stale);
-    play(w(), id, QStringLiteral("edit lease conflict"));
-    const EntryConflict seen = conflictAbout(id);
-    const PullPlace place = must(w().journal->pullPlace());
-    must(w().journal->takeChanges(place, {{id, serverHas(9, fieldsWith(8))}}, QStringLiteral("next"), true));
-    const auto late = w().store->decideConflict({id, seen.version, seen.mine, seen.mine});
-    QCOMPARE(late.error().kind, ErrorKind::Stale);
-    QCOMPARE(shown(w(), id), QStringLiteral("101 conflict"));
-    QCOMPARE(w().number(QStringLiteral("SELECT count(*) FROM entries")), 1);
-    const EntryConflict now = conflictAbout(id);
-    QCOMPARE(now.theirs, std::optional(fieldsWith(8)));
-    must(w().store->decideConflict({id, now.version, now.mine, {}}));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(9));
+    const ClientEntryId id = fixture().addSynced(100);
+    QCOMPARE(fixture().store->resolveConflict({id, 1, fieldsWith(3), {}}).error().kind, ErrorKind::Stale);
+    play(fixture(), id, QStringLiteral("edit lease conflict"));
+    const EntryConflict displayed = currentConflict(id);
+    const PullCheckpoint checkpoint = unwrap(fixture().syncStore->pullCheckpoint());
+    unwrap(fixture().syncStore->applyChanges(checkpoint, {{id, makeServerState(9, fieldsWith(8))}},
+                                             QStringLiteral("next"), true));
+    const auto stale =
+        fixture().store->resolveConflict({id, displayed.serverVersion, displayed.local, displayed.local});
+    QCOMPARE(stale.error().kind, ErrorKind::Stale);
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
+    QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 1);
+    const EntryConflict updated = currentConflict(id);
+    QCOMPARE(updated.remote, std::optional(fieldsWith(8)));
+    unwrap(fixture().store->resolveConflict({id, updated.serverVersion, updated.local, {}}));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(9));
 }
 
-void TestConflictDecision::editDecidesNothing_data()
+void TestConflictResolution::editDoesNotResolveConflict_data()
 {
-    QTest::addColumn<EntryFields>("typed");
+    QTest::addColumn<EntryFields>("editedFields");
     QTest::addColumn<EntryFields>("becomes");
     QTest::addColumn<SyncState>("state");
     const QString note = QStringLiteral("mine");
@@ -160,34 +163,34 @@ void TestConflictDecision::editDecidesNothing_data()
     QTest::newRow("both still changed the value")
         << fieldsWith(901, note) << fieldsWith(901, note) << SyncState::Conflict;
     QTest::newRow("only they still changed the value")
-        << fieldsWith(500, note) << fieldsWith(900, note, category) << SyncState::Waiting;
+        << fieldsWith(500, note) << fieldsWith(900, note, category) << SyncState::Pending;
 }
 /// The other side was pulled before the editor was opened, which did not show it, and the answer that made
 /// it a conflict came while it was open.
-void TestConflictDecision::editDecidesNothing()
+void TestConflictResolution::editDoesNotResolveConflict()
 {
-    QFETCH(EntryFields, typed);
-    const ServerState theirs = serverHas(2, fieldsWith(900, {}, QStringLiteral("theirs")));
-    const AttemptEnd contested = attemptEnd(AttemptResult::Conflict);
-    const ClientEntryId id = w().synced(500);
-    must(w().edit(id, fieldsWith(901)));
-    const Lease lease = w().lease();
-    must(w().journal->takeChanges(must(w().journal->pullPlace()), {{id, theirs}}, QStringLiteral("next"),
-                                  true));
-    const Entry opened = must(w().store->entry(id));
+    QFETCH(EntryFields, editedFields);
+    const ServerState theirs = makeServerState(2, fieldsWith(900, {}, QStringLiteral("theirs")));
+    const AttemptOutcome conflictOutcome = attemptOutcome(AttemptResult::Conflict);
+    const ClientEntryId id = fixture().addSynced(500);
+    unwrap(fixture().edit(id, fieldsWith(901)));
+    const Lease lease = fixture().lease();
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), {{id, theirs}},
+                                             QStringLiteral("next"), true));
+    const Entry opened = unwrap(fixture().store->entry(id));
     QCOMPARE(opened.server, std::optional(theirs));
-    must(w().journal->recordConflict(lease, contested, theirs));
-    must(w().store->editEntry({id, opened.fields, opened.server->version, typed}));
+    unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, theirs));
+    unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
 
-    const Lease again = w().lease();
-    QCOMPARE(again.operation.baseVersion, std::optional<qint64>(1)); // which the server refuses
-    must(w().journal->recordConflict(again, contested, theirs));
-    const Entry entry = must(w().store->entry(id));
+    const Lease retry = fixture().lease();
+    QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // which the server refuses
+    unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, theirs));
+    const Entry entry = unwrap(fixture().store->entry(id));
     QTEST(entry.fields, "becomes");
     QTEST(entry.sync.state, "state");
 }
 
-void TestConflictDecision::editOverMergedValueIsConflict_data()
+void TestConflictResolution::editOfMergedFieldConflicts_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("after");
@@ -201,51 +204,52 @@ void TestConflictDecision::editOverMergedValueIsConflict_data()
 
 /// While the editor was open, another change of the entry was merged with what somebody else wrote into the
 /// very field that is typed into.
-void TestConflictDecision::editOverMergedValueIsConflict()
+void TestConflictResolution::editOfMergedFieldConflicts()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
-    const ClientEntryId id = w().synced(100);
-    Steps steps(w(), id);
+    const ClientEntryId id = fixture().addSynced(100);
+    StoreScenario steps(fixture(), id);
     steps.play(QStringLiteral("edit"));
-    const Entry opened = must(w().store->entry(id));
+    const Entry opened = unwrap(fixture().store->entry(id));
     steps.play(QStringLiteral("lease merge ") + before);
-    QCOMPARE(must(w().store->entry(id)).fields, fieldsWith(101, QStringLiteral("from elsewhere")));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(101, QStringLiteral("from elsewhere")));
 
-    const EntryFields typed = fieldsWith(101, QStringLiteral("typed"));
-    must(w().store->editEntry({id, opened.fields, opened.server->version, typed}));
+    const EntryFields editedFields = fieldsWith(101, QStringLiteral("typed"));
+    unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
     steps.play(after + QStringLiteral(" lease"));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(0)); // which the server refuses
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // which the server refuses
     steps.play(QStringLiteral("merge"));
-    QCOMPARE(shown(w(), id), QStringLiteral("101 conflict"));
-    QCOMPARE(conflictAbout(id).mine, typed);
-    QCOMPARE(conflictAbout(id).theirs->note, QStringLiteral("from elsewhere"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
+    QCOMPARE(currentConflict(id).local, editedFields);
+    QCOMPARE(currentConflict(id).remote->note, QStringLiteral("from elsewhere"));
 }
 
-void TestConflictDecision::deletionDecidesNothing()
+void TestConflictResolution::deletionDoesNotResolveConflict()
 {
-    const ClientEntryId id = w().synced(100);
-    play(w(), id, QStringLiteral("edit lease conflict delete"));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(1)); // which the server refuses
-    play(w(), id, QStringLiteral("lease conflict"));
-    QCOMPARE(shown(w(), id), QStringLiteral("deleted conflict"));
+    const ClientEntryId id = fixture().addSynced(100);
+    play(fixture(), id, QStringLiteral("edit lease conflict delete"));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1)); // which the server refuses
+    play(fixture(), id, QStringLiteral("lease conflict"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted conflict"));
 }
 
-void TestConflictDecision::sendingAsNewKeepsWhatOnlyOthersChanged()
+void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
 {
-    const ClientEntryId id = w().synced(100);
-    must(w().edit(id, fieldsWith(500)));
-    const ServerState theirs = serverHas(2, fieldsWith(600, {}, QStringLiteral("theirs")));
-    must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict), theirs));
-    must(w().store->sendAsNew(id));
-    const EntryFields both = fieldsWith(500, {}, QStringLiteral("theirs"));
-    QCOMPARE(must(w().store->entry(id)).fields, both);
-    QCOMPARE(must(payloadFields(w().lastOperation(id))), both);
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(2));
-    QCOMPARE(w().history(id).size(), 3); // as it was, theirs, and what was shown
+    const ClientEntryId id = fixture().addSynced(100);
+    unwrap(fixture().edit(id, fieldsWith(500)));
+    const ServerState theirs = makeServerState(2, fieldsWith(600, {}, QStringLiteral("theirs")));
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
+                                               theirs));
+    unwrap(fixture().store->sendAsNew(id));
+    const EntryFields merged = fieldsWith(500, {}, QStringLiteral("theirs"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, merged);
+    QCOMPARE(unwrap(payloadFields(fixture().lastOperation(id))), merged);
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
+    QCOMPARE(fixture().history(id).size(), 3); // as it was, theirs, and what was shown
 }
 
-DAYBOOK_TEST(TestConflictDecision)
+DAYBOOK_TEST(TestConflictResolution)
 
 } // namespace daybook::tst_conflictresolution
 

@@ -9,144 +9,149 @@ namespace daybook::tst_failedoperations {
 using namespace Qt::StringLiterals;
 
 /// What a person does about a change that does not go on. Each test ends with what `verify` says.
-class TestHeldChanges : public QObject
+class TestFailedOperations : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void retriesOnlyWhatIsRefused();
-    void endsAWait();
-    void retriesAllOfOneCause();
+    void retriesRejectedOperationWithSameId();
+    void retryEndsBackoff();
+    void retriesAllWithSameErrorCode();
     void sendsAsNew_data();
     void sendsAsNew();
-    void sendsNothingAsNew_data();
-    void sendsNothingAsNew();
-    void discards_data();
-    void discards();
-    void asksWhatMayHaveArrived_data();
-    void asksWhatMayHaveArrived();
-    void discardKnowsWhatMayHaveArrived_data();
-    void discardKnowsWhatMayHaveArrived();
-    void withdrawsBlockedOperation_data();
-    void withdrawsBlockedOperation() { playRow(w()); }
-    void keepsEditOfWithdrawnCreateIfEntryExists();
+    void sendAsNewRequiresFailedOperation_data();
+    void sendAsNewRequiresFailedOperation();
+    void discardsChange_data();
+    void discardsChange();
+    void discardCancelsPossiblyDeliveredOperation_data();
+    void discardCancelsPossiblyDeliveredOperation();
+    void classifiesPossiblyDeliveredAttempts_data();
+    void classifiesPossiblyDeliveredAttempts();
+    void cancelsBlockedOperation_data();
+    void cancelsBlockedOperation() { playScenarioRow(fixture()); }
+    void keepsEditOfCanceledCreateIfEntryExists();
 
 private:
-    StoreWorld &w() { return *m_world; }
+    StoreFixture &fixture() { return *m_fixture; }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestHeldChanges::retriesOnlyWhatIsRefused()
+void TestFailedOperations::retriesRejectedOperationWithSameId()
 {
-    const ClientEntryId id = w().add(70);
-    const OperationId operation = w().lastOperation(id).id;
-    QCOMPARE(w().store->retryChange(id).error().kind, ErrorKind::Stale);
-    play(w(), id, QStringLiteral("lease refuse"));
-    must(w().store->retryChange(id));
-    QCOMPARE(w().operations(id), QStringLiteral("C:pending"));
-    QCOMPARE(must(w().store->entry(id)).sync, (SyncStatus{SyncState::Waiting, {}, {}}));
-    const Lease again = w().lease();
-    QCOMPARE(again.operation.id, operation);
-    QCOMPARE(again.attemptNumber, 2);
-    QCOMPARE(w().store->retryChange(ClientEntryId::random(w().random)).error().kind, ErrorKind::Stale);
+    const ClientEntryId id = fixture().add(70);
+    const OperationId operation = fixture().lastOperation(id).id;
+    QCOMPARE(fixture().store->retryChange(id).error().kind, ErrorKind::Stale);
+    play(fixture(), id, QStringLiteral("lease refuse"));
+    unwrap(fixture().store->retryChange(id));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).sync, (SyncStatus{SyncState::Pending, {}, {}}));
+    const Lease retry = fixture().lease();
+    QCOMPARE(retry.operation.id, operation);
+    QCOMPARE(retry.attemptNumber, 2);
+    QCOMPARE(fixture().store->retryChange(ClientEntryId::random(fixture().random)).error().kind,
+             ErrorKind::Stale);
 }
 
-void TestHeldChanges::endsAWait()
+void TestFailedOperations::retryEndsBackoff()
 {
-    const ClientEntryId id = w().add(70);
-    const OperationId operation = w().lastOperation(id).id;
-    play(w(), id, QStringLiteral("lease no-answer edit"));
-    QVERIFY(must(w().journal->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
-    must(w().store->retryChange(id));
-    QCOMPARE(w().operations(id), QStringLiteral("C:pending U:pending"));
-    QCOMPARE(must(w().store->entry(id)).sync,
+    const ClientEntryId id = fixture().add(70);
+    const OperationId operation = fixture().lastOperation(id).id;
+    play(fixture(), id, QStringLiteral("lease no-answer edit"));
+    QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
+    unwrap(fixture().store->retryChange(id));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:pending U:pending"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).sync,
              (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, {}})); // which it still is
-    QCOMPARE(w().lease().operation.id, operation);
-    QCOMPARE(w().store->retryChange(id).error().kind, ErrorKind::Stale);
+    QCOMPARE(fixture().lease().operation.id, operation);
+    QCOMPARE(fixture().store->retryChange(id).error().kind, ErrorKind::Stale);
 }
 
-void TestHeldChanges::retriesAllOfOneCause()
+void TestFailedOperations::retriesAllWithSameErrorCode()
 {
-    const auto refused = [this](qint64 value, const QString &code) {
-        const ClientEntryId id = w().add(value);
-        must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Refused, code)));
+    const auto addRejected = [this](qint64 value, const QString &code) {
+        const ClientEntryId id = fixture().add(value);
+        unwrap(fixture().syncStore->recordRejected(fixture().lease(),
+                                                   attemptOutcome(AttemptResult::Rejected, code)));
         return id;
     };
     QList<ClientEntryId> ids;
     for (int i = 0; i < 60; ++i) // more than one transaction takes
-        ids.append(refused(i, QStringLiteral("FORBIDDEN")));
-    const ClientEntryId other = refused(1, QStringLiteral("VALIDATION_FAILED"));
-    const ClientEntryId waiting = w().add(2);
-    QSignalSpy changed(w().store.get(), &AccountStore::entriesChanged);
-    QSignalSpy queued(w().store.get(), &AccountStore::operationQueued);
-    QCOMPARE(must(w().store->retryRefused(QStringLiteral("FORBIDDEN"))), ids.size());
+        ids.append(addRejected(i, QStringLiteral("FORBIDDEN")));
+    const ClientEntryId other = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
+    const ClientEntryId waiting = fixture().add(2);
+    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
+    QCOMPARE(unwrap(fixture().store->retryRejected(QStringLiteral("FORBIDDEN"))), ids.size());
     QCOMPARE(changed.size(), 1);
-    const auto told = changed.first().first().value<QList<ClientEntryId>>();
-    QCOMPARE(QSet<ClientEntryId>(told.begin(), told.end()), QSet<ClientEntryId>(ids.begin(), ids.end()));
+    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    QCOMPARE(QSet<ClientEntryId>(changedIds.begin(), changedIds.end()),
+             QSet<ClientEntryId>(ids.begin(), ids.end()));
     QCOMPARE(queued.size(), 1);
     for (const ClientEntryId &id : ids)
-        QCOMPARE(w().operations(id), QStringLiteral("C:pending"));
-    QCOMPARE(w().operations(other), QStringLiteral("C:permanent_failed"));
-    QCOMPARE(w().operations(waiting), QStringLiteral("C:pending"));
-    QCOMPARE(must(w().store->retryRefused(QStringLiteral("FORBIDDEN"))), 0);
+        QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
+    QCOMPARE(fixture().operations(other), QStringLiteral("C:permanent_failed"));
+    QCOMPARE(fixture().operations(waiting), QStringLiteral("C:pending"));
+    QCOMPARE(unwrap(fixture().store->retryRejected(QStringLiteral("FORBIDDEN"))), 0);
     QCOMPARE(changed.size(), 1);
 }
 
-void TestHeldChanges::sendsAsNew_data()
+void TestFailedOperations::sendsAsNew_data()
 {
-    addStepColumns();
-    row("lease refuse", "C:superseded C:pending", "100 waiting");
-    row("lease edit refuse", "C:superseded U:superseded C:pending", "101 waiting");
-    row("lease ok edit lease refuse", "C:done U:superseded U:pending", "101 waiting");
-    row("lease ok edit lease edit refuse", "C:done U:superseded U:superseded U:pending", "102 waiting");
-    row("lease ok delete lease refuse", "C:done D:superseded D:pending", "deleted waiting");
-    row("lease ok edit lease conflict", "C:done U:superseded U:pending", "101 waiting");
-    row("lease ok edit lease edit conflict", "C:done U:superseded U:superseded U:pending", "102 waiting");
-    row("lease ok delete lease conflict", "C:done D:superseded D:pending", "deleted waiting");
-    row("lease conflict", "C:superseded U:pending", "100 waiting");
+    addScenarioColumns();
+    addScenarioRow("lease refuse", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease edit refuse", "C:superseded U:superseded C:pending", "101 waiting");
+    addScenarioRow("lease ok edit lease refuse", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit lease edit refuse", "C:done U:superseded U:superseded U:pending",
+                   "102 waiting");
+    addScenarioRow("lease ok delete lease refuse", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ok edit lease conflict", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit lease edit conflict", "C:done U:superseded U:superseded U:pending",
+                   "102 waiting");
+    addScenarioRow("lease ok delete lease conflict", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease conflict", "C:superseded U:pending", "100 waiting");
     // It may have arrived earlier: that is asked first.
-    row("lease no-answer due refuse", "C:pending U:pending", "100 unanswered");
+    addScenarioRow("lease no-answer due refuse", "C:pending U:pending", "100 unanswered");
 }
-void TestHeldChanges::sendsAsNew()
+void TestFailedOperations::sendsAsNew()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, steps);
-    const qsizetype past = w().history(id).size();
-    must(w().store->sendAsNew(id));
-    QTEST(w().operations(id), "operations");
-    QTEST(shown(w(), id), "shown");
-    const int others = steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // what was decided against
-    QCOMPARE(w().history(id).size(), past + others);
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, steps);
+    const qsizetype revisionCount = fixture().history(id).size();
+    unwrap(fixture().store->sendAsNew(id));
+    QTEST(fixture().operations(id), "operations");
+    QTEST(describeEntry(fixture(), id), "shown");
+    const int serverRevisions = steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // what was decided against
+    QCOMPARE(fixture().history(id).size(), revisionCount + serverRevisions);
     QSet<OperationId> used;
-    for (const Operation &operation : must(w().store->operations(id)))
+    for (const Operation &operation : unwrap(fixture().store->operations(id)))
         used.insert(operation.id);
-    QCOMPARE(used.size(), must(w().store->operations(id)).size());
-    QCOMPARE(w().store->sendAsNew(id).error().kind, ErrorKind::Stale);
+    QCOMPARE(used.size(), unwrap(fixture().store->operations(id)).size());
+    QCOMPARE(fixture().store->sendAsNew(id).error().kind, ErrorKind::Stale);
 }
 
-void TestHeldChanges::sendsNothingAsNew_data()
+void TestFailedOperations::sendAsNewRequiresFailedOperation_data()
 {
     QTest::addColumn<QString>("steps");
     for (const char *steps : {"", "lease", "lease no-answer", "lease later", "lease busy", "lease ok",
                               "lease ok edit", "lease no-answer due refuse edit"})
         QTest::newRow(steps) << QString::fromLatin1(steps);
 }
-void TestHeldChanges::sendsNothingAsNew()
+void TestFailedOperations::sendAsNewRequiresFailedOperation()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, steps);
-    const QString before = w().operations(id);
-    QCOMPARE(w().store->sendAsNew(id).error().kind, ErrorKind::Stale);
-    QCOMPARE(w().operations(id), before);
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, steps);
+    const QString before = fixture().operations(id);
+    QCOMPARE(fixture().store->sendAsNew(id).error().kind, ErrorKind::Stale);
+    QCOMPARE(fixture().operations(id), before);
 }
 
-void TestHeldChanges::discards_data()
+void TestFailedOperations::discardsChange_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
@@ -176,29 +181,29 @@ void TestHeldChanges::discards_data()
     row("lease no-answer due refuse edit lease ok", "C:done U:discarded", 100, 101);
 }
 
-void TestHeldChanges::discards()
+void TestFailedOperations::discardsChange()
 {
     QFETCH(QString, steps);
     QFETCH(QString, operations);
     QFETCH(qint64, shown);
     QFETCH(qint64, kept);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, steps);
-    must(w().store->discardChange(id));
-    QCOMPARE(w().operations(id), operations);
-    QVERIFY(w().history(id).last().fields == fieldsWith(kept));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, steps);
+    unwrap(fixture().store->discardChange(id));
+    QCOMPARE(fixture().operations(id), operations);
+    QVERIFY(fixture().history(id).last().fields == fieldsWith(kept));
     if (shown == 0) {
-        QCOMPARE(w().store->entry(id).error().kind, ErrorKind::NotFound);
+        QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
     } else {
-        const Entry entry = must(w().store->entry(id));
+        const Entry entry = unwrap(fixture().store->entry(id));
         QVERIFY(entry.fields == fieldsWith(shown));
         QVERIFY(!entry.deleted);
         QCOMPARE(entry.sync, (SyncStatus{SyncState::Synced, {}, {}}));
     }
-    QCOMPARE(w().store->discardChange(id).error().kind, ErrorKind::Stale);
+    QCOMPARE(fixture().store->discardChange(id).error().kind, ErrorKind::Stale);
 }
 
-void TestHeldChanges::asksWhatMayHaveArrived_data()
+void TestFailedOperations::discardCancelsPossiblyDeliveredOperation_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("discarded"); ///< what is shown at once
@@ -235,23 +240,23 @@ void TestHeldChanges::asksWhatMayHaveArrived_data()
         "100 waiting");
 }
 
-void TestHeldChanges::asksWhatMayHaveArrived()
+void TestFailedOperations::discardCancelsPossiblyDeliveredOperation()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
-    const ClientEntryId id = w().add(100);
-    Steps steps(w(), id);
+    const ClientEntryId id = fixture().add(100);
+    StoreScenario steps(fixture(), id);
     steps.play(before);
-    must(w().store->discardChange(id));
-    QCOMPARE(w().audited(), QString());
-    QTEST(shown(w(), id), "discarded");
-    QCOMPARE(w().store->discardChange(id).error().kind, ErrorKind::Stale);
+    unwrap(fixture().store->discardChange(id));
+    QCOMPARE(fixture().integrityViolations(), QString());
+    QTEST(describeEntry(fixture(), id), "discarded");
+    QCOMPARE(fixture().store->discardChange(id).error().kind, ErrorKind::Stale);
     steps.play(after);
-    QTEST(w().operations(id), "operations");
-    QTEST(shown(w(), id), "shown");
+    QTEST(fixture().operations(id), "operations");
+    QTEST(describeEntry(fixture(), id), "shown");
 }
 
-void TestHeldChanges::discardKnowsWhatMayHaveArrived_data()
+void TestFailedOperations::classifiesPossiblyDeliveredAttempts_data()
 {
     QTest::addColumn<AttemptResult>("result");
     QTest::addColumn<QString>("code");
@@ -261,66 +266,74 @@ void TestHeldChanges::discardKnowsWhatMayHaveArrived_data()
         QTest::newRow(name) << result << QString(code) << discardable;
     };
     row("never got out", NotReachable, clientcode::notReachable, true);
-    row("session refused", SessionRefused, "TOKEN_EXPIRED"_L1, true);
-    row("rate limit", NotNow, "RATE_LIMITED"_L1, true);
-    row("unavailable", NotNow, "STORAGE_UNAVAILABLE"_L1, true);
-    row("a gateway's 502, 503 or 504", NotNow, clientcode::unexpectedReply, false);
-    row("another copy still runs", NotNow, "OPERATION_IN_PROGRESS"_L1, false);
+    row("session refused", AuthenticationFailed, "TOKEN_EXPIRED"_L1, true);
+    row("rate limit", Deferred, "RATE_LIMITED"_L1, true);
+    row("unavailable", Deferred, "STORAGE_UNAVAILABLE"_L1, true);
+    row("a gateway's 502, 503 or 504", Deferred, clientcode::unexpectedReply, false);
+    row("another copy still runs", Deferred, "OPERATION_IN_PROGRESS"_L1, false);
     row("server error", ServerError, "INTERNAL_ERROR"_L1, false);
     row("no answer", Unknown, clientcode::noReply, false);
     row("sign-in page", Unexpected, clientcode::unexpectedReply, false);
     row("program quit", Aborted, clientcode::aborted, false);
 }
-void TestHeldChanges::discardKnowsWhatMayHaveArrived()
+void TestFailedOperations::classifiesPossiblyDeliveredAttempts()
 {
     QFETCH(AttemptResult, result);
     QFETCH(QString, code);
     QFETCH(bool, discardable);
-    const ClientEntryId id = w().add(100);
-    must(w().journal->recordRetry(w().lease(), attemptEnd(result, code), std::chrono::seconds(0)));
+    const ClientEntryId id = fixture().add(100);
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(), attemptOutcome(result, code),
+                                            std::chrono::seconds(0)));
     // What one attempt left open, a later one that never got out does not settle.
-    must(w().journal->recordUncharged(w().lease(), attemptEnd(AttemptResult::NotReachable)));
-    must(w().store->discardChange(id));
-    QCOMPARE(w().operations(id), discardable ? QStringLiteral("C:discarded") : QStringLiteral("C:pending"));
-    QCOMPARE(w().lastOperation(id).discardWanted, !discardable);
+    unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(),
+                                                     attemptOutcome(AttemptResult::NotReachable)));
+    unwrap(fixture().store->discardChange(id));
+    QCOMPARE(fixture().operations(id),
+             discardable ? QStringLiteral("C:discarded") : QStringLiteral("C:pending"));
+    QCOMPARE(fixture().lastOperation(id).cancelRequested, !discardable);
 }
 
-void TestHeldChanges::withdrawsBlockedOperation_data()
+void TestFailedOperations::cancelsBlockedOperation_data()
 {
-    addStepColumns();
+    addScenarioColumns();
     // Retried unchanged.
-    row("lease blocked due blocked", "C:retry_waiting", "100 unanswered");
-    row("lease edit blocked", "C:retry_waiting U:pending", "101 unanswered");
-    row("lease blocked edit due no-answer", "C:retry_waiting U:pending", "101 unanswered");
+    addScenarioRow("lease blocked due blocked", "C:retry_waiting", "100 unanswered");
+    addScenarioRow("lease edit blocked", "C:retry_waiting U:pending", "101 unanswered");
+    addScenarioRow("lease blocked edit due no-answer", "C:retry_waiting U:pending", "101 unanswered");
     // The withdrawal itself backs off.
-    row("lease blocked edit due blocked due blocked", "C:retry_waiting U:pending", "101 unanswered");
+    addScenarioRow("lease blocked edit due blocked due blocked", "C:retry_waiting U:pending",
+                   "101 unanswered");
     // The server did not execute the operation.
-    row("lease blocked edit due blocked due absent", "C:superseded U:superseded C:pending", "101 waiting");
-    row("lease blocked delete due blocked due absent", "C:superseded D:superseded", "gone");
-    row("lease ok edit lease blocked edit due blocked due absent",
-        "C:done U:superseded U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease blocked edit due blocked due absent", "C:superseded U:superseded C:pending",
+                   "101 waiting");
+    addScenarioRow("lease blocked delete due blocked due absent", "C:superseded D:superseded", "gone");
+    addScenarioRow("lease ok edit lease blocked edit due blocked due absent",
+                   "C:done U:superseded U:superseded U:pending", "102 waiting");
     // The server executed the operation.
-    row("lease blocked edit due blocked due ok lease ok", "C:done U:done", "101 synced");
-    row("lease blocked delete due blocked due ok lease ok", "C:done D:done", "gone");
+    addScenarioRow("lease blocked edit due blocked due ok lease ok", "C:done U:done", "101 synced");
+    addScenarioRow("lease blocked delete due blocked due ok lease ok", "C:done D:done", "gone");
     // Undoing the successor keeps the entry.
-    row("lease blocked edit due blocked undo due ok", "C:done U:superseded U:superseded", "100 synced");
-    row("lease blocked delete due blocked undelete due absent",
-        "C:superseded D:superseded U:superseded C:pending", "100 waiting");
+    addScenarioRow("lease blocked edit due blocked undo due ok", "C:done U:superseded U:superseded",
+                   "100 synced");
+    addScenarioRow("lease blocked delete due blocked undelete due absent",
+                   "C:superseded D:superseded U:superseded C:pending", "100 waiting");
 }
 
-void TestHeldChanges::keepsEditOfWithdrawnCreateIfEntryExists()
+void TestFailedOperations::keepsEditOfCanceledCreateIfEntryExists()
 {
-    const ClientEntryId id = w().add(100);
-    const ServerState existing = serverHas(1, fieldsWith(100));
-    play(w(), id, u"lease blocked edit due blocked"_s);
-    must(w().journal->takeChanges(must(w().journal->pullPlace()), {{id, existing}}, u"1"_s, true));
-    play(w(), id, u"due absent"_s);
-    QCOMPARE(shown(w(), id), u"101 waiting"_s);
-    must(w().journal->recordConflict(w().lease(), attemptEnd(AttemptResult::Conflict), existing));
-    QCOMPARE(shown(w(), id), u"101 waiting"_s);
+    const ClientEntryId id = fixture().add(100);
+    const ServerState existing = makeServerState(1, fieldsWith(100));
+    play(fixture(), id, u"lease blocked edit due blocked"_s);
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), {{id, existing}},
+                                             u"1"_s, true));
+    play(fixture(), id, u"due absent"_s);
+    QCOMPARE(describeEntry(fixture(), id), u"101 waiting"_s);
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
+                                               existing));
+    QCOMPARE(describeEntry(fixture(), id), u"101 waiting"_s);
 }
 
-DAYBOOK_TEST(TestHeldChanges)
+DAYBOOK_TEST(TestFailedOperations)
 
 } // namespace daybook::tst_failedoperations
 

@@ -7,11 +7,11 @@ namespace {
 
 constexpr std::chrono::seconds tenSeconds(10);
 
-AttemptEnd noAnswer() { return attemptEnd(AttemptResult::Unknown, clientcode::noReply); }
+AttemptOutcome noResponse() { return attemptOutcome(AttemptResult::Unknown, clientcode::noReply); }
 
-AttemptEnd versionConflict()
+AttemptOutcome versionConflict()
 {
-    return attemptEnd(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
+    return attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
 }
 
 } // namespace
@@ -22,418 +22,432 @@ class TestReconciler : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void confirmationCountsOnceTheLeaseIsLost();
-    void confirmingTwiceChangesNothing();
-    void confirmationSurvivesAnyState_data();
-    void confirmationSurvivesAnyState();
-    void versionOnlyMovesUp();
-    void aReceiptTakesNoIdAway();
-    void aSecondReceiptBringsNothingBack();
-    void nextOperationStartsFromThatReply();
-    void deletionOfWhatTheServerNeverHad();
-    void proofAfterDiscardIsCompensated();
-    void whatWasGivenUpComesBackByNoMerge();
-    void proofAfterANewCreateIsCompensated();
-    void proofAfterDeletionIsCompensated();
-    void proofBeforeAGivenUpEditIsCompensated();
+    void acceptsAcknowledgmentAfterLeaseLoss();
+    void acknowledgmentIsIdempotent();
+    void acknowledgmentAppliesInAnyState_data();
+    void acknowledgmentAppliesInAnyState();
+    void versionNeverDecreases();
+    void receiptKeepsServerId();
+    void duplicateReceiptDoesNotResurrectEntry();
+    void nextOperationUsesAcknowledgedVersion();
+    void acknowledgesDeletionOfUnknownEntry();
+    void compensatesAcknowledgmentAfterDiscard();
+    void mergeDoesNotRestoreCanceledChange();
+    void compensatesAcknowledgmentAfterNewCreate();
+    void compensatesAcknowledgmentAfterDeletion();
+    void compensatesAcknowledgmentBeforeCanceledEdit();
     void failedCommitChangesNothing();
-    void conflicts_data();
-    void conflicts();
-    void mergeReplacesAllBehindIt();
-    void anEditBeforeADeletionMeetsADeletion();
-    void takenIdWithTheSameContentIsDone();
-    void takenIdWithOtherContentIsAConflict();
-    void entryTheServerLostCanBeSentAgain();
-    void anAbsenceOfAnotherDayForgetsNothing();
+    void mergesOrReportsConflict_data();
+    void mergesOrReportsConflict();
+    void mergeSupersedesQueuedOperations();
+    void remoteDeletionSatisfiesQueuedDeletion();
+    void existingIdWithSameContentIsDone();
+    void existingIdWithOtherContentConflicts();
+    void recreatesEntryMissingOnServer();
+    void replayedNotFoundKeepsServerState();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    Entry entry(const ClientEntryId &id) { return must(w().store->entry(id)); }
+    StoreFixture &fixture() { return *m_fixture; }
+    Entry entry(const ClientEntryId &id) { return unwrap(fixture().store->entry(id)); }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestReconciler::confirmationCountsOnceTheLeaseIsLost()
+void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lost = w().lease();
-    w().clock.advance(leaseLength);
-    const auto other = w().openJournal("two");
-    const Lease late = must(other->lease(1, AttemptTrigger::Start)).leases.first();
-    QCOMPARE(w().confirm(lost, serverHas(1, fieldsWith(1))), ChangedEntries{id});
-    QCOMPARE(w().operations(id), QStringLiteral("C:done"));
+    const ClientEntryId id = fixture().add(1);
+    const Lease lost = fixture().lease();
+    fixture().clock.advance(leaseDuration);
+    const auto other = fixture().openSyncStore("two");
+    const Lease late = unwrap(other->lease(1, AttemptTrigger::Start)).leases.first();
+    QCOMPARE(fixture().acknowledge(lost, makeServerState(1, fieldsWith(1))), ChangedEntries{id});
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
     // The other one's end comes too late, its confirmation changes nothing.
-    QVERIFY(must(other->recordRetry(late, noAnswer(), tenSeconds)).isEmpty());
-    AttemptEnd replay = attemptEnd(AttemptResult::Confirmed);
+    QVERIFY(unwrap(other->recordRetry(late, noResponse(), tenSeconds)).isEmpty());
+    AttemptOutcome replay = attemptOutcome(AttemptResult::Acknowledged);
     replay.replayed = true;
-    must(other->recordConfirmed({{late, replay, serverHas(1, fieldsWith(1))}}));
-    const QList<Attempt> attempts = must(w().store->attempts(lost.operation.id));
-    QCOMPARE(attempts[0].result, std::optional(AttemptResult::Confirmed));
-    QCOMPARE(attempts[1].result, std::optional(AttemptResult::Confirmed));
+    unwrap(other->recordAcknowledged({{late, replay, makeServerState(1, fieldsWith(1))}}));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
+    QCOMPARE(attempts[0].result, std::optional(AttemptResult::Acknowledged));
+    QCOMPARE(attempts[1].result, std::optional(AttemptResult::Acknowledged));
     QVERIFY(!attempts[0].replayed && attempts[1].replayed);
 }
 
-void TestReconciler::confirmingTwiceChangesNothing()
+void TestReconciler::acknowledgmentIsIdempotent()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lease = w().lease();
-    must(w().edit(id, fieldsWith(2)));
-    w().confirm(lease, serverHas(1, fieldsWith(1)));
+    const ClientEntryId id = fixture().add(1);
+    const Lease lease = fixture().lease();
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    fixture().acknowledge(lease, makeServerState(1, fieldsWith(1)));
     const Entry before = entry(id);
-    const QList<Operation> operations = must(w().store->operations(id));
-    const QList<Attempt> attempts = must(w().store->attempts(lease.operation.id));
-    w().clock.advance(tenSeconds);
-    w().confirm(lease, serverHas(1, fieldsWith(1)));
+    const QList<Operation> operations = unwrap(fixture().store->operations(id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lease.operation.id));
+    fixture().clock.advance(tenSeconds);
+    fixture().acknowledge(lease, makeServerState(1, fieldsWith(1)));
     QCOMPARE(entry(id), before);
-    QCOMPARE(must(w().store->operations(id)), operations);
-    QCOMPARE(must(w().store->attempts(lease.operation.id)), attempts);
+    QCOMPARE(unwrap(fixture().store->operations(id)), operations);
+    QCOMPARE(unwrap(fixture().store->attempts(lease.operation.id)), attempts);
 }
 
-void TestReconciler::confirmationSurvivesAnyState_data()
+void TestReconciler::acknowledgmentAppliesInAnyState_data()
 {
-    QTest::addColumn<QString>("meanwhile");
-    for (const char *meanwhile : {"pending", "retry_waiting", "permanent_failed", "conflict", "sending"})
-        QTest::newRow(meanwhile) << QString::fromLatin1(meanwhile);
+    QTest::addColumn<QString>("currentState");
+    for (const char *currentState : {"pending", "retry_waiting", "permanent_failed", "conflict", "sending"})
+        QTest::newRow(currentState) << QString::fromLatin1(currentState);
 }
 
-void TestReconciler::confirmationSurvivesAnyState()
+void TestReconciler::acknowledgmentAppliesInAnyState()
 {
-    QFETCH(QString, meanwhile);
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
-    const Lease first = w().lease();
-    w().clock.advance(leaseLength);
-    const Lease second = w().lease();
-    if (meanwhile == QLatin1String("pending"))
-        must(w().journal->recordUncharged(second, attemptEnd(AttemptResult::NotReachable)));
-    else if (meanwhile == QLatin1String("retry_waiting"))
-        must(w().journal->recordRetry(second, noAnswer(), tenSeconds));
-    else if (meanwhile == QLatin1String("permanent_failed"))
-        must(w().journal->recordRefused(second, attemptEnd(AttemptResult::Refused)));
-    else if (meanwhile == QLatin1String("conflict"))
-        must(w().journal->recordConflict(second, versionConflict(), serverHas(2, fieldsWith(5))));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:") + meanwhile);
-    w().confirm(first, serverHas(3, fieldsWith(2)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:done"));
+    QFETCH(QString, currentState);
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    const Lease first = fixture().lease();
+    fixture().clock.advance(leaseDuration);
+    const Lease second = fixture().lease();
+    if (currentState == QLatin1String("pending"))
+        unwrap(
+            fixture().syncStore->recordImmediateRetry(second, attemptOutcome(AttemptResult::NotReachable)));
+    else if (currentState == QLatin1String("retry_waiting"))
+        unwrap(fixture().syncStore->recordRetry(second, noResponse(), tenSeconds));
+    else if (currentState == QLatin1String("permanent_failed"))
+        unwrap(fixture().syncStore->recordRejected(second, attemptOutcome(AttemptResult::Rejected)));
+    else if (currentState == QLatin1String("conflict"))
+        unwrap(fixture().syncStore->recordConflict(second, versionConflict(),
+                                                   makeServerState(2, fieldsWith(5))));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:") + currentState);
+    fixture().acknowledge(first, makeServerState(3, fieldsWith(2)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:done"));
     QVERIFY(entry(id).fields == fieldsWith(2));
     QCOMPARE(entry(id).sync, (SyncStatus{SyncState::Synced, {}, {}}));
 }
 
-void TestReconciler::versionOnlyMovesUp()
+void TestReconciler::versionNeverDecreases()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lease = w().lease();
-    w().confirm(lease, serverHas(4, fieldsWith(4)));
-    w().confirm(lease, serverHas(3, fieldsWith(3)));
-    QCOMPARE(entry(id).server, std::optional(serverHas(4, fieldsWith(4))));
+    const ClientEntryId id = fixture().add(1);
+    const Lease lease = fixture().lease();
+    fixture().acknowledge(lease, makeServerState(4, fieldsWith(4)));
+    fixture().acknowledge(lease, makeServerState(3, fieldsWith(3)));
+    QCOMPARE(entry(id).server, std::optional(makeServerState(4, fieldsWith(4))));
     QVERIFY(entry(id).fields == fieldsWith(4));
 }
 
-void TestReconciler::aReceiptTakesNoIdAway()
+void TestReconciler::receiptKeepsServerId()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
-    w().confirm(w().lease(), {{}, 2, fieldsWith(2), false});
-    QCOMPARE(entry(id).server, std::optional(serverHas(2, fieldsWith(2))));
-    must(w().edit(id, fieldsWith(3))); // and where the server has something else
-    w().confirm(w().lease(), {{}, 3, fieldsWith(4), false});
-    QCOMPARE(entry(id).server, std::optional(serverHas(3, fieldsWith(4))));
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    fixture().acknowledge(fixture().lease(), {{}, 2, fieldsWith(2), false});
+    QCOMPARE(entry(id).server, std::optional(makeServerState(2, fieldsWith(2))));
+    unwrap(fixture().edit(id, fieldsWith(3))); // and where the server has something else
+    fixture().acknowledge(fixture().lease(), {{}, 3, fieldsWith(4), false});
+    QCOMPARE(entry(id).server, std::optional(makeServerState(3, fieldsWith(4))));
 }
 
 /// Two programs asked what became of a change that was given up.
-void TestReconciler::aSecondReceiptBringsNothingBack()
+void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lost = w().lease();
-    must(w().store->discardChange(id));
-    w().clock.advance(leaseLength);
-    w().confirm(w().lease(), serverHas(1, fieldsWith(1)));
-    w().confirm(w().lease(), serverHas(2, fieldsWith(0), true)); // that is taken back
-    QCOMPARE(w().operations(id), QStringLiteral("C:done D:done"));
-    w().confirm(lost, serverHas(1, fieldsWith(1)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done D:done"));
-    QVERIFY(!w().store->entry(id));
+    const ClientEntryId id = fixture().add(1);
+    const Lease lost = fixture().lease();
+    unwrap(fixture().store->discardChange(id));
+    fixture().clock.advance(leaseDuration);
+    fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
+    fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true)); // that is taken back
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
+    fixture().acknowledge(lost, makeServerState(1, fieldsWith(1)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
+    QVERIFY(!fixture().store->entry(id));
 }
 
-void TestReconciler::nextOperationStartsFromThatReply()
+void TestReconciler::nextOperationUsesAcknowledgedVersion()
 {
-    const ClientEntryId id = w().add(70);
-    const Lease create = w().lease();
-    must(w().edit(id, fieldsWith(71)));
-    QVERIFY(!w().lastOperation(id).baseVersion);
-    w().confirm(create, serverHas(1, fieldsWith(70)));
+    const ClientEntryId id = fixture().add(70);
+    const Lease create = fixture().lease();
+    unwrap(fixture().edit(id, fieldsWith(71)));
+    QVERIFY(!fixture().lastOperation(id).baseVersion);
+    fixture().acknowledge(create, makeServerState(1, fieldsWith(70)));
     QVERIFY(entry(id).fields == fieldsWith(71));
-    QCOMPARE(entry(id).sync.state, SyncState::Waiting);
-    const Lease update = w().lease();
+    QCOMPARE(entry(id).sync.state, SyncState::Pending);
+    const Lease update = fixture().lease();
     QCOMPARE(update.operation.baseVersion, std::optional<qint64>(1));
-    must(w().edit(id, fieldsWith(72)));
-    w().confirm(update, serverHas(2, fieldsWith(71)));
-    const Lease last = w().lease();
+    unwrap(fixture().edit(id, fieldsWith(72)));
+    fixture().acknowledge(update, makeServerState(2, fieldsWith(71)));
+    const Lease last = fixture().lease();
     QCOMPARE(last.operation.baseVersion, std::optional<qint64>(2));
     // A repeat of an old reply does not touch it.
-    w().confirm(create, serverHas(1, fieldsWith(70)));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(2));
-    w().confirm(last, serverHas(3, fieldsWith(72)));
-    QCOMPARE(entry(id).server, std::optional(serverHas(3, fieldsWith(72))));
+    fixture().acknowledge(create, makeServerState(1, fieldsWith(70)));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
+    fixture().acknowledge(last, makeServerState(3, fieldsWith(72)));
+    QCOMPARE(entry(id).server, std::optional(makeServerState(3, fieldsWith(72))));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
-void TestReconciler::deletionOfWhatTheServerNeverHad()
+void TestReconciler::acknowledgesDeletionOfUnknownEntry()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().store->deleteEntries({id}));
-    w().confirm(w().lease(), {{}, 0, {}, true});
-    QCOMPARE(w().store->entry(id).error().kind, ErrorKind::NotFound);
-    QCOMPARE(w().operations(id), QStringLiteral("C:done D:done"));
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().store->deleteEntries({id}));
+    fixture().acknowledge(fixture().lease(), {{}, 0, {}, true});
+    QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
 }
 
-void TestReconciler::proofAfterDiscardIsCompensated()
+void TestReconciler::compensatesAcknowledgmentAfterDiscard()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
-    const Lease first = w().lease();
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    const Lease first = fixture().lease();
     // A proxy said so, and passed it on.
-    must(w().journal->recordUncharged(first, attemptEnd(AttemptResult::NotReachable)));
-    must(w().store->discardChange(id));
+    unwrap(fixture().syncStore->recordImmediateRetry(first, attemptOutcome(AttemptResult::NotReachable)));
+    unwrap(fixture().store->discardChange(id));
     QVERIFY(entry(id).fields == fieldsWith(1));
-    w().confirm(first, serverHas(2, fieldsWith(2)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:done U:pending"));
+    fixture().acknowledge(first, makeServerState(2, fieldsWith(2)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:done U:pending"));
     QVERIFY(entry(id).fields == fieldsWith(1));
-    const Lease back = w().lease();
-    QCOMPARE(back.operation.baseVersion, std::optional<qint64>(2));
-    w().confirm(back, serverHas(3, fieldsWith(1)));
+    const Lease compensation = fixture().lease();
+    QCOMPARE(compensation.operation.baseVersion, std::optional<qint64>(2));
+    fixture().acknowledge(compensation, makeServerState(3, fieldsWith(1)));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
 /// The server did it, and its answer came after the next edit; then somebody changed another field.
-void TestReconciler::whatWasGivenUpComesBackByNoMerge()
+void TestReconciler::mergeDoesNotRestoreCanceledChange()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().edit(id, fieldsWith(2)));
-    must(w().journal->recordRetry(w().lease(), noAnswer(), tenSeconds));
-    must(w().store->discardChange(id));
-    must(w().edit(id, fieldsWith(1, QStringLiteral("mine"))));
-    w().confirm(w().lease(), serverHas(2, fieldsWith(2)));
-    EntryFields theirs = fieldsWith(2);
-    theirs.category = QStringLiteral("theirs");
-    must(w().journal->recordConflict(w().lease(), versionConflict(), serverHas(3, theirs)));
-    EntryFields both = fieldsWith(1, QStringLiteral("mine"));
-    both.category = theirs.category;
-    QCOMPARE(entry(id).fields, both);
-    QCOMPARE(entry(id).sync.state, SyncState::Waiting);
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
+    unwrap(fixture().store->discardChange(id));
+    unwrap(fixture().edit(id, fieldsWith(1, QStringLiteral("mine"))));
+    fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(2)));
+    EntryFields remote = fieldsWith(2);
+    remote.category = QStringLiteral("theirs");
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
+                                               makeServerState(3, remote)));
+    EntryFields merged = fieldsWith(1, QStringLiteral("mine"));
+    merged.category = remote.category;
+    QCOMPARE(entry(id).fields, merged);
+    QCOMPARE(entry(id).sync.state, SyncState::Pending);
 }
 
-void TestReconciler::proofAfterANewCreateIsCompensated()
+void TestReconciler::compensatesAcknowledgmentAfterNewCreate()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease first = w().lease();
-    w().clock.advance(leaseLength);
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Refused)));
-    must(w().edit(id, fieldsWith(2)));
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
-    w().confirm(first, serverHas(1, fieldsWith(1)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:superseded C:superseded U:pending"));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(1));
+    const ClientEntryId id = fixture().add(1);
+    const Lease first = fixture().lease();
+    fixture().clock.advance(leaseDuration);
+    unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    unwrap(
+        fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
+    fixture().acknowledge(first, makeServerState(1, fieldsWith(1)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded C:superseded U:pending"));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1));
     QVERIFY(entry(id).fields == fieldsWith(2));
 }
 
-void TestReconciler::proofAfterDeletionIsCompensated()
+void TestReconciler::compensatesAcknowledgmentAfterDeletion()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease first = w().lease();
-    w().clock.advance(leaseLength);
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Refused)));
-    must(w().store->deleteEntries({id}));
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:superseded D:superseded"));
-    w().confirm(first, serverHas(1, fieldsWith(1)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done D:superseded D:pending"));
+    const ClientEntryId id = fixture().add(1);
+    const Lease first = fixture().lease();
+    fixture().clock.advance(leaseDuration);
+    unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
+    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(
+        fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:superseded D:superseded"));
+    fixture().acknowledge(first, makeServerState(1, fieldsWith(1)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:superseded D:pending"));
     QVERIFY(entry(id).deleted);
-    QCOMPARE(must(w().store->measure({}, {}, 1000)).count, 0);
-    w().confirm(w().lease(), serverHas(2, {}, true));
-    QCOMPARE(w().store->entry(id).error().kind, ErrorKind::NotFound);
+    QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 0);
+    fixture().acknowledge(fixture().lease(), makeServerState(2, {}, true));
+    QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
 }
 
 /// The deletion is not wanted, and neither is the edit whose answer would tell otherwise.
-void TestReconciler::proofBeforeAGivenUpEditIsCompensated()
+void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
 {
-    const ClientEntryId id = w().synced(1);
-    must(w().store->deleteEntries({id}));
-    const Lease deletion = w().lease();
-    must(w().journal->recordUncharged(deletion, attemptEnd(AttemptResult::NotReachable)));
-    must(w().store->discardChange(id));
-    must(w().edit(id, fieldsWith(2)));
-    must(w().journal->recordRetry(w().lease(), noAnswer(), tenSeconds));
-    must(w().store->discardChange(id));
-    w().confirm(deletion, serverHas(2, {}, true));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done D:done U:pending U:pending"));
+    const ClientEntryId id = fixture().addSynced(1);
+    unwrap(fixture().store->deleteEntries({id}));
+    const Lease deletion = fixture().lease();
+    unwrap(fixture().syncStore->recordImmediateRetry(deletion, attemptOutcome(AttemptResult::NotReachable)));
+    unwrap(fixture().store->discardChange(id));
+    unwrap(fixture().edit(id, fieldsWith(2)));
+    unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
+    unwrap(fixture().store->discardChange(id));
+    fixture().acknowledge(deletion, makeServerState(2, {}, true));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done U:pending U:pending"));
     QVERIFY(entry(id).fields == fieldsWith(1) && !entry(id).deleted);
-    QCOMPARE(w().audited(), QString());
-    must(w().journal->recordRefused(w().lease(), attemptEnd(AttemptResult::Absent)));
+    QCOMPARE(fixture().integrityViolations(), QString());
+    unwrap(
+        fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
     // It still starts from what the edit started from, so that nobody's deletion is written over unseen.
-    const Lease back = w().lease();
-    QCOMPARE(back.operation.type, OperationType::UpdateEntry);
-    must(w().journal->recordConflict(back, attemptEnd(AttemptResult::Conflict), serverHas(2, {}, true)));
+    const Lease compensation = fixture().lease();
+    QCOMPARE(compensation.operation.type, OperationType::UpdateEntry);
+    unwrap(fixture().syncStore->recordConflict(compensation, attemptOutcome(AttemptResult::Conflict),
+                                               makeServerState(2, {}, true)));
     QCOMPARE(entry(id).sync.state, SyncState::Conflict);
     QVERIFY(entry(id).fields == fieldsWith(1));
 }
 
 void TestReconciler::failedCommitChangesNothing()
 {
-    const ClientEntryId id = w().add(1);
-    const Lease lease = w().lease();
-    const Operation before = w().lastOperation(id);
-    must(execute(*w().connection, QStringLiteral("CREATE TRIGGER no_room BEFORE UPDATE ON offline_operations "
-                                                 "BEGIN SELECT raise(ABORT, 'no'); END")));
-    QVERIFY(
-        !w().journal
-             ->recordConfirmed({{lease, attemptEnd(AttemptResult::Confirmed), serverHas(1, fieldsWith(1))}})
-             .ok());
-    must(execute(*w().connection, QStringLiteral("DROP TRIGGER no_room")));
-    QCOMPARE(w().lastOperation(id), before);
+    const ClientEntryId id = fixture().add(1);
+    const Lease lease = fixture().lease();
+    const Operation before = fixture().lastOperation(id);
+    unwrap(execute(*fixture().connection,
+                   QStringLiteral("CREATE TRIGGER no_room BEFORE UPDATE ON offline_operations "
+                                  "BEGIN SELECT raise(ABORT, 'no'); END")));
+    QVERIFY(!fixture()
+                 .syncStore
+                 ->recordAcknowledged({{lease, attemptOutcome(AttemptResult::Acknowledged),
+                                        makeServerState(1, fieldsWith(1))}})
+                 .has_value());
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    QCOMPARE(fixture().lastOperation(id), before);
     QVERIFY(!entry(id).server);
     // The lease runs out, the server replays.
-    w().clock.advance(leaseLength);
-    w().confirm(w().lease(), serverHas(1, fieldsWith(1)));
+    fixture().clock.advance(leaseDuration);
+    fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
-void TestReconciler::conflicts_data()
+void TestReconciler::mergesOrReportsConflict_data()
 {
     using Server = std::optional<ServerState>;
-    QTest::addColumn<bool>("deletes"); ///< else edits value and nothing else
+    QTest::addColumn<bool>("isDeletion"); ///< else edits value and nothing else
     QTest::addColumn<Server>("server");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<EntryFields>("shown");
     QTest::addColumn<SyncState>("badge");
     // The entry was 70 without a note; here it becomes 72.
-    const EntryFields mine = fieldsWith(72);
-    const auto row = [](const char *name, bool deletes, const Server &server, const char *operations,
+    const EntryFields local = fieldsWith(72);
+    const auto row = [](const char *name, bool isDeletion, const Server &server, const char *operations,
                         const EntryFields &shown, SyncState badge) {
-        QTest::newRow(name) << deletes << server << QString::fromLatin1(operations) << shown << badge;
+        QTest::newRow(name) << isDeletion << server << QString::fromLatin1(operations) << shown << badge;
     };
-    row("other field there", false, serverHas(2, fieldsWith(70, QStringLiteral("theirs"))),
-        "C:done U:superseded U:pending", fieldsWith(72, QStringLiteral("theirs")), SyncState::Waiting);
-    row("same field there", false, serverHas(2, fieldsWith(71)), "C:done U:conflict", mine,
+    row("other field there", false, makeServerState(2, fieldsWith(70, QStringLiteral("theirs"))),
+        "C:done U:superseded U:pending", fieldsWith(72, QStringLiteral("theirs")), SyncState::Pending);
+    row("same field there", false, makeServerState(2, fieldsWith(71)), "C:done U:conflict", local,
         SyncState::Conflict);
-    row("same change there", false, serverHas(2, mine), "C:done U:superseded", mine, SyncState::Synced);
-    row("same change and more there", false, serverHas(2, fieldsWith(72, QStringLiteral("theirs"))),
+    row("same change there", false, makeServerState(2, local), "C:done U:superseded", local,
+        SyncState::Synced);
+    row("same change and more there", false, makeServerState(2, fieldsWith(72, QStringLiteral("theirs"))),
         "C:done U:superseded", fieldsWith(72, QStringLiteral("theirs")), SyncState::Synced);
-    row("deleted there", false, serverHas(2, {}, true), "C:done U:conflict", mine, SyncState::Conflict);
-    row("unknown there", false, {}, "C:done U:conflict", mine, SyncState::Conflict);
-    row("delete, edited there", true, serverHas(2, fieldsWith(71)), "C:done D:conflict", fieldsWith(70),
+    row("deleted there", false, makeServerState(2, {}, true), "C:done U:conflict", local,
         SyncState::Conflict);
-    row("delete, deleted there", true, serverHas(2, {}, true), "C:done D:done", {}, SyncState::Synced);
+    row("unknown there", false, {}, "C:done U:conflict", local, SyncState::Conflict);
+    row("delete, edited there", true, makeServerState(2, fieldsWith(71)), "C:done D:conflict", fieldsWith(70),
+        SyncState::Conflict);
+    row("delete, deleted there", true, makeServerState(2, {}, true), "C:done D:done", {}, SyncState::Synced);
     row("delete, unknown there", true, {}, "C:done D:done", {}, SyncState::Synced);
 }
 
-void TestReconciler::conflicts()
+void TestReconciler::mergesOrReportsConflict()
 {
-    QFETCH(bool, deletes);
+    QFETCH(bool, isDeletion);
     QFETCH(std::optional<ServerState>, server);
     QFETCH(QString, operations);
     QFETCH(EntryFields, shown);
     QFETCH(SyncState, badge);
-    const ClientEntryId id = w().synced(70);
-    if (deletes)
-        must(w().store->deleteEntries({id}));
+    const ClientEntryId id = fixture().addSynced(70);
+    if (isDeletion)
+        unwrap(fixture().store->deleteEntries({id}));
     else
-        must(w().edit(id, fieldsWith(72)));
-    QCOMPARE(must(w().journal->recordConflict(w().lease(), versionConflict(), server)), ChangedEntries{id});
-    QCOMPARE(w().operations(id), operations);
-    const auto now = w().store->entry(id);
+        unwrap(fixture().edit(id, fieldsWith(72)));
+    QCOMPARE(unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(), server)),
+             ChangedEntries{id});
+    QCOMPARE(fixture().operations(id), operations);
+    const auto actual = fixture().store->entry(id);
     if (shown == EntryFields()) {
-        QCOMPARE(now.error().kind, ErrorKind::NotFound);
+        QCOMPARE(actual.error().kind, ErrorKind::NotFound);
         return;
     }
-    QVERIFY(now->fields == shown);
-    QCOMPARE(now->deleted, deletes);
-    QCOMPARE(now->sync.state, badge);
+    QVERIFY(actual->fields == shown);
+    QCOMPARE(actual->deleted, isDeletion);
+    QCOMPARE(actual->sync.state, badge);
     if (badge == SyncState::Conflict)
-        QCOMPARE(now->sync.errorCode, QStringLiteral("VERSION_CONFLICT"));
-    if (badge == SyncState::Waiting) {
-        QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(2));
-        QVERIFY(w().lastOperation(id).base == server->fields);
+        QCOMPARE(actual->sync.errorCode, QStringLiteral("VERSION_CONFLICT"));
+    if (badge == SyncState::Pending) {
+        QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
+        QVERIFY(fixture().lastOperation(id).base == server->fields);
     }
 }
 
-void TestReconciler::mergeReplacesAllBehindIt()
+void TestReconciler::mergeSupersedesQueuedOperations()
 {
-    const ClientEntryId id = w().synced(70);
-    must(w().edit(id, fieldsWith(71)));
-    const Lease lease = w().lease();
-    must(w().edit(id, fieldsWith(72)));
-    must(w().journal->recordConflict(lease, versionConflict(),
-                                     serverHas(5, fieldsWith(70, QStringLiteral("theirs")))));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:superseded U:superseded U:pending"));
-    const Operation merged = w().lastOperation(id);
-    QCOMPARE(must(w().store->operations(id))[1].supersededBy, std::optional(merged.id));
+    const ClientEntryId id = fixture().addSynced(70);
+    unwrap(fixture().edit(id, fieldsWith(71)));
+    const Lease lease = fixture().lease();
+    unwrap(fixture().edit(id, fieldsWith(72)));
+    unwrap(fixture().syncStore->recordConflict(lease, versionConflict(),
+                                               makeServerState(5, fieldsWith(70, QStringLiteral("theirs")))));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded U:superseded U:pending"));
+    const Operation merged = fixture().lastOperation(id);
+    QCOMPARE(unwrap(fixture().store->operations(id))[1].supersededBy, std::optional(merged.id));
     QVERIFY(entry(id).fields == fieldsWith(72, QStringLiteral("theirs")));
-    QCOMPARE(w().history(id).last().reason, HistoryReason::Merged);
-    w().confirm(w().lease(), serverHas(6, entry(id).fields));
+    QCOMPARE(fixture().history(id).last().reason, RevisionReason::Merged);
+    fixture().acknowledge(fixture().lease(), makeServerState(6, entry(id).fields));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
 /// By now both want it gone, so that there is nothing to ask.
-void TestReconciler::anEditBeforeADeletionMeetsADeletion()
+void TestReconciler::remoteDeletionSatisfiesQueuedDeletion()
 {
-    const ClientEntryId id = w().synced(70);
-    must(w().edit(id, fieldsWith(71)));
-    const Lease lease = w().lease();
-    must(w().store->deleteEntries({id}));
-    must(w().journal->recordConflict(lease, versionConflict(), {}));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:superseded D:superseded"));
-    QCOMPARE(w().store->entry(id).error().kind, ErrorKind::NotFound);
+    const ClientEntryId id = fixture().addSynced(70);
+    unwrap(fixture().edit(id, fieldsWith(71)));
+    const Lease lease = fixture().lease();
+    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().syncStore->recordConflict(lease, versionConflict(), {}));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded D:superseded"));
+    QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
 }
 
-void TestReconciler::takenIdWithTheSameContentIsDone()
+void TestReconciler::existingIdWithSameContentIsDone()
 {
-    const ClientEntryId id = w().add(70);
-    must(w().journal->recordConflict(w().lease(), versionConflict(), serverHas(3, fieldsWith(70))));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done"));
+    const ClientEntryId id = fixture().add(70);
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
+                                               makeServerState(3, fieldsWith(70))));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QCOMPARE(entry(id).server->version, 3);
 }
 
-void TestReconciler::takenIdWithOtherContentIsAConflict()
+void TestReconciler::existingIdWithOtherContentConflicts()
 {
-    const ClientEntryId id = w().add(70);
-    must(w().journal->recordConflict(w().lease(), versionConflict(), serverHas(3, fieldsWith(75))));
-    QCOMPARE(w().operations(id), QStringLiteral("C:conflict"));
+    const ClientEntryId id = fixture().add(70);
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
+                                               makeServerState(3, fieldsWith(75))));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:conflict"));
     QVERIFY(entry(id).fields == fieldsWith(70));
-    must(w().edit(id, fieldsWith(76)));
-    const Lease lease = w().lease();
+    unwrap(fixture().edit(id, fieldsWith(76)));
+    const Lease lease = fixture().lease();
     QCOMPARE(lease.operation.type, OperationType::UpdateEntry);
     QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(3));
 }
 
-void TestReconciler::entryTheServerLostCanBeSentAgain()
+void TestReconciler::recreatesEntryMissingOnServer()
 {
-    const ClientEntryId id = w().synced(70);
-    must(w().edit(id, fieldsWith(71)));
-    must(w().journal->recordConflict(w().lease(), versionConflict(), std::nullopt));
-    must(w().edit(id, fieldsWith(72)));
-    QCOMPARE(w().operations(id), QStringLiteral("C:done U:superseded C:pending"));
-    w().confirm(w().lease(), serverHas(1, fieldsWith(72)));
+    const ClientEntryId id = fixture().addSynced(70);
+    unwrap(fixture().edit(id, fieldsWith(71)));
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(), std::nullopt));
+    unwrap(fixture().edit(id, fieldsWith(72)));
+    QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded C:pending"));
+    fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(72)));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
     QCOMPARE(entry(id).server->version, 1);
 }
 
 /// Another computer may have sent it again since, and this one been told.
-void TestReconciler::anAbsenceOfAnotherDayForgetsNothing()
+void TestReconciler::replayedNotFoundKeepsServerState()
 {
-    const ClientEntryId id = w().synced(70);
-    must(w().edit(id, fieldsWith(71)));
-    AttemptEnd notFound = attemptEnd(AttemptResult::Conflict, QStringLiteral("ENTRY_NOT_FOUND"));
+    const ClientEntryId id = fixture().addSynced(70);
+    unwrap(fixture().edit(id, fieldsWith(71)));
+    AttemptOutcome notFound = attemptOutcome(AttemptResult::Conflict, QStringLiteral("ENTRY_NOT_FOUND"));
     notFound.replayed = true;
-    must(w().journal->recordConflict(w().lease(), notFound, std::nullopt));
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), notFound, std::nullopt));
     QVERIFY(entry(id).server);
-    QCOMPARE(entry(id).sync.state, SyncState::Waiting);
+    QCOMPARE(entry(id).sync.state, SyncState::Pending);
     notFound.replayed = false;
-    must(w().journal->recordConflict(w().lease(), notFound, std::nullopt));
+    unwrap(fixture().syncStore->recordConflict(fixture().lease(), notFound, std::nullopt));
     QVERIFY(!entry(id).server);
 }
 

@@ -7,7 +7,7 @@ namespace daybook::tst_undo {
 
 namespace {
 
-Result<void> noRoom(Connection &connection, const QString &when)
+Result<void> failWrites(Connection &connection, const QString &when)
 {
     return execute(connection, QStringLiteral("CREATE TRIGGER no_room %1 BEGIN SELECT raise(ABORT, 'no'); "
                                               "END")
@@ -22,217 +22,235 @@ class TestUndo : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_world = std::make_unique<StoreWorld>(); }
-    void cleanup() { QCOMPARE(m_world->audited(), QString()); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    void takesBack_data();
-    void takesBack();
-    void withdrawnDeletionKeepsBaseAndFields();
-    void deletedOnTheServerComesBack();
-    void comesBackAsNewWhereItsDeletionIsForgotten();
-    void leavesWhatOthersMadeOfOtherFields();
-    void whatOthersChangedSinceIsForThePerson_data();
-    void whatOthersChangedSinceIsForThePerson();
-    void neverWritesOverOthers_data();
-    void neverWritesOverOthers();
-    void whatLedToADiscardedChangeIsOver();
-    void deletionOfOthersStays();
-    void decisionOfAConflictStays_data();
-    void decisionOfAConflictStays();
-    void whatWasDoneBeforeADecisionStays();
-    void tellsWhatItWouldDo();
-    void manyDeletions();
-    void failedWriteLeavesHistory();
-    void failedPieceStays();
-    void localOnly();
-    void isBounded();
+    void undoesAndRedoes_data();
+    void undoesAndRedoes();
+    void undoOfUnsentDeletionKeepsBaseAndFields();
+    void restoresAcknowledgedDeletion();
+    void restoresPurgedDeletionUnderNewId();
+    void keepsRemoteChangesToOtherFields();
+    void conflictsWithRemoteChangeToSameField_data();
+    void conflictsWithRemoteChangeToSameField();
+    void neverOverwritesOtherProcess_data();
+    void neverOverwritesOtherProcess();
+    void discardClearsHistory();
+    void keepsDeletionByOtherProcess();
+    void cannotUndoAcrossConflict_data();
+    void cannotUndoAcrossConflict();
+    void resolutionClearsHistory();
+    void reportsUndoState();
+    void undoesBulkDeletion();
+    void failedWriteKeepsHistory();
+    void failedBatchRemainsUndoable();
+    void worksInLocalOnlyAccount();
+    void limitsHistorySize();
 
 private:
-    StoreWorld &w() { return *m_world; }
-    qint64 entries() { return w().number(QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0")); }
+    StoreFixture &fixture() { return *m_fixture; }
+    qint64 visibleCount()
+    {
+        return fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0"));
+    }
 
-    std::unique_ptr<StoreWorld> m_world;
+    std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestUndo::takesBack_data()
+void TestUndo::undoesAndRedoes_data()
 {
-    addStepColumns();
+    addScenarioColumns();
     // An add. What never left, or never arrived, is not sent.
-    row("undo", "C:superseded", "gone");
-    row("undo redo", "C:superseded C:pending", "100 waiting");
-    row("undo redo undo redo", "C:superseded C:superseded C:pending", "100 waiting");
-    row("lease busy undo", "C:superseded", "gone");
-    row("lease busy undo redo", "C:superseded C:pending", "100 waiting");
-    row("lease later undo", "C:superseded", "gone");
-    row("lease refuse undo", "C:superseded", "gone");
-    row("lease undo", "C:sending D:pending", "deleted sending");
-    row("lease undo redo", "C:sending D:superseded", "100 sending");
-    row("lease no-answer undo", "C:retry_waiting D:pending", "deleted unanswered");
-    row("lease undo ok", "C:done D:pending", "deleted waiting");
-    row("lease undo ok redo", "C:done D:superseded", "100 synced");
-    row("lease undo ok lease redo", "C:done D:sending U:pending", "100 sending");
-    row("lease ok undo", "C:done D:pending", "deleted waiting");
-    row("lease no-answer due refuse undo", "C:pending D:pending", "deleted unanswered");
+    addScenarioRow("undo", "C:superseded", "gone");
+    addScenarioRow("undo redo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("undo redo undo redo", "C:superseded C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease busy undo", "C:superseded", "gone");
+    addScenarioRow("lease busy undo redo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease later undo", "C:superseded", "gone");
+    addScenarioRow("lease refuse undo", "C:superseded", "gone");
+    addScenarioRow("lease undo", "C:sending D:pending", "deleted sending");
+    addScenarioRow("lease undo redo", "C:sending D:superseded", "100 sending");
+    addScenarioRow("lease no-answer undo", "C:retry_waiting D:pending", "deleted unanswered");
+    addScenarioRow("lease undo ok", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease undo ok redo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease undo ok lease redo", "C:done D:sending U:pending", "100 sending");
+    addScenarioRow("lease ok undo", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease no-answer due refuse undo", "C:pending D:pending", "deleted unanswered");
     // An edit.
-    row("edit undo", "C:superseded C:superseded C:pending", "100 waiting");
-    row("edit undo redo", "C:superseded C:superseded C:superseded C:pending", "101 waiting");
-    row("edit undo undo", "C:superseded C:superseded C:superseded", "gone");
-    row("edit undo undo redo redo", "C:superseded C:superseded C:superseded C:superseded C:pending",
-        "101 waiting");
-    row("lease ok edit undo", "C:done U:superseded", "100 synced");
-    row("lease ok edit undo redo", "C:done U:superseded U:pending", "101 waiting");
-    row("lease ok edit edit undo", "C:done U:superseded U:superseded U:pending", "101 waiting");
-    row("lease ok edit edit undo undo", "C:done U:superseded U:superseded U:superseded", "100 synced");
-    row("lease ok edit lease busy undo", "C:done U:superseded", "100 synced");
-    row("lease ok edit lease busy edit undo", "C:done U:pending U:superseded", "101 waiting");
-    row("lease ok edit lease later undo", "C:done U:superseded", "100 synced");
-    row("lease ok edit lease undo", "C:done U:sending U:pending", "100 sending");
-    row("lease ok edit lease undo redo", "C:done U:sending U:superseded", "101 sending");
-    row("lease ok edit lease edit undo", "C:done U:sending U:superseded", "101 sending");
-    row("lease ok edit lease undo ok", "C:done U:done U:pending", "100 waiting");
-    row("lease ok edit lease undo ok redo", "C:done U:done U:superseded", "101 synced");
-    row("lease ok edit lease no-answer undo", "C:done U:retry_waiting U:pending", "100 unanswered");
-    row("lease ok edit lease ok undo", "C:done U:done U:pending", "100 waiting");
-    row("lease ok edit lease ok undo redo", "C:done U:done U:superseded", "101 synced");
-    row("lease ok edit lease refuse undo", "C:done U:superseded", "100 synced");
-    row("lease ok edit lease edit refuse undo", "C:done U:permanent_failed U:superseded", "101 attention");
-    row("lease ok edit lease edit conflict undo", "C:done U:conflict U:superseded", "101 conflict");
-    row("lease ok edit lease no-answer due refuse undo", "C:done U:pending U:pending", "100 unanswered");
+    addScenarioRow("edit undo", "C:superseded C:superseded C:pending", "100 waiting");
+    addScenarioRow("edit undo redo", "C:superseded C:superseded C:superseded C:pending", "101 waiting");
+    addScenarioRow("edit undo undo", "C:superseded C:superseded C:superseded", "gone");
+    addScenarioRow("edit undo undo redo redo",
+                   "C:superseded C:superseded C:superseded C:superseded C:pending", "101 waiting");
+    addScenarioRow("lease ok edit undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ok edit undo redo", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit edit undo", "C:done U:superseded U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit edit undo undo", "C:done U:superseded U:superseded U:superseded",
+                   "100 synced");
+    addScenarioRow("lease ok edit lease busy undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ok edit lease busy edit undo", "C:done U:pending U:superseded", "101 waiting");
+    addScenarioRow("lease ok edit lease later undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ok edit lease undo", "C:done U:sending U:pending", "100 sending");
+    addScenarioRow("lease ok edit lease undo redo", "C:done U:sending U:superseded", "101 sending");
+    addScenarioRow("lease ok edit lease edit undo", "C:done U:sending U:superseded", "101 sending");
+    addScenarioRow("lease ok edit lease undo ok", "C:done U:done U:pending", "100 waiting");
+    addScenarioRow("lease ok edit lease undo ok redo", "C:done U:done U:superseded", "101 synced");
+    addScenarioRow("lease ok edit lease no-answer undo", "C:done U:retry_waiting U:pending",
+                   "100 unanswered");
+    addScenarioRow("lease ok edit lease ok undo", "C:done U:done U:pending", "100 waiting");
+    addScenarioRow("lease ok edit lease ok undo redo", "C:done U:done U:superseded", "101 synced");
+    addScenarioRow("lease ok edit lease refuse undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ok edit lease edit refuse undo", "C:done U:permanent_failed U:superseded",
+                   "101 attention");
+    addScenarioRow("lease ok edit lease edit conflict undo", "C:done U:conflict U:superseded",
+                   "101 conflict");
+    addScenarioRow("lease ok edit lease no-answer due refuse undo", "C:done U:pending U:pending",
+                   "100 unanswered");
     // A deletion.
-    row("delete undo", "C:superseded C:pending", "100 waiting");
-    row("delete undo redo", "C:superseded C:superseded", "gone");
-    row("delete undo undo", "C:superseded C:superseded", "gone");
-    row("lease refuse delete undo", "C:superseded C:pending", "100 waiting");
-    row("lease ok delete undo", "C:done D:superseded", "100 synced");
-    row("lease ok delete undo redo", "C:done D:superseded D:pending", "deleted waiting");
-    row("lease ok edit delete undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
-    row("lease ok edit delete undo undo", "C:done U:superseded D:superseded U:superseded", "100 synced");
-    row("lease ok edit lease delete undo", "C:done U:sending D:superseded", "101 sending");
-    row("lease ok edit lease edit delete undo", "C:done U:sending U:superseded D:superseded U:pending",
-        "102 sending");
-    row("lease ok edit lease delete refuse undo", "C:done U:superseded D:superseded D:superseded U:pending",
-        "101 waiting");
-    row("lease ok edit lease delete conflict undo", "C:done U:conflict D:superseded", "101 conflict");
-    row("lease ok delete lease busy undo", "C:done D:superseded", "100 synced");
-    row("lease ok edit delete lease later undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
-    row("lease ok delete lease refuse undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("delete undo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("delete undo redo", "C:superseded C:superseded", "gone");
+    addScenarioRow("delete undo undo", "C:superseded C:superseded", "gone");
+    addScenarioRow("lease refuse delete undo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease ok delete undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ok delete undo redo", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ok edit delete undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit delete undo undo", "C:done U:superseded D:superseded U:superseded",
+                   "100 synced");
+    addScenarioRow("lease ok edit lease delete undo", "C:done U:sending D:superseded", "101 sending");
+    addScenarioRow("lease ok edit lease edit delete undo",
+                   "C:done U:sending U:superseded D:superseded U:pending", "102 sending");
+    addScenarioRow("lease ok edit lease delete refuse undo",
+                   "C:done U:superseded D:superseded D:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ok edit lease delete conflict undo", "C:done U:conflict D:superseded",
+                   "101 conflict");
+    addScenarioRow("lease ok delete lease busy undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ok edit delete lease later undo", "C:done U:superseded D:superseded U:pending",
+                   "101 waiting");
+    addScenarioRow("lease ok delete lease refuse undo", "C:done D:superseded", "100 synced");
     // It may have arrived: the server is asked before anything else is said about the entry.
-    row("lease ok delete lease undo", "C:done D:sending U:pending", "100 sending");
-    row("lease ok delete lease undo ok", "C:done D:done U:pending", "100 waiting");
-    row("lease ok delete lease undo ok lease ok", "C:done D:done U:done", "100 synced");
-    row("lease ok delete lease undo refuse", "C:done D:superseded U:superseded", "100 synced");
-    row("lease ok delete lease undo no-answer", "C:done D:retry_waiting U:pending", "100 unanswered");
-    row("lease ok delete lease undo redo", "C:done D:sending U:superseded D:pending", "deleted sending");
-    row("lease ok delete lease undo redo ok", "C:done D:done U:superseded D:superseded", "gone");
-    row("lease ok delete lease no-answer undo", "C:done D:pending U:pending", "100 unanswered");
-    row("lease ok delete lease no-answer undo lease absent", "C:done D:superseded U:superseded",
-        "100 synced");
-    row("lease ok delete lease no-answer due refuse undo", "C:done D:pending U:pending", "100 unanswered");
-    row("lease ok delete lease no-answer undo lease ok", "C:done D:done U:pending", "100 waiting");
-    row("lease ok delete lease no-answer undo undo", "C:done D:pending U:superseded D:pending",
-        "deleted unanswered");
+    addScenarioRow("lease ok delete lease undo", "C:done D:sending U:pending", "100 sending");
+    addScenarioRow("lease ok delete lease undo ok", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ok delete lease undo ok lease ok", "C:done D:done U:done", "100 synced");
+    addScenarioRow("lease ok delete lease undo refuse", "C:done D:superseded U:superseded", "100 synced");
+    addScenarioRow("lease ok delete lease undo no-answer", "C:done D:retry_waiting U:pending",
+                   "100 unanswered");
+    addScenarioRow("lease ok delete lease undo redo", "C:done D:sending U:superseded D:pending",
+                   "deleted sending");
+    addScenarioRow("lease ok delete lease undo redo ok", "C:done D:done U:superseded D:superseded", "gone");
+    addScenarioRow("lease ok delete lease no-answer undo", "C:done D:pending U:pending", "100 unanswered");
+    addScenarioRow("lease ok delete lease no-answer undo lease absent", "C:done D:superseded U:superseded",
+                   "100 synced");
+    addScenarioRow("lease ok delete lease no-answer due refuse undo", "C:done D:pending U:pending",
+                   "100 unanswered");
+    addScenarioRow("lease ok delete lease no-answer undo lease ok", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ok delete lease no-answer undo undo", "C:done D:pending U:superseded D:pending",
+                   "deleted unanswered");
     // The server has it: the entry is brought back there.
-    row("lease ok delete lease ok undo", "C:done D:done U:pending", "100 waiting");
-    row("lease ok delete lease ok undo redo", "C:done D:done U:superseded", "gone");
-    row("lease ok delete lease ok undo redo undo", "C:done D:done U:superseded U:pending", "100 waiting");
-    row("lease ok delete lease ok undo lease ok redo", "C:done D:done U:done D:pending", "deleted waiting");
-    row("lease ok edit lease ok delete lease ok undo lease ok undo", "C:done U:done D:done U:done U:pending",
-        "100 waiting");
+    addScenarioRow("lease ok delete lease ok undo", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ok delete lease ok undo redo", "C:done D:done U:superseded", "gone");
+    addScenarioRow("lease ok delete lease ok undo redo undo", "C:done D:done U:superseded U:pending",
+                   "100 waiting");
+    addScenarioRow("lease ok delete lease ok undo lease ok redo", "C:done D:done U:done D:pending",
+                   "deleted waiting");
+    addScenarioRow("lease ok edit lease ok delete lease ok undo lease ok undo",
+                   "C:done U:done D:done U:done U:pending", "100 waiting");
     // A restored server may have deleted it with a later version than was to be expected.
-    row("lease ok delete lease ok undo lease vanished", "C:done D:done U:superseded U:pending",
-        "100 waiting");
-    row("lease ok delete lease ok undo lease vanished lease vanished",
-        "C:done D:done U:superseded U:conflict", "100 conflict");
-    row("lease no-answer due refuse edit lease absent delete undo",
-        "C:superseded U:superseded C:superseded C:pending", "101 waiting");
+    addScenarioRow("lease ok delete lease ok undo lease vanished", "C:done D:done U:superseded U:pending",
+                   "100 waiting");
+    addScenarioRow("lease ok delete lease ok undo lease vanished lease vanished",
+                   "C:done D:done U:superseded U:conflict", "100 conflict");
+    addScenarioRow("lease no-answer due refuse edit lease absent delete undo",
+                   "C:superseded U:superseded C:superseded C:pending", "101 waiting");
     // undoDeletion() follows the same rules and can itself be undone.
-    row("lease ok delete undelete", "C:done D:superseded", "100 synced");
-    row("lease ok delete undelete undo", "C:done D:superseded D:pending", "deleted waiting");
-    row("lease ok edit delete undelete", "C:done U:superseded D:superseded U:pending", "101 waiting");
-    row("lease ok edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
-    row("lease ok delete lease refuse undelete", "C:done D:superseded", "100 synced");
-    row("lease ok delete lease undelete ok lease ok", "C:done D:done U:done", "100 synced");
+    addScenarioRow("lease ok delete undelete", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ok delete undelete undo", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ok edit delete undelete", "C:done U:superseded D:superseded U:pending",
+                   "101 waiting");
+    addScenarioRow("lease ok edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
+    addScenarioRow("lease ok delete lease refuse undelete", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ok delete lease undelete ok lease ok", "C:done D:done U:done", "100 synced");
     // In conflict: the other side stays.
-    row("lease conflict undo", "C:superseded", "7 synced");
-    row("lease ok edit lease conflict undo", "C:done U:superseded", "7 synced");
-    row("lease ok edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
-        "101 conflict");
-    row("lease ok delete lease conflict undo", "C:done D:superseded", "7 synced");
-    row("lease ok delete lease conflict undo redo lease conflict", "C:done D:superseded D:conflict",
-        "deleted conflict");
+    addScenarioRow("lease conflict undo", "C:superseded", "7 synced");
+    addScenarioRow("lease ok edit lease conflict undo", "C:done U:superseded", "7 synced");
+    addScenarioRow("lease ok edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
+                   "101 conflict");
+    addScenarioRow("lease ok delete lease conflict undo", "C:done D:superseded", "7 synced");
+    addScenarioRow("lease ok delete lease conflict undo redo lease conflict",
+                   "C:done D:superseded D:conflict", "deleted conflict");
     // A new intent ends what could be done again.
-    row("lease ok edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
-    row("undo undo!", "C:superseded", "gone");
+    addScenarioRow("lease ok edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("undo undo!", "C:superseded", "gone");
 }
-void TestUndo::takesBack() { playRow(w()); }
+void TestUndo::undoesAndRedoes() { playScenarioRow(fixture()); }
 
-void TestUndo::withdrawnDeletionKeepsBaseAndFields()
+void TestUndo::undoOfUnsentDeletionKeepsBaseAndFields()
 {
-    const ClientEntryId id = w().synced(100);
-    must(w().edit(id, fieldsWith(101)));
-    must(w().store->deleteEntries({id}));
-    must(w().store->undo());
-    const Operation again = w().lastOperation(id);
-    QVERIFY(must(payloadFields(again)) == fieldsWith(101));
-    QCOMPARE(again.baseVersion, std::optional<qint64>(1));
-    QVERIFY(again.base == fieldsWith(100));
+    const ClientEntryId id = fixture().addSynced(100);
+    unwrap(fixture().edit(id, fieldsWith(101)));
+    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->undo());
+    const Operation requeued = fixture().lastOperation(id);
+    QVERIFY(unwrap(payloadFields(requeued)) == fieldsWith(101));
+    QCOMPARE(requeued.baseVersion, std::optional<qint64>(1));
+    QVERIFY(requeued.base == fieldsWith(100));
 }
 
-void TestUndo::deletedOnTheServerComesBack()
+void TestUndo::restoresAcknowledgedDeletion()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok edit lease ok delete lease ok undo"));
-    QCOMPARE(shown(w(), id), QStringLiteral("101 waiting"));
-    const Operation back = w().lastOperation(id);
-    QCOMPARE(back.type, OperationType::UpdateEntry);
-    QCOMPARE(back.baseVersion, std::optional<qint64>(3)); // the tombstone's
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok edit lease ok delete lease ok undo"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
+    const Operation restore = fixture().lastOperation(id);
+    QCOMPARE(restore.type, OperationType::UpdateEntry);
+    QCOMPARE(restore.baseVersion, std::optional<qint64>(3)); // the tombstone's
 }
 
 /// Another process, or another device whose page came in.
-void TestUndo::leavesWhatOthersMadeOfOtherFields()
+void TestUndo::keepsRemoteChangesToOtherFields()
 {
-    const ClientEntryId id = w().synced(100);
-    play(w(), id, QStringLiteral("edit lease ok"));
-    const EntryFields theirs = fieldsWith(101, QStringLiteral("theirs"));
-    must(w().journal->takeChanges(must(w().journal->pullPlace()), {{id, serverHas(3, theirs)}},
-                                  QStringLiteral("next"), true));
-    play(w(), id, QStringLiteral("undo"));
-    QCOMPARE(must(w().store->entry(id)).fields, fieldsWith(100, QStringLiteral("theirs")));
-    QCOMPARE(w().lastOperation(id).baseVersion, std::optional<qint64>(3));
-    play(w(), id, QStringLiteral("redo"));
-    QCOMPARE(must(w().store->entry(id)).fields, theirs);
+    const ClientEntryId id = fixture().addSynced(100);
+    play(fixture(), id, QStringLiteral("edit lease ok"));
+    const EntryFields remote = fieldsWith(101, QStringLiteral("theirs"));
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+                                             {{id, makeServerState(3, remote)}}, QStringLiteral("next"),
+                                             true));
+    play(fixture(), id, QStringLiteral("undo"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(100, QStringLiteral("theirs")));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(3));
+    play(fixture(), id, QStringLiteral("redo"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, remote);
 }
 
-void TestUndo::comesBackAsNewWhereItsDeletionIsForgotten()
+void TestUndo::restoresPurgedDeletionUnderNewId()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok edit lease ok delete lease ok"));
-    must(execute(*w().connection, QStringLiteral("DELETE FROM operation_attempts")));
-    must(execute(*w().connection, QStringLiteral("DELETE FROM offline_operations")));
-    QSignalSpy changed(w().store.get(), &AccountStore::entriesChanged);
-    must(w().store->undo());
-    QCOMPARE(shown(w(), id), QStringLiteral("gone"));
-    const auto told = changed.first().first().value<QList<ClientEntryId>>();
-    QCOMPARE(told.size(), 1);
-    const ClientEntryId &heir = told.first();
-    QVERIFY(heir != id);
-    QCOMPARE(shown(w(), heir), QStringLiteral("101 waiting"));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok edit lease ok delete lease ok"));
+    unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
+    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
+    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    QCOMPARE(changedIds.size(), 1);
+    const ClientEntryId &newId = changedIds.first();
+    QVERIFY(newId != id);
+    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("101 waiting"));
     // Earlier intents are about it from now on.
-    must(w().store->undo());
-    QCOMPARE(shown(w(), heir), QStringLiteral("100 waiting"));
-    must(w().store->undo());
-    QCOMPARE(shown(w(), heir), QStringLiteral("gone"));
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("100 waiting"));
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("gone"));
     for (int i = 0; i < 3; ++i)
-        must(w().store->redo());
-    QCOMPARE(shown(w(), heir), QStringLiteral("gone"));
-    QVERIFY(!w().store->undoState().redo);
+        unwrap(fixture().store->redo());
+    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("gone"));
+    QVERIFY(!fixture().store->undoState().redo);
 }
 
-void TestUndo::whatOthersChangedSinceIsForThePerson_data()
+void TestUndo::conflictsWithRemoteChangeToSameField_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("waiting");
-    QTest::addColumn<QString>("contested");
+    QTest::addColumn<QString>("conflicting");
     QTest::newRow("add") << "lease ok"
                          << "deleted waiting"
                          << "deleted conflict";
@@ -240,76 +258,80 @@ void TestUndo::whatOthersChangedSinceIsForThePerson_data()
                           << "100 waiting"
                           << "100 conflict";
 }
-void TestUndo::whatOthersChangedSinceIsForThePerson()
+void TestUndo::conflictsWithRemoteChangeToSameField()
 {
     QFETCH(const QString, steps);
     QFETCH(const QString, waiting);
-    QFETCH(const QString, contested);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, steps);
-    const EntryFields theirs = fieldsWith(7, QStringLiteral("theirs"));
-    must(w().journal->takeChanges(must(w().journal->pullPlace()), {{id, serverHas(3, theirs)}},
-                                  QStringLiteral("next"), true));
-    must(w().store->undo());
-    QCOMPARE(shown(w(), id), waiting);
-    const Lease lease = w().lease();
+    QFETCH(const QString, conflicting);
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, steps);
+    const EntryFields remote = fieldsWith(7, QStringLiteral("theirs"));
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+                                             {{id, makeServerState(3, remote)}}, QStringLiteral("next"),
+                                             true));
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), id), waiting);
+    const Lease lease = fixture().lease();
     QVERIFY(lease.operation.baseVersion < 3); // so that the server refuses it
-    must(w().journal->recordConflict(lease, attemptEnd(AttemptResult::Conflict), serverHas(3, theirs)));
-    QCOMPARE(shown(w(), id), contested);
-    QCOMPARE(conflictOf(must(w().store->details(id)))->theirs, theirs);
+    unwrap(fixture().syncStore->recordConflict(lease, attemptOutcome(AttemptResult::Conflict),
+                                               makeServerState(3, remote)));
+    QCOMPARE(describeEntry(fixture(), id), conflicting);
+    QCOMPARE(findConflict(unwrap(fixture().store->details(id)))->remote, remote);
 }
 
-void TestUndo::neverWritesOverOthers_data()
+void TestUndo::neverOverwritesOtherProcess_data()
 {
-    QTest::addColumn<QString>("intent");
+    QTest::addColumn<QString>("mutation");
     QTest::addColumn<QString>("undo");
     QTest::newRow("added") << QString() << QStringLiteral("undo!");
     QTest::newRow("edited") << QStringLiteral("edit") << QStringLiteral("undo!");
     QTest::newRow("edited and taken back") << QStringLiteral("edit undo") << QStringLiteral("redo!");
     QTest::newRow("deleted and brought back") << QStringLiteral("delete undo") << QStringLiteral("redo!");
 }
-void TestUndo::neverWritesOverOthers()
+void TestUndo::neverOverwritesOtherProcess()
 {
-    QFETCH(QString, intent);
+    QFETCH(QString, mutation);
     QFETCH(QString, undo);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok ") + intent);
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok ") + mutation);
     // Another process of the same person, such as the CLI.
-    const auto other = must(AccountStore::open(w().path, w().account.id, w().clock, w().random));
-    const EntryFields seen = must(other->entry(id)).fields;
-    must(other->editEntry({id, seen, 1, fieldsWith(7)}));
+    const auto other =
+        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    const EntryFields fields = unwrap(other->entry(id)).fields;
+    unwrap(other->editEntry({id, fields, 1, fieldsWith(7)}));
     QVERIFY(!other->undoState().redo);
-    const QString before = w().operations(id);
-    const UndoState state = w().store->undoState();
-    play(w(), id, undo);
-    QCOMPARE(w().operations(id), before);
-    QCOMPARE(must(w().store->entry(id)).fields.value.toString(), QStringLiteral("7"));
-    QVERIFY(w().store->undoState() != state); // forgotten
+    const QString before = fixture().operations(id);
+    const UndoState state = fixture().store->undoState();
+    play(fixture(), id, undo);
+    QCOMPARE(fixture().operations(id), before);
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields.value.toString(), QStringLiteral("7"));
+    QVERIFY(fixture().store->undoState() != state); // forgotten
 }
 
-void TestUndo::whatLedToADiscardedChangeIsOver()
+void TestUndo::discardClearsHistory()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok edit lease busy edit undo discard"));
-    QCOMPARE(w().store->undoState(), UndoState());
-    play(w(), id, QStringLiteral("redo! undo!"));
-    QCOMPARE(shown(w(), id), QStringLiteral("100 synced"));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok edit lease busy edit undo discard"));
+    QCOMPARE(fixture().store->undoState(), UndoState());
+    play(fixture(), id, QStringLiteral("redo! undo!"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 synced"));
 }
 
 /// Ours was given up meanwhile; this one is theirs.
-void TestUndo::deletionOfOthersStays()
+void TestUndo::keepsDeletionByOtherProcess()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok delete"));
-    must(w().store->discardChange(id));
-    const auto other = must(AccountStore::open(w().path, w().account.id, w().clock, w().random));
-    must(other->editEntry({id, fieldsWith(100), 1, fieldsWith(7)}));
-    must(other->deleteEntries({id}));
-    play(w(), id, QStringLiteral("undo!"));
-    QCOMPARE(shown(w(), id), QStringLiteral("deleted waiting"));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok delete"));
+    unwrap(fixture().store->discardChange(id));
+    const auto other =
+        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    unwrap(other->editEntry({id, fieldsWith(100), 1, fieldsWith(7)}));
+    unwrap(other->deleteEntries({id}));
+    play(fixture(), id, QStringLiteral("undo!"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
 }
 
-void TestUndo::decisionOfAConflictStays_data()
+void TestUndo::cannotUndoAcrossConflict_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("undone"); ///< then by undoing what was before
@@ -322,155 +344,159 @@ void TestUndo::decisionOfAConflictStays_data()
     QTest::newRow("deleted") << QStringLiteral("lease ok edit lease conflict delete undo!")
                              << QStringLiteral("deleted waiting");
 }
-void TestUndo::decisionOfAConflictStays()
+void TestUndo::cannotUndoAcrossConflict()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = w().add(100);
-    play(w(), id, steps);
-    QTEST(shown(w(), id), "undone");
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, steps);
+    QTEST(describeEntry(fixture(), id), "undone");
 }
 
 /// Whoever takes the last thing back means the decision.
-void TestUndo::whatWasDoneBeforeADecisionStays()
+void TestUndo::resolutionClearsHistory()
 {
-    const ClientEntryId id = w().add(100);
-    play(w(), id, QStringLiteral("lease ok edit lease conflict"));
-    const ClientEntryId another = w().add(5);
-    play(w(), id, QStringLiteral("mine undo!"));
-    QCOMPARE(shown(w(), another), QStringLiteral("5 waiting"));
+    const ClientEntryId id = fixture().add(100);
+    play(fixture(), id, QStringLiteral("lease ok edit lease conflict"));
+    const ClientEntryId another = fixture().add(5);
+    play(fixture(), id, QStringLiteral("mine undo!"));
+    QCOMPARE(describeEntry(fixture(), another), QStringLiteral("5 waiting"));
 }
 
-void TestUndo::tellsWhatItWouldDo()
+void TestUndo::reportsUndoState()
 {
-    QSignalSpy told(w().store.get(), &AccountStore::undoStateChanged);
-    QCOMPARE(w().store->undoState(), UndoState());
-    QCOMPARE(w().store->undo().error().kind, ErrorKind::Stale);
-    const ClientEntryId id = w().add(100);
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Add, {}}));
-    w().add(101);
-    QCOMPARE(told.size(), 1);
-    must(w().edit(id, fieldsWith(102)));
-    must(w().edit(id, fieldsWith(102))); // no intent
-    must(w().store->deleteEntries({id}));
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Delete, {}}));
-    must(w().store->undo());
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Edit, IntentKind::Delete}));
-    must(w().store->undo());
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Add, IntentKind::Edit}));
-    must(w().store->redo());
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Edit, IntentKind::Delete}));
-    QCOMPARE(told.size(), 6);
-    must(w().edit(id, fieldsWith(103)));
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Edit, {}}));
-    QCOMPARE(w().store->redo().error().kind, ErrorKind::Stale);
+    QSignalSpy stateChanged(fixture().store.get(), &EntryStore::undoStateChanged);
+    QCOMPARE(fixture().store->undoState(), UndoState());
+    QCOMPARE(fixture().store->undo().error().kind, ErrorKind::Stale);
+    const ClientEntryId id = fixture().add(100);
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Add, {}}));
+    fixture().add(101);
+    QCOMPARE(stateChanged.size(), 1);
+    unwrap(fixture().edit(id, fieldsWith(102)));
+    unwrap(fixture().edit(id, fieldsWith(102))); // no intent
+    unwrap(fixture().store->deleteEntries({id}));
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Delete, {}}));
+    unwrap(fixture().store->undo());
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, MutationKind::Delete}));
+    unwrap(fixture().store->undo());
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Add, MutationKind::Edit}));
+    unwrap(fixture().store->redo());
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, MutationKind::Delete}));
+    QCOMPARE(stateChanged.size(), 6);
+    unwrap(fixture().edit(id, fieldsWith(103)));
+    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, {}}));
+    QCOMPARE(fixture().store->redo().error().kind, ErrorKind::Stale);
 }
 
-void TestUndo::manyDeletions()
+void TestUndo::undoesBulkDeletion()
 {
-    const ClientEntryId sent = w().synced(7);
-    const ClientEntryId remade = w().synced(8);
-    QList<ClientEntryId> ids = {sent, remade};
+    const ClientEntryId sent = fixture().addSynced(7);
+    const ClientEntryId recreated = fixture().addSynced(8);
+    QList<ClientEntryId> ids = {sent, recreated};
     for (int i = 0; i < 118; ++i) // more than one transaction takes
-        ids.append(w().add(i));
-    must(w().store->deleteEntries(ids));
-    const Lease lease = w().lease();
+        ids.append(fixture().add(i));
+    unwrap(fixture().store->deleteEntries(ids));
+    const Lease lease = fixture().lease();
     QCOMPARE(lease.operation.entryId, sent);
-    w().confirm(w().lease(), serverHas(2, fieldsWith(8), true));
+    fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(8), true));
 
-    QSignalSpy changed(w().store.get(), &AccountStore::entriesChanged);
-    must(w().store->undo());
+    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    unwrap(fixture().store->undo());
     QCOMPARE(changed.size(), 1);
     QCOMPARE(changed.first().first().value<QList<ClientEntryId>>().size(), ids.size());
-    QCOMPARE(entries(), ids.size());
-    w().confirm(lease, serverHas(2, fieldsWith(7), true));
-    QCOMPARE(entries(), ids.size());
-    QCOMPARE(w().number(QStringLiteral("SELECT count(*) FROM entries WHERE value IN (7000, 8000)")), 4);
-    must(w().store->redo());
-    QCOMPARE(entries(), 0);
-    QVERIFY(must(w().journal->lease(6, AttemptTrigger::Manual)).leases.isEmpty()); // of all that came back
+    QCOMPARE(visibleCount(), ids.size());
+    fixture().acknowledge(lease, makeServerState(2, fieldsWith(7), true));
+    QCOMPARE(visibleCount(), ids.size());
+    QCOMPARE(
+        fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries WHERE value IN (7000, 8000)")), 4);
+    unwrap(fixture().store->redo());
+    QCOMPARE(visibleCount(), 0);
+    QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual))
+                .leases.isEmpty()); // of all that came back
 }
 
-void TestUndo::failedWriteLeavesHistory()
+void TestUndo::failedWriteKeepsHistory()
 {
-    const ClientEntryId id = w().synced(100);
-    must(w().edit(id, fieldsWith(101)));
-    must(noRoom(*w().connection, QStringLiteral("BEFORE UPDATE ON offline_operations")));
-    QSignalSpy changed(w().store.get(), &AccountStore::entriesChanged);
-    const UndoState before = w().store->undoState();
-    QVERIFY(!w().store->undo().ok());
-    QCOMPARE(w().store->undoState(), before);
+    const ClientEntryId id = fixture().addSynced(100);
+    unwrap(fixture().edit(id, fieldsWith(101)));
+    unwrap(failWrites(*fixture().connection, QStringLiteral("BEFORE UPDATE ON offline_operations")));
+    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    const UndoState before = fixture().store->undoState();
+    QVERIFY(!fixture().store->undo().has_value());
+    QCOMPARE(fixture().store->undoState(), before);
     QVERIFY(changed.isEmpty());
-    QCOMPARE(shown(w(), id), QStringLiteral("101 waiting"));
-    must(execute(*w().connection, QStringLiteral("DROP TRIGGER no_room")));
-    must(w().store->undo());
-    QCOMPARE(shown(w(), id), QStringLiteral("100 synced"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(fixture().store->undo());
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 synced"));
 }
 
-void TestUndo::failedPieceStays()
+void TestUndo::failedBatchRemainsUndoable()
 {
     QList<ClientEntryId> ids;
     for (int i = 0; i < 60; ++i)
-        ids.append(w().add(i));
-    must(w().store->deleteEntries(ids));
-    must(noRoom(*w().connection, QStringLiteral("BEFORE INSERT ON entries WHEN new.local_id = x'%1'")
-                                     .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
-    QVERIFY(!w().store->undo().ok());
-    const qint64 back = entries();
-    QVERIFY(back > 0 && back < 60);
-    QCOMPARE(w().store->undoState(), (UndoState{IntentKind::Delete, IntentKind::Delete, 60 - back, back}));
-    must(execute(*w().connection, QStringLiteral("DROP TRIGGER no_room")));
-    must(w().store->undo());
-    QCOMPARE(entries(), 60);
+        ids.append(fixture().add(i));
+    unwrap(fixture().store->deleteEntries(ids));
+    unwrap(failWrites(*fixture().connection,
+                      QStringLiteral("BEFORE INSERT ON entries WHEN new.local_id = x'%1'")
+                          .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
+    QVERIFY(!fixture().store->undo().has_value());
+    const qint64 restored = visibleCount();
+    QVERIFY(restored > 0 && restored < 60);
+    QCOMPARE(fixture().store->undoState(),
+             (UndoState{MutationKind::Delete, MutationKind::Delete, 60 - restored, restored}));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(fixture().store->undo());
+    QCOMPARE(visibleCount(), 60);
 }
 
-void TestUndo::localOnly()
+void TestUndo::worksInLocalOnlyAccount()
 {
-    const Account local = must(AccountRepository(*w().connection).localOnly());
-    const auto store = must(AccountStore::open(w().path, local.id, w().clock, w().random));
+    const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
+    const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
     const auto value = [&](const ClientEntryId &id) {
         const auto entry = store->entry(id);
         return entry ? entry->fields.value.toString() : QStringLiteral("gone");
     };
-    const ClientEntryId id = must(store->addEntry(fieldsWith(1)));
-    must(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
-    must(store->deleteEntries({id}));
-    QStringList seen;
+    const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
+    unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
+    unwrap(store->deleteEntries({id}));
+    QStringList values;
     for (int i = 0; i < 3; ++i) {
-        must(store->undo());
-        seen.append(value(id));
+        unwrap(store->undo());
+        values.append(value(id));
     }
     for (int i = 0; i < 3; ++i) {
-        must(store->redo());
-        seen.append(value(id));
+        unwrap(store->redo());
+        values.append(value(id));
     }
-    QCOMPARE(seen.join(QLatin1Char(' ')), QStringLiteral("2 1 gone 1 2 gone"));
-    QVERIFY(must(store->operations(id)).isEmpty());
+    QCOMPARE(values.join(QLatin1Char(' ')), QStringLiteral("2 1 gone 1 2 gone"));
+    QVERIFY(unwrap(store->operations(id)).isEmpty());
 }
 
-void TestUndo::isBounded()
+void TestUndo::limitsHistorySize()
 {
     UndoHistory history;
     const auto changes = [this](qsizetype count) {
-        QList<EntryChange> made;
-        while (made.size() < count)
-            made.append({ClientEntryId::random(w().random), fieldsWith(1), {}});
-        return made;
+        QList<EntryChange> result;
+        while (result.size() < count)
+            result.append({ClientEntryId::random(fixture().random), fieldsWith(1), {}});
+        return result;
     };
-    const auto intents = [&history] {
+    const auto drainHistory = [&history] {
         qsizetype count = 0;
         for (; history.state().undo; ++count)
-            history.tookBack(UndoHistory::Way::Undo, {}, {});
+            history.markReverted(UndoHistory::Direction::Undo, {}, {});
         return count;
     };
-    for (qsizetype i = 0; i <= UndoHistory::maximumIntents; ++i)
-        history.record(IntentKind::Delete, changes(1));
-    QCOMPARE(intents(), UndoHistory::maximumIntents);
+    for (qsizetype i = 0; i <= UndoHistory::maxMutations; ++i)
+        history.record(MutationKind::Delete, changes(1));
+    QCOMPARE(drainHistory(), UndoHistory::maxMutations);
     for (int i = 0; i < 11; ++i)
-        history.record(IntentKind::Delete, changes(UndoHistory::maximumChanges / 10));
-    QCOMPARE(intents(), 10);
-    history.record(IntentKind::Add, changes(1));
-    history.record(IntentKind::Delete, changes(UndoHistory::maximumChanges + 1)); // cannot be taken back
-    QCOMPARE(intents(), 0);
+        history.record(MutationKind::Delete, changes(UndoHistory::maxChanges / 10));
+    QCOMPARE(drainHistory(), 10);
+    history.record(MutationKind::Add, changes(1));
+    history.record(MutationKind::Delete, changes(UndoHistory::maxChanges + 1)); // cannot be taken back
+    QCOMPARE(drainHistory(), 0);
 }
 
 DAYBOOK_TEST(TestUndo)

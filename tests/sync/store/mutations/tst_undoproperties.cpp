@@ -10,40 +10,42 @@ namespace {
 namespace gen = rc::gen;
 
 /// A person and a sender at one account, beside what undo and redo ought to show.
-class Play
+class UndoScenario
 {
 public:
-    Play()
+    UndoScenario()
     {
         for (qint64 value = 1; value <= 3; ++value)
-            world.add(value);
+            fixture.add(value);
         drain();
-        world.store = must(AccountStore::open(world.path, world.account.id, world.clock, world.random));
+        fixture.store =
+            unwrap(EntryStore::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
     }
 
     /// What a step does is picked by \p what, on which entry by \p which.
-    void byPerson(int what, size_t which)
+    void performUserAction(int action, size_t target)
     {
-        const QList<Entry> entries = must(world.store->entriesAfter({}, {}, 1000));
-        if (what < 2 || (what < 6 && entries.isEmpty())) {
-            intend([this] { world.add(++m_value); });
+        const QList<Entry> entries = unwrap(fixture.store->entriesAfter({}, {}, 1000));
+        if (action < 2 || (action < 6 && entries.isEmpty())) {
+            mutate([this] { fixture.add(++m_value); });
             return;
         }
-        switch (what) {
+        switch (action) {
         case 2:
         case 3: {
-            const ClientEntryId id = entries[qsizetype(which) % entries.size()].id;
-            return intend([&] { must(world.edit(id, fieldsWith(++m_value))); });
+            const ClientEntryId id = entries[qsizetype(target) % entries.size()].id;
+            return mutate([&] { unwrap(fixture.edit(id, fieldsWith(++m_value))); });
         }
         case 4: {
-            const ClientEntryId id = entries[qsizetype(which) % entries.size()].id;
-            return intend([&] { must(world.store->deleteEntries({id})); });
+            const ClientEntryId id = entries[qsizetype(target) % entries.size()].id;
+            return mutate([&] { unwrap(fixture.store->deleteEntries({id})); });
         }
         case 5: {
             QList<ClientEntryId> ids;
             for (const Entry &entry : entries)
                 ids.append(entry.id);
-            return intend([&] { must(world.store->deleteEntries(ids.mid(qsizetype(which) % ids.size()))); });
+            return mutate(
+                [&] { unwrap(fixture.store->deleteEntries(ids.mid(qsizetype(target) % ids.size()))); });
         }
         case 6: return redo();
         default: return undo();
@@ -51,101 +53,108 @@ public:
     }
 
     /// Ends the attempt that is under way, or begins one.
-    void bySender(int how)
+    void performSyncAction(int variant)
     {
         if (m_leases.isEmpty()) {
-            m_leases = must(world.journal->lease(1 + how % 3, AttemptTrigger::NewOperation)).leases;
+            m_leases = unwrap(fixture.syncStore->lease(1 + variant % 3, AttemptTrigger::NewOperation)).leases;
             return;
         }
         const Lease lease = m_leases.takeFirst();
-        SyncJournal &journal = *world.journal;
-        switch (how) {
-        case 0: must(journal.recordUncharged(lease, attemptEnd(AttemptResult::NotReachable))); break;
-        case 1: must(journal.recordRetry(lease, attemptEnd(AttemptResult::NotNow), wait)); break;
+        SyncStore &syncStore = *fixture.syncStore;
+        switch (variant) {
+        case 0:
+            unwrap(syncStore.recordImmediateRetry(lease, attemptOutcome(AttemptResult::NotReachable)));
+            break;
+        case 1:
+            unwrap(syncStore.recordRetry(lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
+            break;
         case 3: server.execute(lease.operation); [[fallthrough]]; // the reply is lost
         case 2:
-            must(journal.recordRetry(lease, attemptEnd(AttemptResult::Unknown, clientcode::noReply), wait));
+            unwrap(syncStore.recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
+                                         retryDelay));
             break;
         case 4:
-            if (!server.executed(lease.operation)) {
-                must(journal.recordRefused(lease, attemptEnd(AttemptResult::Refused, refusal)));
+            if (!server.hasExecuted(lease.operation)) {
+                unwrap(
+                    syncStore.recordRejected(lease, attemptOutcome(AttemptResult::Rejected, rejectionCode)));
                 break;
             }
             [[fallthrough]];
-        default: confirm(lease);
+        default: acknowledge(lease);
         }
-        world.clock.advance(wait / 2);
+        fixture.clock.advance(retryDelay / 2);
     }
 
     /// Until the server has all.
     void drain()
     {
         for (;;) {
-            must(world.store->retryRefused(refusal));
-            must(world.journal->clearWaits());
+            unwrap(fixture.store->retryRejected(rejectionCode));
+            unwrap(fixture.syncStore->clearBackoff());
             if (m_leases.isEmpty())
-                m_leases = must(world.journal->lease(6, AttemptTrigger::Manual)).leases;
+                m_leases = unwrap(fixture.syncStore->lease(6, AttemptTrigger::Manual)).leases;
             if (m_leases.isEmpty())
                 return;
             const Lease lease = m_leases.takeFirst();
-            confirm(lease);
+            acknowledge(lease);
         }
     }
 
-    void undo() { takeBack(m_undo, m_redo, &AccountStore::undo); }
-    void redo() { takeBack(m_redo, m_undo, &AccountStore::redo); }
-    bool canUndo() const { return world.store->undoState().undo.has_value(); }
+    void undo() { revert(m_undo, m_redo, &EntryStore::undo); }
+    void redo() { revert(m_redo, m_undo, &EntryStore::redo); }
+    bool canUndo() const { return fixture.store->undoState().undo.has_value(); }
 
-    Values shown() const
+    SortedValues localValues() const
     {
-        Values values;
-        for (const Entry &entry : must(world.store->entriesAfter({}, {}, 1000)))
+        SortedValues values;
+        for (const Entry &entry : unwrap(fixture.store->entriesAfter({}, {}, 1000)))
             values.push_back(entry.fields.value.thousandths());
         std::sort(values.begin(), values.end());
         return values;
     }
 
-    StoreWorld world;
-    PlainServer server;
+    StoreFixture fixture;
+    InMemoryServer server;
 
 private:
     /// Nobody else writes: everything fits.
-    void confirm(const Lease &lease)
+    void acknowledge(const Lease &lease)
     {
-        const PlainServer::Reply reply = server.execute(lease.operation);
-        RC_ASSERT(reply.accepted);
-        world.confirm(lease, reply.entry);
+        const InMemoryServer::Response response = server.execute(lease.operation);
+        RC_ASSERT(response.accepted);
+        fixture.acknowledge(lease, response.entry);
     }
 
     template<typename Work>
-    void intend(const Work &work)
+    void mutate(const Work &work)
     {
-        m_undo.push_back(shown());
+        m_undo.push_back(localValues());
         m_redo.clear();
         work();
     }
 
-    void takeBack(std::vector<Values> &from, std::vector<Values> &to, Result<void> (AccountStore::*step)())
+    void revert(std::vector<SortedValues> &from, std::vector<SortedValues> &to,
+                Result<void> (EntryStore::*step)())
     {
-        const Values before = shown();
-        const auto done = (world.store.get()->*step)();
+        const SortedValues before = localValues();
+        const auto done = (fixture.store.get()->*step)();
         if (from.empty()) {
-            RC_ASSERT(!done.ok() && shown() == before);
+            RC_ASSERT(!done.has_value() && localValues() == before);
             return;
         }
-        RC_ASSERT(done.ok());
-        RC_ASSERT(shown() == from.back());
+        RC_ASSERT(done.has_value());
+        RC_ASSERT(localValues() == from.back());
         from.pop_back();
         to.push_back(before);
     }
 
-    static constexpr std::chrono::seconds wait{10};
-    const QString refusal = QStringLiteral("VALIDATION_FAILED");
+    static constexpr std::chrono::seconds retryDelay{10};
+    const QString rejectionCode = QStringLiteral("VALIDATION_FAILED");
 
     QList<Lease> m_leases;
     qint64 m_value = 10;
-    std::vector<Values> m_undo;
-    std::vector<Values> m_redo;
+    std::vector<SortedValues> m_undo;
+    std::vector<SortedValues> m_redo;
 };
 
 using Steps = std::vector<std::pair<int, int>>;
@@ -158,61 +167,61 @@ class TestUndoProperties : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void nothingSentIsNothingLeft();
-    void whateverTheSenderDoes();
+    void undoOfUnsentChangesSendsNothing();
+    void undoConvergesDuringSync();
 };
 
-void TestUndoProperties::nothingSentIsNothingLeft()
+void TestUndoProperties::undoOfUnsentChangesSendsNothing()
 {
-    const bool holds = rc::check("what was never sent leaves nothing behind", [] {
-        Play play;
-        const auto read = [&play] { return must(play.world.store->entriesAfter({}, {}, 1000)); };
-        const QList<Entry> beginning = read();
-        for (const auto &[what, which] :
+    const bool passed = rc::check("what was never sent leaves nothing behind", [] {
+        UndoScenario scenario;
+        const auto read = [&scenario] { return unwrap(scenario.fixture.store->entriesAfter({}, {}, 1000)); };
+        const QList<Entry> initial = read();
+        for (const auto &[action, target] :
              *gen::container<Steps>(gen::pair(gen::inRange(0, 10), gen::inRange(0, 50))))
-            play.byPerson(what, size_t(which));
-        const Values end = play.shown();
+            scenario.performUserAction(action, size_t(target));
+        const SortedValues finalValues = scenario.localValues();
         int undone = 0;
-        for (; play.canUndo(); ++undone)
-            play.undo();
-        RC_ASSERT(read().size() == beginning.size());
-        for (const Entry &entry : beginning)
-            RC_ASSERT(must(play.world.store->entry(entry.id)) == entry);
-        RC_ASSERT(must(play.world.journal->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
+        for (; scenario.canUndo(); ++undone)
+            scenario.undo();
+        RC_ASSERT(read().size() == initial.size());
+        for (const Entry &entry : initial)
+            RC_ASSERT(unwrap(scenario.fixture.store->entry(entry.id)) == entry);
+        RC_ASSERT(unwrap(scenario.fixture.syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
         for (; undone > 0; --undone)
-            play.redo();
-        RC_ASSERT(play.shown() == end);
-        RC_ASSERT(play.world.audited().toStdString() == "");
+            scenario.redo();
+        RC_ASSERT(scenario.localValues() == finalValues);
+        RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
     });
-    QVERIFY(holds);
+    QVERIFY(passed);
 }
 
-void TestUndoProperties::whateverTheSenderDoes()
+void TestUndoProperties::undoConvergesDuringSync()
 {
-    const bool holds = rc::check("undo and redo lead to what was, and the server follows", [] {
-        Play play;
-        const Values beginning = play.shown();
-        for (const auto &[what, which] :
+    const bool passed = rc::check("undo and redo lead to what was, and the server follows", [] {
+        UndoScenario scenario;
+        const SortedValues initial = scenario.localValues();
+        for (const auto &[action, target] :
              *gen::container<Steps>(gen::pair(gen::inRange(0, 18), gen::inRange(0, 50)))) {
-            if (what < 10)
-                play.byPerson(what, size_t(which));
+            if (action < 10)
+                scenario.performUserAction(action, size_t(target));
             else
-                play.bySender(which % 8);
-            RC_ASSERT(play.world.audited().toStdString() == "");
+                scenario.performSyncAction(target % 8);
+            RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
         }
         if (*gen::arbitrary<bool>()) {
-            play.drain();
-            RC_ASSERT(play.server.live() == play.shown());
+            scenario.drain();
+            RC_ASSERT(scenario.server.liveValues() == scenario.localValues());
         }
-        while (play.canUndo()) {
-            play.undo();
-            play.drain();
+        while (scenario.canUndo()) {
+            scenario.undo();
+            scenario.drain();
         }
-        RC_ASSERT(play.shown() == beginning);
-        RC_ASSERT(play.server.live() == beginning);
-        RC_ASSERT(play.world.audited().toStdString() == "");
+        RC_ASSERT(scenario.localValues() == initial);
+        RC_ASSERT(scenario.server.liveValues() == initial);
+        RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
     });
-    QVERIFY(holds);
+    QVERIFY(passed);
 }
 
 DAYBOOK_TEST(TestUndoProperties)
