@@ -9,8 +9,7 @@ namespace daybook {
 namespace {
 
 constexpr Milliseconds viewStateInterval(100);
-/// Other computers' entries arrive as soon as they are there; short enough for whatever cuts quiet
-/// connections.
+/// Short enough that proxies and NAT gateways do not close the idle connection.
 constexpr std::chrono::seconds changesLongPollTimeout(30);
 
 ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
@@ -27,12 +26,12 @@ ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
     return ViewState::Connection::Unknown;
 }
 
-/// Another network is worth a try at once. That there is none is not believed: the system may be wrong.
+/// Retries immediately when the network changes. A Disconnected report is ignored, because it can be wrong.
 void wakeOnNetworkChange(SyncService &service)
 {
     using Network = QNetworkInformation;
     if (!Network::loadBackendByFeatures(Network::Feature::Reachability))
-        return; // the service looks again by itself
+        return; // The service still retries on its own timer.
     QObject::connect(Network::instance(), &Network::reachabilityChanged, &service,
                      [&service](Network::Reachability reachability) {
                          if (reachability != Network::Reachability::Disconnected)
@@ -152,7 +151,7 @@ void AccountSession::reload(AttemptTrigger trigger)
 {
     m_model->refresh();
     if (m_service && m_service->status().connection == ServiceStatus::Connection::SignInNeeded)
-        m_service->resumeAfterSignIn(); // the other program may have signed in
+        m_service->resumeAfterSignIn(); // Another process may have signed in.
     else if (m_service)
         m_service->wake(trigger);
     scheduleViewStateChanged();

@@ -14,44 +14,47 @@
 
 namespace daybook {
 
-/// All that lives while one account is current: its store, its model, its sync service (none for the
-/// local-only account). Its end is the sign-out: the service stops without waiting for the network, then
-/// model and store go.
-/// **Thread:** the window's.
+/// Owns the store, the table model and the sync service of the current account.
+///
+/// The local-only account has no sync service. The destructor stops the service without waiting for the
+/// network, then destroys the model and the store. Lives on the GUI thread.
 class AccountSession final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// Nothing is sent before startService(). \p clock and \p random must outlive the session.
+    /// Opens the store of \p account. No request is sent before startService() is called.
+    ///
+    /// \p clock and \p random must outlive the session.
     static Result<std::unique_ptr<AccountSession>> open(const ProfilePaths &paths, const Account &account,
                                                         const CredentialScope &credentials, Clock &clock,
                                                         Random &random);
     ~AccountSession() override;
 
-    /// Once, when the session before this one is closed; nothing for the local-only account.
+    /// Starts syncing. Call this once, after the previous session is destroyed. Does nothing for the
+    /// local-only account.
     void startService(const ProfilePaths &paths, bool workingOffline);
 
     const Account &account() const { return m_store->account(); }
     EntryStore &store() { return *m_store; }
     EntryTableModel &model() { return *m_model; }
-    SyncService *service() { return m_service.get(); } ///< null for the local-only account
-    /// The credentials that the service uses.
+    SyncService *service() { return m_service.get(); } ///< Null for the local-only account.
+    /// Returns the location of the tokens that the sync service uses.
     const CredentialScope &credentials() const { return m_credentials; }
-    /// What the window states beside the entries, read anew.
+    /// Reads the current account, queue and connection status for the main window.
     ViewState viewState() const;
-    /// Of the network lab; replaces all. They end with the session.
+    /// Replaces the injected network faults. They last until the session is destroyed.
     void setFaults(const QList<Fault> &faults);
 
-    /// Something else than store() changed the file, by default another program: reads what is shown again,
-    /// and looks for work.
+    /// Reloads the model and wakes the sync service after another connection has changed the database.
     void reload(AttemptTrigger trigger = AttemptTrigger::ExternalChange);
 
 Q_SIGNALS:
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids); ///< by the person or by the service
+    /// Emitted for changes by the user and by the sync service.
+    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
     void viewStateChanged();
     void faultHit(const daybook::FaultHit &hit);
-    void storeFailed(const daybook::Error &error); ///< to the service; what the person asks for is answered
+    void storeFailed(const daybook::Error &error); ///< Emitted if the sync service cannot use the database.
 
 private:
     AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials, const Clock &clock);
@@ -61,7 +64,7 @@ private:
     std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;
     std::unique_ptr<SyncService> m_service;
-    QTimer m_viewStateTimer; ///< a drain changes facts far more often than people can read
+    QTimer m_viewStateTimer; ///< Limits the rate of viewStateChanged() while the queue drains.
 };
 
 } // namespace daybook

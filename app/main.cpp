@@ -39,32 +39,30 @@ void suppressPlatformWarnings()
         });
 }
 
-/// What the command line asks for.
 struct Options
 {
     QString dataFolder;
-    QString screenshotPath; ///< empty: no guided tour
+    QString screenshotPath; ///< Empty unless the guided tour is requested.
 };
 
-/// Nothing where the command line makes no sense, which was told then. `--help` and `--version` end the
-/// program.
+/// Parses the command line. Prints an error and returns nothing if it is invalid. `--help` and `--version`
+/// exit the process.
 std::optional<Options> parseOptions()
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(
-        QStringLiteral("Records numbers with a time, offline or not, on several computers."));
+    parser.setApplicationDescription(QStringLiteral("Track measurements and expenses, online or offline."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addOption({QStringLiteral("data"), QStringLiteral("The data folder (default: the user's own)."),
+    parser.addOption({QStringLiteral("data"),
+                      QStringLiteral("Use DIR as the data folder instead of the default."),
                       QStringLiteral("DIR")});
-    parser.addOption(
-        {QStringLiteral("guided-tour"),
-         QStringLiteral("Show the main job by itself, write a picture of the window to FILE and end."),
-         QStringLiteral("FILE")});
+    parser.addOption({QStringLiteral("guided-tour"),
+                      QStringLiteral("Run the guided tour, save a screenshot to FILE and exit."),
+                      QStringLiteral("FILE")});
     const bool isValid = parser.parse(QApplication::arguments());
     if (!isValid || !parser.positionalArguments().isEmpty()) {
         printError(!isValid ? parser.errorText()
-                            : QStringLiteral("there is nothing to do with '%1'; try --help")
+                            : QStringLiteral("unexpected argument '%1'; try --help")
                                   .arg(parser.positionalArguments().first()));
         return std::nullopt;
     }
@@ -75,16 +73,17 @@ std::optional<Options> parseOptions()
     return Options{parser.value(QStringLiteral("data")), parser.value(QStringLiteral("guided-tour"))};
 }
 
-/// Another program has this data folder: shows that one.
+/// Raises the window of the process that already uses this data folder. Returns the exit code.
 int activateRunningInstance(const ProfilePaths &paths)
 {
     if (notifyInstance(paths, InstanceMessage::Raise))
         return 0;
-    printError(QStringLiteral("another Daybook is just starting on %1; try again").arg(paths.path()));
+    printError(QStringLiteral("another Daybook process is starting in %1; try again").arg(paths.path()));
     return exitFailed;
 }
 
-/// Shows the window until it is closed; how the program ends then, or why there is no window.
+/// Shows the main window and runs the event loop. Returns the exit code, or an error if the database cannot
+/// be opened.
 Result<int> runApplication(const ProfilePaths &paths, const Options &options,
                            const TerminationSignals &termination)
 {
@@ -104,18 +103,18 @@ Result<int> runApplication(const ProfilePaths &paths, const Options &options,
         QTimer::singleShot(0, tour.get(), &GuidedTour::start);
     }
     const int exitCode = QApplication::exec();
-    application.singleInstance().close(); // whoever starts the program from now on wants another window
+    application.singleInstance().close(); // A process that starts during shutdown must open its own window.
     return exitCode;
 }
 
-/// What stands between the person and the window, if anything can be done about it; whether to try again.
+/// Offers to recover or reopen the database. Returns true if the application should start again.
 bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
                    const TerminationSignals &termination)
 {
     if (!result)
-        printError(QStringLiteral("the data cannot be opened: %1").arg(result.error().detail));
+        printError(QStringLiteral("cannot open the database: %1").arg(result.error().detail));
     if (QApplication::platformName() == QLatin1String("offscreen"))
-        return false; // there is nobody to ask
+        return false; // No user can respond to a dialog.
     const QObject connectionContext;
     QObject::connect(&termination, &TerminationSignals::received, &connectionContext,
                      [] { QApplication::exit(exitFailed); });
@@ -136,8 +135,7 @@ int main(int argc, char **argv)
         const QCoreApplication app(argc, argv);
         if (!parseOptions())
             return exitUsage;
-        printError(QStringLiteral(
-            "there is no display to open a window on; daybook-cli does the same on a terminal"));
+        printError(QStringLiteral("no display is available; use daybook-cli in a terminal"));
         return exitFailed;
     }
     suppressPlatformWarnings();
@@ -149,10 +147,10 @@ int main(int argc, char **argv)
         return exitUsage;
     const ProfilePaths paths(options->dataFolder);
     const Preferences preferences(paths);
-    applyLanguage(preferences.language()); // both before there is a window
+    applyLanguage(preferences.language()); // Language and theme must be set before any window is created.
     applyTheme(preferences.theme());
-    // Closed is closed: no other window that is still busy holds the end up, and none ends what is in the
-    // tray.
+    // The main window decides when to quit: another open window must not delay the exit, and hiding to the
+    // tray must not cause it.
     QApplication::setQuitOnLastWindowClosed(false);
     for (;;) {
         const Result<int> result = runApplication(paths, *options, termination);

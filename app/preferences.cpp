@@ -16,7 +16,7 @@ constexpr QLatin1StringView windowStateGroup("arrangement/");
 constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
-/// One of three, of which the first follows the system.
+/// Converts a stored value to an enum with three values, of which System is the first and the default.
 template<typename Choice>
 Choice enumFromSetting(const QVariant &value)
 {

@@ -11,8 +11,9 @@ namespace daybook {
 
 class ProfilePaths;
 
-/// What a person chose for one profile on this computer: beside the entries, not among them. Each is what a
-/// new profile has where the file cannot be read or understood.
+/// Stores the settings of one profile in `settings.ini`. Settings are not synced.
+///
+/// A getter returns the default if its value is missing or invalid.
 class Preferences
 {
 public:
@@ -23,7 +24,7 @@ public:
     Theme theme() const;
     void setTheme(Theme theme);
 
-    /// See MainWindow::arrangement().
+    /// Returns the saved geometry and layout of the main window.
     QVariantMap windowState() const;
     void setWindowState(const QVariantMap &state);
 
@@ -31,7 +32,8 @@ public:
     TrendSpan chartSpan() const;
     void setChart(bool isShown, TrendSpan span);
 
-    /// How many entries without an account are to stay apart: only others are asked about.
+    /// Returns the number of local entries that the user declined to move into an account. The prompt appears
+    /// again only if there are more.
     qint64 declinedLocalEntryCount() const;
     void setDeclinedLocalEntryCount(qint64 count);
 

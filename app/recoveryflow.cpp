@@ -15,17 +15,17 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct RecoveryFlow
 {
     Q_DECLARE_TR_FUNCTIONS(RecoveryFlow)
 };
 
-/// Nothing where the program is told to end meanwhile.
+/// Returns nothing if the application is asked to exit during the recovery.
 std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
 {
     std::optional<Result<RecoveryReport>> report;
-    QProgressDialog progress(RecoveryFlow::tr("Rescuing your entries…"), {}, 0, 0);
+    QProgressDialog progress(RecoveryFlow::tr("Recovering entries…"), {}, 0, 0);
     progress.setMinimumDuration(0);
     progress.show();
     QEventLoop loop;

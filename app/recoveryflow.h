@@ -6,12 +6,13 @@ namespace daybook {
 
 class ProfilePaths;
 
-// For a person whose data file cannot be used, while there is no window and nobody has the store open. Each
-// says whether to open it now.
+// These functions run modal dialogs while the database is closed and no main window exists.
 
-/// Tells why, and does what the person chooses.
+/// Explains \p error and performs the action that the user chooses.
+/// \returns true if the caller should open the database again.
 bool handleDatabaseError(const Error &error, const ProfilePaths &paths);
-/// Rescues what is readable and tells what that is.
+/// Recovers the readable data from a corrupt database and shows the result.
+/// \returns true if the caller should open the database again.
 bool runRecovery(const ProfilePaths &paths);
 
 } // namespace daybook

@@ -82,12 +82,12 @@ void SessionController::cancelSignIn()
     m_authClient.cancel();
     m_password.clear();
     if (m_credentials)
-        m_credentials.release()->deleteLater(); // a keychain that answers later has nobody to tell
+        m_credentials.release()->deleteLater(); // Drops a late keychain callback.
 }
 
 void SessionController::storeTokens(const AuthClient::SignInResult &outcome)
 {
-    // A keychain that is slow to answer must not have the new session forgotten with the old one.
+    // A sign-out that still waits for the keychain would remove the new tokens.
     for (const SignOutJob *job : findChildren<SignOutJob *>())
         if (job->account().serverAccountId == outcome.account.serverAccountId)
             delete job;
@@ -171,7 +171,7 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     if (!session)
         return session.error();
     Q_EMIT sessionAboutToClose();
-    m_session = std::move(*session); // the former one ends here, before anything is sent for this one
+    m_session = std::move(*session); // Destroys the previous session before the new one sends a request.
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
     if (account.isLocalOnly())
         saveWorkingOffline(false);

@@ -14,8 +14,10 @@ namespace daybook {
 
 class Preferences;
 
-/// Which account is current: opens its session, signs in, up and out. Recording works all the while: there is
-/// always a session, that of the local-only account when nobody is signed in. **Thread:** the window's.
+/// Signs users up, in and out, and owns the session of the current account.
+///
+/// After openCurrent() succeeds there is always a session. If no user is signed in, it belongs to the
+/// local-only account. Lives on the GUI thread.
 class SessionController final : public QObject
 {
     Q_OBJECT
@@ -25,32 +27,34 @@ public:
                       QObject *parent = nullptr);
     ~SessionController() override;
 
-    /// Opens the store for the account that was current last.
+    /// Opens a session for the most recently used account.
     Result<void> openCurrent();
-    /// Another program may have signed in or out on the same file.
+    /// Switches the session if another process has changed the current account.
     Result<void> reloadCurrent();
-    AccountSession *session() { return m_session.get(); } ///< null until openCurrent() succeeded
+    AccountSession *session() { return m_session.get(); } ///< Null until openCurrent() succeeds.
 
-    /// Also while somebody is signed in: who that was is left when the other one is there, as by signOut().
+    /// Starts signing in. On success, the previous account is signed out as by signOut().
+    ///
+    /// If \p fileAllowed is true and no keychain is available, the tokens are stored in a file.
     void signIn(const QString &serverOrigin, const QString &username, const QString &password,
                 bool fileAllowed);
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
                 const QString &displayName, bool fileAllowed);
-    /// Gives up signing in or up, also where the session is on its way into the keychain.
+    /// Cancels a sign-in or sign-up, even if the tokens are already being written to the keychain.
     void cancelSignIn();
-    /// What is unsynced stays here for the account. Nothing waits for the network.
+    /// Signs out without waiting for the network. Unsynced changes stay on this device.
     void signOut();
-    /// From now on, as the person confirmed its fingerprint.
+    /// Trusts \p certificate permanently. Call this after the user has confirmed its fingerprint.
     void trust(const ServerCertificate &certificate);
     /// Stops or resumes all background requests. The setting persists across restarts until the user signs
     /// out.
     void setWorkingOffline(bool offline);
 
 Q_SIGNALS:
-    void sessionAboutToClose(); ///< let go of its model now
+    void sessionAboutToClose(); ///< Receivers must stop using the session and its model.
     void sessionOpened();
     void signedIn();
-    void certificateUntrusted(const daybook::ServerCertificate &certificate); ///< signInFailed() follows
+    void certificateUntrusted(const daybook::ServerCertificate &certificate); ///< Followed by signInFailed().
     void signInFailed(const daybook::Error &error);
     void failed(const daybook::Error &error);
     void tokenRemovalFailed(); ///< The tokens of a signed-out account may remain on this computer.
@@ -70,11 +74,11 @@ private:
     Random &m_random;
     AuthClient m_authClient;
     std::unique_ptr<CredentialStore> m_credentials;
-    /// By server and account id: a session that is signed in again goes on with the memory that its service
-    /// reads from.
+    /// Keyed by server origin and account id. A running sync service reads from this cache, so signing in
+    /// again must reuse it.
     std::map<std::pair<QString, QString>, std::shared_ptr<TokenMemory>> m_tokenCaches;
     std::unique_ptr<AccountSession> m_session;
-    QString m_password; ///< between signing up and the sign-in that follows it
+    QString m_password; ///< Kept from sign-up until the sign-in that follows.
     bool m_fileAllowed = false;
     bool m_workingOffline = false;
 };

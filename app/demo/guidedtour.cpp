@@ -26,7 +26,7 @@ namespace {
 
 constexpr auto tourTimeout = std::chrono::seconds(60);
 constexpr QSize screenshotSize(1100, 680);
-/// The lab's button for it is called so too.
+/// Also the object name of the fault's button in the Network Lab.
 constexpr QLatin1StringView loseResponseFault("lose-reply,times=1");
 
 struct Sample
@@ -42,7 +42,6 @@ constexpr std::array samples = {
     Sample{"5.6", "Glucose (mmol/l)", "two hours after lunch"},
 };
 
-/// As a person at the keyboard would.
 void sendKey(QWidget *widget, Qt::Key key, const QString &text = {})
 {
     QKeyEvent down(QEvent::KeyPress, key, Qt::NoModifier, text);
@@ -67,7 +66,7 @@ GuidedTour::GuidedTour(Application &application, QString screenshotPath, QObject
 {
     m_timeout.setSingleShot(true);
     connect(&m_timeout, &QTimer::timeout, this, [this] {
-        printLine(QStringLiteral("This took too long."));
+        printLine(QStringLiteral("The tour timed out."));
         finish(false);
     });
 }
@@ -78,7 +77,7 @@ void GuidedTour::start()
 {
     AccountSession *session = m_application.sessions().session();
     if (!session->service()) {
-        printLine(QStringLiteral("Nobody is signed in, so there is no server to show anything with."));
+        printLine(QStringLiteral("The tour requires a signed-in account."));
         finish(false);
         return;
     }
@@ -95,7 +94,7 @@ void GuidedTour::printLine(const QString &line) { m_out << line << Qt::endl; }
 
 void GuidedTour::goOffline()
 {
-    printLine(QStringLiteral("Network off. Three entries are typed and saved:"));
+    printLine(QStringLiteral("Working offline. Saving three entries:"));
     auto *workOffline = m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"));
     if (!workOffline->isChecked()) // The profile may have been left in offline mode.
         workOffline->trigger();
@@ -122,8 +121,7 @@ void GuidedTour::saveNext()
 
 void GuidedTour::goOnline()
 {
-    printLine(
-        QStringLiteral("Network on. The network lab loses the reply to the first request on its way back:"));
+    printLine(QStringLiteral("Going online. The Network Lab drops the response to the first request:"));
     m_isOnline = true;
     m_application.window().networkLab().findChild<QAbstractButton *>(loseResponseFault)->click();
     m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
@@ -161,7 +159,7 @@ void GuidedTour::checkDrained()
 
 void GuidedTour::printAttempts()
 {
-    printLine(QStringLiteral("What it took:"));
+    printLine(QStringLiteral("Attempts:"));
     const EntryStore &store = m_application.sessions().session()->store();
     for (const ClientEntryId &id : m_ids) {
         const auto operations = store.operations(id);
@@ -174,7 +172,7 @@ void GuidedTour::printAttempts()
                               .arg(attempt.number)
                               .arg(attempt.result ? QString(name(*attempt.result)) : QString(),
                                    attempt.replayed
-                                       ? QStringLiteral(" (the server replayed its stored answer)")
+                                       ? QStringLiteral(" (the server replayed its stored response)")
                                        : QString()));
                 if (attempt.replayed) {
                     ++m_replayedCount;
@@ -185,7 +183,7 @@ void GuidedTour::printAttempts()
     }
 }
 
-/// Selects the entry, so that the picture shows why it is synced.
+/// Selects the entry, so that the screenshot shows its sync details.
 void GuidedTour::selectEntry(const ClientEntryId &id)
 {
     auto *table = m_application.window().findChild<EntryTableView *>();
@@ -197,14 +195,14 @@ void GuidedTour::selectEntry(const ClientEntryId &id)
 
 void GuidedTour::verifyOnServer()
 {
-    printLine(QStringLiteral("Read back from the server over HTTP:"));
+    printLine(QStringLiteral("Reading the entries from the server:"));
     auto *credentials = new CredentialStore(m_application.sessions().session()->credentials(), this);
     credentials->load([this](const Result<std::optional<TokenPair>> &loaded) {
         if (loaded && *loaded) {
             fetchNextEntry((*loaded)->accessToken);
             return;
         }
-        printLine(QStringLiteral("The session cannot be read."));
+        printLine(QStringLiteral("Cannot load the session tokens."));
         finish(false);
     });
 }
@@ -247,12 +245,12 @@ void GuidedTour::finish(bool success)
         return;
     m_isFinished = true;
     m_timeout.stop();
-    // One more turn of the event loop, so that the picture shows what was said.
+    // Let the window update before taking the screenshot.
     QTimer::singleShot(std::chrono::milliseconds(300), this, [this, success] {
         QDir().mkpath(QFileInfo(m_screenshotPath).absolutePath());
         const bool written = m_application.window().grab().save(m_screenshotPath);
         printLine(written ? QStringLiteral("Screenshot: %1").arg(m_screenshotPath)
-                          : QStringLiteral("The screenshot cannot be written to %1").arg(m_screenshotPath));
+                          : QStringLiteral("Cannot write the screenshot to %1").arg(m_screenshotPath));
         Q_EMIT finished(success && written);
     });
 }

@@ -14,16 +14,17 @@ namespace daybook {
 
 class Application;
 
-/// Shows the main job on the real window, without anybody at the keyboard: network off, three entries typed
-/// and saved, network on while the reply to one of them is lost, every state change printed as it is read
-/// from the store; at the end the server's contents read back over HTTP and a picture of the window.
-/// **Thread:** the window's. **Ends:** finished(), once.
+/// Demonstrates offline editing by operating the main window automatically.
+///
+/// The tour goes offline, saves three entries, and goes online with a fault that drops the first response. It
+/// prints each state change, reads the entries back from the server and saves a screenshot. Lives on the GUI
+/// thread and emits finished() once.
 class GuidedTour final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p application has started and must outlive the tour; the picture goes to \p screenshotPath.
+    /// \p application must be started and must outlive the tour.
     GuidedTour(Application &application, QString screenshotPath, QObject *parent = nullptr);
     ~GuidedTour() override;
 

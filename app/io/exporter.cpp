@@ -17,7 +17,7 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of what a person is told.
+/// Provides the translation context.
 struct Exporter
 {
     Q_DECLARE_TR_FUNCTIONS(Exporter)
@@ -30,14 +30,14 @@ QString changeType(const Entry &entry)
     return entry.server && !entry.server->deleted ? QStringLiteral("changed") : QStringLiteral("added");
 }
 
-/// The server's, by which an import knows whether somebody has changed the entry since; 0 where it has none.
+/// Returns the server version, or 0 for a new entry. An import uses it to detect later changes.
 qint64 serverVersion(const Entry &entry) { return entry.server ? entry.server->version : 0; }
 
-/// How entries stand in a file of that name.
+/// Formats entries as JSON or CSV, depending on the file name.
 class ExportFormatter
 {
 public:
-    /// \p isUnsynced: with what became of each.
+    /// If \p includesSyncState is true, each entry also has its change type, error code and version.
     ExportFormatter(const QString &path, bool includesSyncState)
         : m_isJson(path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive)),
           m_includesSyncState(includesSyncState)
@@ -94,14 +94,13 @@ private:
 
 Error writeError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::InvalidArgument,
-            Exporter::tr("the entries cannot be written to %1: %2").arg(path, reason)};
+    return {ErrorKind::InvalidArgument, Exporter::tr("cannot write the entries to %1: %2").arg(path, reason)};
 }
 
-/// What gives the text of a file piece by piece, and nothing once it has ended.
+/// Returns the next chunk of a file, or an empty array at the end.
 using ChunkSource = std::function<Result<QByteArray>()>;
 
-/// All of it is on the disk before it gets its name, and its name before this returns.
+/// Writes a file atomically. Flushes the content before the rename and the directory after it.
 Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
 {
     QSaveFile file(path);
@@ -129,11 +128,11 @@ Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
 
 Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSource &nextChunk)
 {
-    QFile placeholder(path); // by this name no other program can begin one meanwhile
+    QFile placeholder(path); // Reserves the name, so that no other process can create the file.
     if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly))
         return placeholder.exists()
                    ? Error{ErrorKind::InvalidArgument,
-                           Exporter::tr("there is a file %1 already; choose another name").arg(path)}
+                           Exporter::tr("the file %1 already exists; choose another name").arg(path)}
                    : writeError(path, placeholder.errorString());
     const auto written = writeDurably(path, nextChunk);
     if (!written && placeholder.isOpen())
@@ -146,7 +145,7 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
 QJsonObject toJson(const EntryFields &fields)
 {
     return {
-        // 15 significant digits at most, which a double gives back exactly.
+        // A value has at most 15 significant digits, so a double preserves it.
         {QStringLiteral("value"), static_cast<double>(fields.value.thousandths()) / 1000.0},
         {QStringLiteral("recordedAt"), fields.recordedAt.toRfc3339()},
         {QStringLiteral("category"), fields.category},
@@ -177,7 +176,7 @@ Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, cons
             return entries.error();
         count += entries->size();
         if (!shouldContinue(count))
-            return Error{ErrorKind::Stale, QStringLiteral("the export was cancelled")};
+            return Error{ErrorKind::Stale, QStringLiteral("the export was canceled")};
         return std::exchange(header, {}) + formatter.format(*entries) +
                (entries->isEmpty() ? std::exchange(footer, {}) : QByteArray());
     });

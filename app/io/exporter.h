@@ -14,19 +14,24 @@ class ProfilePaths;
 
 QJsonObject toJson(const EntryFields &fields);
 
+/// Specifies how an export treats an existing file.
 enum class ExistingFile {
-    Fail,    ///< nobody was asked about it, and it may hold what is nowhere else
-    Replace, ///< somebody has agreed to that
+    Fail,    ///< keep the file and report an error
+    Replace, ///< overwrite the file; requires the user's consent
 };
 
-/// Writes unsynced entries with what became of them to a file that people and programs can read: JSON where
-/// its name ends so, else CSV (RFC 4180, UTF-8). When it returns, the file is on the disk, complete, and only
-/// its owner can read it; on an error what was there before still is.
+/// Writes unsynced \p entries, with their change type and error code, to \p path.
+///
+/// The format is JSON if the name ends in `.json`, and otherwise CSV (RFC 4180, UTF-8). On success, the file
+/// is flushed to disk and only its owner can read it. On failure, an existing file is unchanged.
 Result<void> writeEntries(const QString &path, const QList<Entry> &entries, ExistingFile existing);
 
-/// The same with all entries of an account as they are at this moment, in a form that importFile() reads back
-/// exactly; gives how many. Takes its time where there are many: \p goesOn is told after each piece how many
-/// are written, and says whether to go on. Where not, it is Stale and nothing is left.
+/// Writes a snapshot of all entries of \p account to \p path, in a form that importFile() reads without loss.
+/// Formats and durability are the same as for writeEntries().
+///
+/// Calls \p shouldContinue after each batch with the number of entries so far. If it returns false, the
+/// export fails with Stale and leaves no file.
+/// \returns the number of exported entries.
 Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);
 

@@ -21,7 +21,7 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of what a person is told.
+/// Provides the translation context.
 struct Importer
 {
     Q_DECLARE_TR_FUNCTIONS(Importer)
@@ -31,7 +31,7 @@ constexpr qint64 importChunkSize = 65'536;
 constexpr QByteArrayView byteOrderMark("\xEF\xBB\xBF");
 constexpr qsizetype maxPreviewEntries = 50;
 constexpr qsizetype maxReportedBadRows = 1000;
-/// Whoever wants to save meanwhile looks for a free store each millisecond.
+/// The minimum pause between batches. Other writers poll for the database lock every millisecond.
 constexpr qint64 minImportPauseMs = 3;
 
 InvalidRow invalidJsonRow(qint64 line) { return {line, ErrorKind::InvalidArgument, {}}; }
@@ -58,7 +58,7 @@ std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &elemen
     return entry;
 }
 
-/// One file on its way into an account.
+/// Holds the state of one import.
 class ImportRun
 {
 public:
@@ -93,7 +93,7 @@ public:
     }
 
 private:
-    /// Hands the file over piece by piece, up to its end, an error, or whoever does not want to go on.
+    /// Passes each chunk of the file to \p handleChunk. Returns false after an error or cancellation.
     template<typename Take>
     bool forEachChunk(const Take &handleChunk)
     {
@@ -230,18 +230,18 @@ private:
         m_report.changed = m_writer.editCount();
         m_report.duplicates += m_batch.size() - *accepted;
         m_batch.clear();
-        if (m_request.writeEntries &&
-            *accepted > 0) // on a busy computer all take longer, and so does finding the gap
+        // Pause as long as the batch took, because other writers are also slower under load.
+        if (m_request.writeEntries && *accepted > 0)
             QThread::msleep(static_cast<unsigned long>(std::max(minImportPauseMs, timer.elapsed())));
     }
 
     bool setReadError()
     {
         const QString reason = m_source.isOpen() && m_source.isSequential()
-                                   ? Importer::tr("it is no regular file")
+                                   ? Importer::tr("not a regular file")
                                    : m_source.errorString();
-        m_report.error = Error{ErrorKind::InvalidArgument,
-                               Importer::tr("the file %1 cannot be read: %2").arg(m_request.path, reason)};
+        m_report.error =
+            Error{ErrorKind::InvalidArgument, Importer::tr("cannot read %1: %2").arg(m_request.path, reason)};
         return false;
     }
 
@@ -250,9 +250,9 @@ private:
     const ImportProgress &m_shouldContinue;
     QBuffer m_buffer;
     QFile m_file;
-    QIODevice &m_source; ///< one of the two
+    QIODevice &m_source; ///< refers to m_buffer or m_file
     ImportReport m_report;
-    QList<ImportedEntry> m_batch; ///< for the next transaction
+    QList<ImportedEntry> m_batch; ///< entries for the next transaction
 };
 
 } // namespace

@@ -8,12 +8,14 @@ namespace daybook {
 
 class ProfilePaths;
 
-/// Asked after each piece of the file, with what came of it so far and how much of the file that is, from 0
-/// to 1: whether to go on.
+/// Called after each chunk with the report so far and the fraction of the file that was read, from 0 to 1.
+/// Returns false to cancel the import.
 using ImportProgress = std::function<bool(const ImportReport &, double)>;
 
-/// Reads a file of any size into an account, or looks through it. Entries are added a few at a time, so that
-/// no Save waits; wherever that ends, what was added stays, and the same file again adds the rest.
+/// Imports a CSV or JSON file of any size into \p account, or previews the import.
+///
+/// Entries are added in small transactions, so that other writers are not blocked. An interrupted import
+/// keeps the entries that were added, and importing the file again adds the rest.
 ImportReport importFile(const ProfilePaths &folder, AccountId account, const ImportRequest &request,
                         const ImportProgress &shouldContinue);
 

@@ -12,13 +12,13 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct DiagnosticRows
 {
     Q_DECLARE_TR_FUNCTIONS(DiagnosticRows)
 };
 
-/// Figures of one group, in their order.
+/// Appends rows that share a group heading.
 class RowGroup
 {
 public:
@@ -38,7 +38,6 @@ private:
     QList<DiagnosticMetric> &m_rows;
 };
 
-/// As it stands at the beginning of a line.
 QString capitalized(QString text)
 {
     if (!text.isEmpty())
@@ -70,32 +69,32 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
     for (const OperationState state : allOperationStates)
         queue.add(capitalized(operationStateText(state)), metrics.operations.value(state),
                   metricNameWithLabel("offline_queue_depth", "state", name(state)));
-    queue.add(DiagnosticRows::tr("Oldest that still has to be sent"),
+    queue.add(DiagnosticRows::tr("Age of oldest pending operation"),
               metrics.oldestWaitingAt ? durationText(now - *metrics.oldestWaitingAt)
-                                      : DiagnosticRows::tr("none"),
+                                      : DiagnosticRows::tr("None"),
               QStringLiteral("offline_queue_oldest_age_seconds"));
 
-    RowGroup attempts(DiagnosticRows::tr("Tries"), rows);
+    RowGroup attempts(DiagnosticRows::tr("Attempts"), rows);
     for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it) {
         Attempt attempt;
         attempt.result = it.key();
         attempts.add(attemptResultText(attempt), it.value(),
                      metricNameWithLabel("offline_attempts_total", "result", name(it.key())));
     }
-    attempts.add(DiagnosticRows::tr("Answered with a stored reply"), metrics.replays,
+    attempts.add(DiagnosticRows::tr("Replayed responses"), metrics.replays,
                  QStringLiteral("offline_replays_total"));
-    attempts.add(DiagnosticRows::tr("Taken over after a lease ran out"), metrics.leaseRecoveries,
+    attempts.add(DiagnosticRows::tr("Expired leases reclaimed"), metrics.leaseRecoveries,
                  QStringLiteral("offline_lease_recoveries_total"));
 
-    RowGroup rejections(DiagnosticRows::tr("Refused for good"), rows);
+    RowGroup rejections(DiagnosticRows::tr("Rejected Operations"), rows);
     for (auto it = metrics.permanentFailures.begin(); it != metrics.permanentFailures.end(); ++it)
         rejections.add(capitalized(problemText(it.key()).reason), it.value(),
                        metricNameWithLabel("offline_permanent_failures_total", "code", it.key()));
 
-    RowGroup device(DiagnosticRows::tr("This computer"), rows);
-    device.add(DiagnosticRows::tr("Size of the data file"),
-               QLocale().formattedDataSize(metrics.databaseBytes), QStringLiteral("offline_database_bytes"));
-    device.add(DiagnosticRows::tr("Clock of the server"), clockDifferenceText(clockDifference),
+    RowGroup device(DiagnosticRows::tr("This Device"), rows);
+    device.add(DiagnosticRows::tr("Database size"), QLocale().formattedDataSize(metrics.databaseBytes),
+               QStringLiteral("offline_database_bytes"));
+    device.add(DiagnosticRows::tr("Server clock"), clockDifferenceText(clockDifference),
                QStringLiteral("offline_clock_difference_seconds"));
     return rows;
 }

@@ -11,7 +11,7 @@ namespace daybook {
 
 struct QueueMetrics;
 
-/// The figures of prometheusText(), under the same names, as the window shows them.
+/// Returns the metrics of prometheusText(), under the same names, as rows for the diagnostics dialog.
 QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
                                        std::optional<Milliseconds> clockDifference, Instant now);
 

@@ -12,7 +12,7 @@ namespace daybook {
 
 namespace {
 
-// The desktop notifications specification.
+// Defined by the Desktop Notifications Specification.
 constexpr QLatin1StringView notificationService("org.freedesktop.Notifications");
 constexpr QLatin1StringView notificationPath("/org/freedesktop/Notifications");
 
@@ -34,7 +34,7 @@ void Notifier::show(Notification notice)
 {
     QDBusConnection bus = QDBusConnection::sessionBus();
     bus.connect(notificationService, notificationPath, notificationService, QStringLiteral("ActionInvoked"),
-                this, SLOT(handleActionInvoked(uint, QString))); // again is no second time
+                this, SLOT(handleActionInvoked(uint, QString))); // Qt ignores a duplicate connection.
     Popup &notification = m_notifications[static_cast<size_t>(notice)];
     QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
                                                           notificationService, QStringLiteral("Notify"));
@@ -48,7 +48,7 @@ void Notifier::show(Notification notice)
         const QDBusPendingReply<uint> reply = *watcher;
         if (reply.isError())
             return;
-        if (notification.text.isEmpty()) // its cause went meanwhile
+        if (notification.text.isEmpty()) // The notification was closed while the call was pending.
             close(reply.value());
         else
             notification.id = reply.value();

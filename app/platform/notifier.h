@@ -6,8 +6,9 @@
 
 namespace daybook {
 
-/// Shows notices where the desktop shows those of all programs; where there is no such place, nowhere.
-/// **Thread:** the window's.
+/// Shows desktop notifications through the org.freedesktop.Notifications D-Bus service.
+///
+/// Does nothing if the service is unavailable. Lives on the GUI thread.
 class Notifier final : public QObject
 {
     Q_OBJECT
@@ -15,11 +16,11 @@ class Notifier final : public QObject
 public:
     explicit Notifier(QObject *parent = nullptr);
 
-    /// In place of what it said before; empty where it is to go.
+    /// Shows or replaces the notification for \p notice. An empty \p text closes it.
     void setText(Notification notice, const QString &text);
 
 Q_SIGNALS:
-    void activated(); ///< the person wants to see what it is about
+    void activated(); ///< Emitted when the user clicks a notification.
 
 private Q_SLOTS:
     void handleActionInvoked(uint id, const QString &action);
@@ -27,7 +28,7 @@ private Q_SLOTS:
 private:
     struct Popup
     {
-        uint id = 0; ///< the desktop's; 0 while there is none
+        uint id = 0; ///< Assigned by the notification service; 0 if not shown.
         QString text;
     };
     void show(Notification notice);

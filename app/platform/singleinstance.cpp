@@ -82,7 +82,8 @@ bool SingleInstance::listen(const ProfilePaths &folder)
         return false;
     QLocalServer::removeServer(path);
     if (!m_server.listen(path))
-        qCWarning(lcApp, "cannot listen for other programs: %ls", qUtf16Printable(m_server.errorString()));
+        qCWarning(lcApp, "cannot listen on the single-instance socket: %ls",
+                  qUtf16Printable(m_server.errorString()));
     return true;
 }
 

@@ -10,13 +10,15 @@ namespace daybook {
 
 class ProfilePaths;
 
-/// What one program on a data folder can tell another one.
+/// A message to the running instance.
 enum class InstanceMessage : char {
-    DataChanged = 'n', ///< there is new work in the queue, or entries changed
-    Raise = 'r',       ///< show the window: somebody started the program again
+    DataChanged = 'n', ///< another process changed the entries, the queue or the account
+    Raise = 'r',       ///< the user started the application again, so the window should be activated
 };
 
-/// Listens for other programs on the same data folder. **Thread:** the one that made it.
+/// Ensures that one desktop application runs per data folder, and receives messages from other processes.
+///
+/// Use the object on the thread that created it.
 class SingleInstance final : public QObject
 {
     Q_OBJECT
@@ -40,7 +42,9 @@ private:
     QLocalServer m_server;
 };
 
-/// Tells the program that listens, if there is one; true when it was told. Waits at most 500 ms.
+/// Sends \p message to the instance that runs on \p folder. Returns false if none is running.
+///
+/// Blocks for up to 500 ms each to connect and to write.
 bool notifyInstance(const ProfilePaths &folder, InstanceMessage message);
 
 } // namespace daybook

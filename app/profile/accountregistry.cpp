@@ -15,7 +15,7 @@ namespace daybook {
 
 namespace {
 
-/// Whoever wants to save meanwhile looks for a free store now and then, and has to find one.
+/// The pause between batches, which lets other writers acquire the database lock.
 constexpr unsigned long batchPauseMs = 10;
 
 } // namespace

@@ -13,40 +13,48 @@ namespace daybook {
 class ProfilePaths;
 enum class ExistingFile;
 
-// Whose entries are recorded on a data folder. Each opens the store for itself, so that any program on the
-// folder sees what another one decided.
+// Account operations on a data folder. Each function opens its own database connection, so it can run on any
+// thread and sees changes made by other processes.
 
+/// Returns the signed-in account, or the local-only account if no user is signed in.
 Result<Account> currentAccount(const ProfilePaths &folder);
-/// The account of a fresh sign-in becomes the current one; gives it with its local id.
+/// Marks \p account as signed in and makes it the current account. Returns the account with its local id.
 Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account);
-/// Nothing of the account is sent any more and everything of it is kept; gives the account that is current
-/// now. Its session is to be ended: SignOutJob.
+/// Marks account \p id as signed out and returns the new current account.
+///
+/// The entries and the queue of the account are kept, but are no longer synced. The caller must end the
+/// session with SignOutJob.
 Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id);
+/// Records that the tokens of the signed-out account \p id have been removed.
 Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id);
-/// Accounts that were left, and whose session nobody has ended yet.
+/// Returns the signed-out accounts whose tokens have not been removed yet.
 Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder);
 
-/// Who left what behind.
+/// Describes the data in a folder that does not belong to the current account.
 struct ProfileSummary
 {
-    QList<UnsyncedAccountSummary> unsyncedAccounts; ///< what waits for accounts to sign in again
-    qint64 localEntryCount = 0;                     ///< that belong to no account
-    Account lastAccount;                            ///< who signed in last
+    QList<UnsyncedAccountSummary> unsyncedAccounts; ///< signed-out accounts that have unsynced changes
+    qint64 localEntryCount = 0;                     ///< number of entries that belong to no account
+    Account lastAccount;                            ///< the account that signed in most recently
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &folder);
 
-/// All that is unsynced, once it is written to \p exportPath (nowhere where that is empty).
+/// Returns the unsynced entries of account \p id after writing them to \p exportPath. Writes no file if the
+/// path is empty.
 Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, const QString &exportPath,
                                     ExistingFile existing);
-/// Gives just these up. What was exported and may have reached the server
-/// waits here for the account instead.
+/// Discards the changes to the entries in \p unsynced.
+///
+/// If \p isExported is true, operations that may have reached the server stay queued until the account signs
+/// in again.
 Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QList<Entry> &unsynced,
                              bool isExported);
-/// Takes the words of what was given up out of the search index, also where a program was ended before it had
-/// done so; for as long as \p goesOn says.
+/// Removes the text of discarded entries from the search index, in batches, while \p shouldContinue returns
+/// true. Also completes a purge that an earlier process left unfinished.
 Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue);
-/// Moves the entries that belong to no account into one, for as long as \p goesOn says after each piece;
-/// gives how many.
+/// Moves the entries that belong to no account into account \p id, in batches, until \p shouldContinue
+/// returns false.
+/// \returns the number of moved entries.
 Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
                                  const std::function<bool()> &shouldContinue);
 

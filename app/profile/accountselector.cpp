@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// Names come from servers, and may hold what means something to a shell.
+/// Quotes \p word for a POSIX shell. User names come from the server and may contain metacharacters.
 QString shellQuoted(const QString &word)
 {
     static const QRegularExpression safePattern(QStringLiteral("^[\\w.:/@][\\w.:/@-]*$"));
@@ -25,7 +25,7 @@ QString shellQuoted(const QString &word)
 
 bool isSameUsername(const QString &left, const QString &right)
 {
-    return left.compare(right, Qt::CaseInsensitive) == 0; // as servers see it
+    return left.compare(right, Qt::CaseInsensitive) == 0; // The server also ignores case.
 }
 
 QString describeAccounts(const QList<Account> &accounts, const QList<Account> &knownAccounts)
@@ -82,11 +82,11 @@ Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector 
     if (matchingAccounts.size() == 1)
         return matchingAccounts.first();
     if (knownAccounts->isEmpty())
-        return Error{ErrorKind::NotFound, QStringLiteral("nobody ever signed in here")};
+        return Error{ErrorKind::NotFound, QStringLiteral("no account has signed in on this data folder")};
     return Error{ErrorKind::InvalidArgument,
-                 matchingAccounts.isEmpty() ? QStringLiteral("no such account signed in here; there is %1")
+                 matchingAccounts.isEmpty() ? QStringLiteral("no account matches; known accounts: %1")
                                                   .arg(describeAccounts(*knownAccounts, *knownAccounts))
-                                            : QStringLiteral("several accounts fit; choose one: %1")
+                                            : QStringLiteral("several accounts match; select one of: %1")
                                                   .arg(describeAccounts(matchingAccounts, *knownAccounts))};
 }
 

@@ -9,27 +9,28 @@ namespace daybook {
 
 class ProfilePaths;
 
-/// What singles out one of the accounts that ever signed in on a data folder; what is empty fits all.
+/// Selects one of the accounts that have signed in on a data folder. An empty field matches every account.
 struct AccountSelector
 {
     QString username;
     QString serverOrigin;
-    QString accountId; ///< the server's; where that had several accounts of one name, one after the other
+    QString accountId; ///< server-assigned id; distinguishes accounts that reused a user name
 
     bool isEmpty() const { return username.isEmpty() && serverOrigin.isEmpty() && accountId.isEmpty(); }
     bool matches(const Account &account) const;
-    /// In the words of `daybook-cli`, as a shell takes them.
+    /// Returns the equivalent `daybook-cli` options, quoted for a POSIX shell.
     QString toOptions() const;
 };
 
-/// The shortest that of \p all accounts only this one fits.
+/// Returns the shortest selector that matches only \p account among \p knownAccounts.
 AccountSelector selectorFor(const Account &account, const QList<Account> &knownAccounts);
 
-/// The account that \p choice is about; the current one where nothing is chosen. The error tells what there
-/// is to choose from.
+/// Returns the account that matches \p selector, or the current account if \p selector is empty.
+///
+/// Fails unless exactly one account matches. The error lists the candidates.
 Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector &selector);
 
-/// \p command of `daybook-cli` on this folder, to be pasted into a terminal.
+/// Returns a shell command that runs the `daybook-cli` \p command for this folder and account.
 QString cliCommandLine(const ProfilePaths &folder, const QString &command, const AccountSelector &selector);
 
 } // namespace daybook

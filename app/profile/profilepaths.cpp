@@ -13,7 +13,7 @@ ProfilePaths::ProfilePaths(const QString &path)
         path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                              QStringLiteral("/daybook")
                        : path;
-    // Two spellings, one folder, also while the last part of the way does not exist yet.
+    // canonicalFilePath() requires an existing path, so resolve the nearest existing ancestor.
     QFileInfo ancestor(QDir::cleanPath(QFileInfo(requestedPath).absoluteFilePath()));
     QString missingPath;
     while (!ancestor.exists() && !ancestor.isRoot()) {

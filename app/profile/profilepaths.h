@@ -4,23 +4,24 @@
 
 namespace daybook {
 
-/// Where one profile lives: the store and nothing secret (sessions are kept elsewhere, so that a copied
-/// folder takes none along).
+/// Provides the paths of the files in a data folder.
+///
+/// The folder contains no tokens, so copying it does not copy a session.
 class ProfilePaths
 {
 public:
-    /// \p path as given by `--data`; empty for the user's data folder.
+    /// Uses the folder at \p path, or the user's default data folder if \p path is empty.
     explicit ProfilePaths(const QString &path);
 
     const QString &path() const { return m_path; }
     QString databasePath() const;
-    QString certificatesPath() const; ///< see TrustedCertificates
-    /// The name of the local socket by which programs on this folder find each other. Short, since socket
-    /// paths are.
+    QString certificatesPath() const; ///< the file used by TrustedCertificates
+    /// Returns the name of the single-instance socket. The name is a short hash, because the length of a
+    /// socket path is limited.
     QString socketName() const;
 
 private:
-    QString m_path; ///< absolute and cleaned; the folder need not exist yet
+    QString m_path; ///< absolute and canonical; the folder may not exist yet
 };
 
 } // namespace daybook

@@ -21,7 +21,7 @@ SignOutJob::SignOutJob(ProfilePaths folder, Account account, const CredentialSco
 void SignOutJob::start()
 {
     m_credentials.load([this](const Result<std::optional<TokenPair>> &loaded) {
-        removeAndRevoke(loaded ? *loaded : std::nullopt); // what cannot be read is to go all the same
+        removeAndRevoke(loaded ? *loaded : std::nullopt); // Remove the tokens even if they cannot be read.
     });
 }
 

@@ -13,7 +13,8 @@ namespace daybook {
 
 /// Ends the session of a signed-out account: removes its tokens from this computer, then revokes them on the
 /// server. The revocation is attempted even if the removal fails.
-/// **Thread:** the one that made it, with an event loop. **Ends:** with finished(), once.
+///
+/// Emits finished() once. Use the object on the thread that created it. That thread needs an event loop.
 class SignOutJob final : public QObject
 {
     Q_OBJECT
@@ -21,7 +22,7 @@ class SignOutJob final : public QObject
 public:
     struct Outcome
     {
-        Result<void> removal;   ///< After a failure, the account remains in accountsWithPendingSignOut().
+        Result<void> removal;   ///< After a failure, accountsWithPendingSignOut() still lists the account.
         bool hadTokens = false; ///< False if no tokens could be loaded, so that no request was sent.
         bool isRevoked = false; ///< True if the server confirmed that the tokens are no longer valid.
     };

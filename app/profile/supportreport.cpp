@@ -15,7 +15,7 @@ namespace daybook {
 
 namespace {
 
-/// Text exposition format of Prometheus, family by family.
+/// Writes metric families in the Prometheus text exposition format.
 class PrometheusWriter
 {
 public:
@@ -52,7 +52,7 @@ QString formatReportTime(Instant time) { return OffsetDateTime{time, {}}.toRfc33
 QString formatReportAttempt(const Attempt &attempt)
 {
     QStringList parts = {formatReportTime(attempt.startedAt), QString(name(attempt.trigger)),
-                         attempt.result ? QString(name(*attempt.result)) : QStringLiteral("under way")};
+                         attempt.result ? QString(name(*attempt.result)) : QStringLiteral("in flight")};
     if (attempt.finishedAt)
         parts += QStringLiteral("%1 s").arg(formatSeconds(*attempt.finishedAt - attempt.startedAt));
     if (attempt.httpStatus != 0)
@@ -66,10 +66,8 @@ QString formatReportAttempt(const Attempt &attempt)
 
 QString formatSystemInfo(const DatabaseInfo &info, Instant now)
 {
-    return QStringLiteral("Daybook %1, Qt %2, SQLite %3\n"
-                          "system: %4, kernel %5 %6, %7\n"
-                          "made at: %8\n"
-                          "schema version: %9\n")
+    return QStringLiteral("Daybook %1, Qt %2, SQLite %3\nsystem: %4, kernel %5 %6, %7\ncreated: %8\nschema "
+                          "version: %9\n")
                .arg(QStringLiteral(DAYBOOK_VERSION), QString::fromLatin1(qVersion()), info.sqliteVersion,
                     QSysInfo::prettyProductName(), QSysInfo::kernelType(), QSysInfo::kernelVersion(),
                     QSysInfo::currentCpuArchitecture(), formatReportTime(now),
@@ -80,7 +78,7 @@ QString formatSystemInfo(const DatabaseInfo &info, Instant now)
 QString formatIntegrityReport(const IntegrityReport &report)
 {
     QString text =
-        QStringLiteral("of all accounts: entries: %1, operations: %2, attempts: %3, findings: %4\n")
+        QStringLiteral("all accounts: entries: %1, operations: %2, attempts: %3, violations: %4\n")
             .arg(report.entries)
             .arg(report.operations)
             .arg(report.attempts)
@@ -98,27 +96,24 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
     writer.family("offline_queue_depth", "gauge", "Operations by state.");
     for (const OperationState state : allOperationStates)
         writer.sample("state", QString(name(state)), metrics.operations.value(state));
-    writer.family("offline_queue_oldest_age_seconds", "gauge",
-                  "Age of the oldest operation that still has to be sent.");
+    writer.family("offline_queue_oldest_age_seconds", "gauge", "Age of the oldest pending operation.");
     const Instant oldest = std::min(metrics.oldestWaitingAt.value_or(now), now);
     writer.sample(formatSeconds(now - oldest));
-    writer.family("offline_attempts_total", "counter", "Attempts by how they ended.");
+    writer.family("offline_attempts_total", "counter", "Attempts by result.");
     for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it)
         writer.sample("result", QString(name(it.key())), it.value());
-    writer.family("offline_permanent_failures_total", "counter", "Refused operations by code.");
+    writer.family("offline_permanent_failures_total", "counter", "Rejected operations by error code.");
     for (auto it = metrics.permanentFailures.begin(); it != metrics.permanentFailures.end(); ++it)
         writer.sample("code", it.key(), it.value());
     writer.family("offline_replays_total", "counter",
-                  "Attempts that the server answered with a stored response.");
+                  "Attempts for which the server replayed a stored response.");
     writer.sample(metrics.replays);
-    writer.family("offline_lease_recoveries_total", "counter",
-                  "Attempts whose lease ran out, so that another one took over.");
+    writer.family("offline_lease_recoveries_total", "counter", "Attempts whose lease was reclaimed.");
     writer.sample(metrics.leaseRecoveries);
-    writer.family("offline_database_bytes", "gauge", "Size of the local database, of all accounts.");
+    writer.family("offline_database_bytes", "gauge", "Size of the local database, including all accounts.");
     writer.sample(metrics.databaseBytes);
     if (clockDifference) {
-        writer.family("offline_clock_difference_seconds", "gauge",
-                      "How far the server's clock is ahead of the one here.");
+        writer.family("offline_clock_difference_seconds", "gauge", "Server time minus local time.");
         writer.sample(formatSeconds(*clockDifference));
     }
     return writer.text();
@@ -136,14 +131,15 @@ Result<QString> supportReport(Connection &connection, AccountId account,
     const auto integrity = checkIntegrity(connection);
     if (!integrity)
         return integrity.error();
-    QString text = QStringLiteral("Report of Daybook. It holds no values, notes, names or addresses.\n\n");
+    QString text =
+        QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
     text += formatSystemInfo(*info, now);
     text +=
-        QStringLiteral("\nFigures of the current account\n") + prometheusText(*metrics, clockDifference, now);
-    text += QStringLiteral("\nIts last attempts, the latest first\n");
+        QStringLiteral("\nMetrics of the current account\n") + prometheusText(*metrics, clockDifference, now);
+    text += QStringLiteral("\nRecent attempts, newest first\n");
     for (const Attempt &attempt : info->lastAttempts)
         text += formatReportAttempt(attempt);
-    text += QStringLiteral("\nVerify\n") + formatIntegrityReport(*integrity);
+    text += QStringLiteral("\nIntegrity check\n") + formatIntegrityReport(*integrity);
     return text;
 }
 

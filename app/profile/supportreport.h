@@ -11,14 +11,15 @@ namespace daybook {
 class Connection;
 struct QueueMetrics;
 
-/// The figures of one account's queue in Prometheus text exposition format 0.0.4. \p clockDifference as in
-/// ServiceStatus; left out where it is not known.
+/// Formats \p metrics in the Prometheus text exposition format 0.0.4.
+///
+/// \p clockDifference is the server time minus the local time. Its metric is omitted if it is unknown.
 QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> clockDifference, Instant now);
 
-/// All that somebody who is asked for help needs to know about a store and the queue of one account, and
-/// nothing of what people recorded or who they are: no values, notes, categories, names, hosts, tokens or
-/// paths. Runs `verify`, so it reads the whole file. In English whatever the language of the window, since it
-/// is read by whoever helps.
+/// Returns a diagnostic report on the database and on the queue of \p account, for use in a support request.
+///
+/// The report is always in English. It contains no values, notes, categories, names, hosts, tokens or paths.
+/// It includes an integrity check, which reads the whole database.
 Result<QString> supportReport(Connection &connection, AccountId account,
                               std::optional<Milliseconds> clockDifference, Instant now);
 

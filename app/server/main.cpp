@@ -34,11 +34,11 @@ int fail(ExitCode status, const Error &error)
 
 Error withDatabaseName(const Error &error, const QString &location)
 {
-    return {error.kind, error.detail + QStringLiteral(" (The database is %1; --database names another.)")
+    return {error.kind, error.detail + QStringLiteral(" (Database: %1. Use --database to select another.)")
                                            .arg(withoutPassword(location))};
 }
 
-/// Only `serve` and `account add` make a database: for the others a missing one is a mistyped one.
+/// Only `serve` and `account add` create a missing database. For other commands, it is probably a typo.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
     const QString &path = options.service.databaseLocation;
@@ -53,7 +53,7 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
     return withDatabaseName(service.error(), path);
 }
 
-/// Thousands of connections need as many file descriptors; the usual limit is 1024.
+/// Raises the soft limit, typically 1024, because each connection needs a file descriptor.
 void raiseFileDescriptorLimit()
 {
     rlimit files = {};
@@ -63,11 +63,12 @@ void raiseFileDescriptorLimit()
     }
 }
 
-/// Before any thread is made, so that all threads inherit it and the signals wait for sigwait().
+/// Blocks SIGTERM and SIGINT for sigwait(). Must be called before any thread starts, so that all threads
+/// inherit the mask.
 sigset_t blockTerminationSignals()
 {
     std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN); // a limit on files is a full disk, not the end
+    std::signal(SIGXFSZ, SIG_IGN); // Treat a file size limit like a full disk instead of terminating.
     sigset_t terminationSignals;
     sigemptyset(&terminationSignals);
     sigaddset(&terminationSignals, SIGTERM);
@@ -76,7 +77,6 @@ sigset_t blockTerminationSignals()
     return terminationSignals;
 }
 
-/// With everything that happens before a request reaches the service told to \p metrics.
 HttpOptions httpOptions(const ServerOptions &options, Metrics &metrics)
 {
     return {
@@ -112,7 +112,7 @@ int serve(const ServerOptions &options, const Clock &clock)
 
     int signal = 0;
     sigwait(&terminationSignals, &signal);
-    pthread_sigmask(SIG_UNBLOCK, &terminationSignals, nullptr); // a second one ends the process at once
+    pthread_sigmask(SIG_UNBLOCK, &terminationSignals, nullptr); // A second signal terminates immediately.
     (*service)->beginShutdown();
     (*server)->drain(drainTimeout);
     return Success;
@@ -135,10 +135,11 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
     return Success;
 }
 
-/// Whether the operator types the name once more.
+/// Asks the operator to type \p username, and returns whether the input matches.
 bool confirmRemoval(const QString &username)
 {
-    std::printf("All entries of %s go for good. Type the user name to confirm: ", qPrintable(username));
+    std::printf("This permanently deletes all entries of %s. Type the user name to confirm: ",
+                qPrintable(username));
     std::fflush(stdout);
     std::string line;
     std::getline(std::cin, line);
@@ -168,8 +169,8 @@ int removeAccount(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (!options.isConfirmed && !confirmRemoval(options.username))
-        return fail(GeneralFailure,
-                    {ErrorKind::Rejected, QStringLiteral("That is not the name; nothing was removed.")});
+        return fail(GeneralFailure, {ErrorKind::Rejected,
+                                     QStringLiteral("The user name does not match. Nothing was removed.")});
     return report((*service)->removeAccount(options.username), "account removed");
 }
 
@@ -186,7 +187,7 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
     return secret ? report(QStringList(*secret)) : fail(GeneralFailure, secret.error());
 }
 
-/// `purge` and `restored`, beside a server that runs or while none does.
+/// Runs `purge` or `restored`. Both are safe while a server is running.
 int runMaintenance(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
@@ -194,7 +195,7 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::Purge)
         return report((*service)->purge(), "purged");
-    return report((*service)->beginEpoch(), "apps will read everything anew");
+    return report((*service)->beginEpoch(), "restore recorded; clients will download all entries again");
 }
 
 int checkDatabase(const QString &location)
@@ -204,7 +205,7 @@ int checkDatabase(const QString &location)
         return fail(GeneralFailure, withDatabaseName(violations.error(), location));
     for (const QString &violation : *violations)
         std::puts(qPrintable(violation));
-    return violations->isEmpty() ? report({}, "the database is sound") : GeneralFailure;
+    return violations->isEmpty() ? report({}, "no problems found") : GeneralFailure;
 }
 
 } // namespace
@@ -212,12 +213,12 @@ int checkDatabase(const QString &location)
 int main(int argc, char *argv[])
 {
     checkStandardOutputAtExit("daybook-server");
-    const QCoreApplication application(argc, argv); // Qt finds its database drivers through it
+    const QCoreApplication application(argc, argv); // required to load the SQL driver plugins
     const auto options =
         parseServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
     if (!options)
         return fail(UsageError, {options.error().kind,
-                                 options.error().detail + QStringLiteral(" (--help shows all options.)")});
+                                 options.error().detail + QStringLiteral(" Run with --help for usage.")});
     const SystemClock clock;
     switch (options->command) {
     case ServerOptions::Command::Serve: return serve(*options, clock);

@@ -10,18 +10,18 @@
 
 namespace daybook {
 
-/// What a person records: the fields that can be edited.
+/// The editable fields of an entry.
 struct EntryFields
 {
     Decimal value;
     OffsetDateTime recordedAt;
     QString category; ///< 0 to 64 code points
-    QString note;     ///< 0 to 2000 code points, may hold line breaks
+    QString note;     ///< 0 to 2000 code points; may contain line breaks
 
     bool operator==(const EntryFields &) const = default;
 };
 
-/// Category and note within their limits; value and time cannot be out of theirs.
+/// Validates the category and the note. The types of the other fields enforce their own limits.
 inline Result<void> checkFields(const EntryFields &fields)
 {
     if (auto checked = checkText(fields.category, maximumCategoryCodePoints, QLatin1StringView("category"));
@@ -30,10 +30,10 @@ inline Result<void> checkFields(const EntryFields &fields)
     return checkText(fields.note, maximumNoteCodePoints, QLatin1StringView("note"));
 }
 
-/// The last state of an entry that the server is known to have had.
+/// The last known state of an entry on the server.
 struct ServerState
 {
-    QString entryId; ///< the server's own id; empty where only a tombstone was seen
+    QString entryId; ///< assigned by the server; empty if only a tombstone or receipt was received
     qint64 version = 0;
     EntryFields fields;
     bool deleted = false;
@@ -41,25 +41,25 @@ struct ServerState
     bool operator==(const ServerState &) const = default;
 };
 
-/// An entry as the person sees it: server state plus unfinished operations.
+/// The local state of an entry: its server state with all unfinished operations applied.
 struct Entry
 {
     ClientEntryId id;
     EntryFields fields;
     bool deleted = false;
-    std::optional<ServerState> server; ///< empty until the server confirmed it once
+    std::optional<ServerState> server; ///< empty until the server has acknowledged the entry
     SyncStatus sync;
-    qint64 position = 0; ///< its place in lists, see EntryKey; given by the store
+    qint64 position = 0; ///< the sort key that the store assigns; see EntryKey
 
     bool operator==(const Entry &) const = default;
 };
 
-/// An edit as the editor hands it over: what it started from and what the person made of it.
+/// An edit of an entry, together with the merge base that is needed to detect concurrent changes.
 struct EntryEdit
 {
     ClientEntryId id;
-    EntryFields base;                  ///< the values the editor was opened with
-    std::optional<qint64> baseVersion; ///< the server version shown then; empty while the server had none
+    EntryFields base;                  ///< the fields when the editor was opened
+    std::optional<qint64> baseVersion; ///< the server version at that time, if any
     EntryFields fields;
 };
 

@@ -6,21 +6,20 @@
 
 namespace daybook {
 
-/// Which entries a list shows.
+/// Selects the entries that a list shows.
 struct EntryFilter
 {
     enum class Sync { All, NotSynced, NeedsAttention, Conflicts };
 
     Sync sync = Sync::All;
-    QString search; ///< each word of it must begin one of category or note, whatever its case or accents
+    QString search; ///< each word must start a word in the category or note, ignoring case and accents
     std::optional<QString> category{};
-    std::optional<QString> errorCode{}; ///< only entries whose badge has this code
+    std::optional<QString> errorCode{}; ///< matches SyncStatus::errorCode
 
     bool operator==(const EntryFilter &) const = default;
 };
 
-/// An entry's place in the list, newest first. No two entries have the same, and it changes only with the
-/// entry's time.
+/// The unique sort key of an entry. It changes only if the entry's time changes.
 struct EntryKey
 {
     qint64 position = 0;
@@ -30,38 +29,42 @@ struct EntryKey
 
 inline EntryKey keyOf(const Entry &entry) { return {entry.position}; }
 
-/// Whether \p a stands above \p b in the list.
+/// Returns true if \p a precedes \p b in a list that is sorted newest first.
 inline bool comesBefore(const EntryKey &a, const EntryKey &b) { return a.position > b.position; }
 
-/// Between \p key and whatever stands above it: a stretch until there ends right above the entry.
+/// Returns the key immediately before \p key. A range that ends at the result excludes \p key.
 inline EntryKey keyBefore(const EntryKey &key) { return {key.position + 1}; }
 
-/// A stretch of the list.
+/// A range of consecutive entries in a list.
 struct EntryRange
 {
     qint64 count = 0;
-    std::optional<EntryKey> last; ///< of the last entry in it; empty where there is none
+    std::optional<EntryKey> last; ///< key of the last entry; empty if the range is empty
 
     bool operator==(const EntryRange &) const = default;
 };
 
-/// Where the item models read entries from: the list of one account, newest first.
-/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All.
-/// **Thread:** the one that made it.
+/// The interface through which item models read the entries of one account, newest first.
+///
+/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All. Use an instance
+/// only in the thread that created it.
 class EntrySource
 {
 public:
     virtual ~EntrySource() = default;
 
-    /// At most \p limit entries behind \p after (from the newest where there is none), the first \p skip
-    /// passed over; cost grows with these two, not with the list.
+    /// Returns up to \p limit entries that follow \p after, after skipping \p skip entries.
+    ///
+    /// Starts at the newest entry if \p after is empty. The cost depends on \p limit and \p skip, not on the
+    /// length of the list.
     virtual Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                               int limit, qint64 skip = 0) const = 0;
-    /// The stretch of at most \p limit entries behind \p after, up to and including \p until where that is
-    /// given: a long list is counted piece by piece, so that nobody waits for it.
+    /// Counts up to \p limit entries that follow \p after, up to and including \p until if it is set.
+    ///
+    /// The limit lets callers count a long list in batches without blocking the event loop.
     virtual Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                           qint64 limit, const std::optional<EntryKey> &until = {}) const = 0;
-    /// Those of \p ids that the filter shows, in no particular order.
+    /// Returns the entries in \p ids that match \p filter, in no particular order.
     virtual Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                              const QList<ClientEntryId> &ids) const = 0;
 };

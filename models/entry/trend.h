@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// One value of a category, with what leads to its entry.
+/// One data point of a chart. The key identifies its entry.
 struct TrendPoint
 {
     EntryKey key;
@@ -16,46 +16,48 @@ struct TrendPoint
     bool operator==(const TrendPoint &) const = default;
 };
 
-/// Which values a chart shows.
+/// The category and time range of a chart.
 struct TrendRange
 {
     QString category;
-    std::optional<Instant> from{};  ///< from the first one where empty
-    std::optional<Instant> until{}; ///< up to the last one where empty
+    std::optional<Instant> from{};  ///< unbounded if empty
+    std::optional<Instant> until{}; ///< unbounded if empty
 
     bool operator==(const TrendRange &) const = default;
 };
 
-/// The values of a range, the oldest first; of very many those that a picture of them needs.
+/// The data points of a chart, oldest first. Large series are downsampled.
 struct Trend
 {
-    qint64 count = 0; ///< of all
+    qint64 count = 0; ///< the number of values before downsampling
     QList<TrendPoint> points;
 
     bool operator==(const Trend &) const = default;
 };
 
-/// Makes a picture of any number of values: where they are very many, the first, the last, the lowest and the
-/// highest of each short stretch of time stay.
+/// Downsamples a series with the M4 algorithm, which keeps the first, last, minimum and maximum point of each
+/// time bucket.
+///
+/// A series of up to `4 * bucketCount` points is kept unchanged.
 class M4Downsampler
 {
 public:
     static constexpr int bucketCount = 512;
 
-    /// Of values between these two times.
+    /// Constructs a downsampler for points between \p first and \p last, inclusive.
     M4Downsampler(Instant first, Instant last);
-    /// In the order of time.
+    /// Adds \p point. Points must be added in chronological order.
     void add(const TrendPoint &point);
-    Trend finish(); ///< once
+    Trend finish(); ///< Returns the result. Call it only once.
 
 private:
     void flushBucket();
 
     Instant m_first;
-    Milliseconds m_bucketLength; ///< of a stretch
+    Milliseconds m_bucketLength;
     qint64 m_bucket = -1;
-    std::array<TrendPoint, 4> m_bucketPoints; ///< of this stretch: first, lowest, highest, last
-    QList<TrendPoint> m_allPoints;            ///< as long as they are few
+    std::array<TrendPoint, 4> m_bucketPoints; ///< first, minimum, maximum, last
+    QList<TrendPoint> m_allPoints;            ///< used if no downsampling is needed
     Trend m_trend;
 };
 

@@ -6,10 +6,10 @@ namespace daybook {
 
 namespace {
 
-/// Enough to find the row again.
+/// Long enough for the user to identify the row.
 constexpr qsizetype maxRowExcerptLength = 80;
 
-/// Korean amounts end in the word for won more often than in its sign. There are no parts of one.
+/// Korean amounts usually end in this word instead of the currency sign. They have no fraction.
 constexpr QChar koreanWon = u'원';
 
 bool isSpaceOrCurrency(QChar c)
@@ -49,10 +49,10 @@ std::optional<QString> normalizeNumber(QStringView text, QChar decimalPoint)
         text = trimSpaceAndCurrency(text.sliced(1));
     }
     QChar groupSeparator;
-    qsizetype digits = 0; // since the last sign
+    qsizetype digits = 0; // Digits since the last group separator.
     bool isFraction = false;
     for (const QChar c : text) {
-        // In India only the last group has three.
+        // Indian grouping uses two digits in all groups except the last.
         const bool isValidGroup = groupSeparator.isNull()
                                       ? digits <= 3 && text.front() != QLatin1Char('0')
                                       : digits == 3 || (digits == 2 && groupSeparator == QLatin1Char(','));

@@ -13,41 +13,41 @@ namespace daybook {
 
 struct CsvRow;
 
-/// What a column of a table file can be for.
+/// The entry field that a CSV column provides.
 enum class ColumnRole {
     Value,
-    Time,      ///< date, mostly with the time of day
-    TimeOfDay, ///< where it has a column of its own
+    Time,      ///< a date, optionally with the time of day
+    TimeOfDay, ///< the time of day in a separate column
     Category,
     Note,
-    Change, ///< what became of the entry, in an export of what is unsynced: deleted ones are none to import
+    Change, ///< the change type in an export of unsynced entries; deletions are not imported
 };
 constexpr size_t columnRoleCount = 6;
 constexpr int noColumn = -1;
 
-/// The one rule by which a whole table file is read. What is empty is for the file to tell; what stays empty
-/// then can be read in two ways, and only a person knows.
+/// Describes how to parse a CSV file.
+///
+/// CsvSniffer fills in unset members. A member that remains unset is ambiguous, and the user must specify it.
 struct CsvFormat
 {
     std::optional<TextEncoding> encoding;
     std::optional<QChar> separator;
-    std::array<std::optional<int>, columnRoleCount> columns; ///< from 0, or noColumn
+    std::array<std::optional<int>, columnRoleCount> columns; ///< zero-based index per role, or noColumn
     std::optional<QChar> decimalPoint;                       ///< a point or a comma
     std::optional<DateOrder> dateOrder;
-    QString category; ///< of all entries, where no column is for it
-    std::optional<qint64>
-        headerLine{};             ///< where the columns are named, 0 for nowhere: no entry stands before
-    bool isDaybookExport = false; ///< an export of ours, which comes back blank by blank
+    QString category;                   ///< used for all entries if there is no category column
+    std::optional<qint64> headerLine{}; ///< 0 if there is no header; earlier lines are skipped
+    bool isDaybookExport = false;       ///< if true, whitespace around categories is preserved
 
     std::optional<int> &column(ColumnRole role) { return columns[static_cast<size_t>(role)]; }
     int columnIndex(ColumnRole role) const { return columns[static_cast<size_t>(role)].value_or(noColumn); }
-    /// Whether entries can be read by it.
+    /// Returns true if the format is sufficient to parse entries.
     bool isComplete() const
     {
         return columnIndex(ColumnRole::Value) != noColumn && columnIndex(ColumnRole::Time) != noColumn &&
                decimalPoint && dateOrder;
     }
-    /// Whether nothing is left to be found out.
+    /// Returns true if no member needs to be detected.
     bool isFullySpecified() const
     {
         return encoding && separator && headerLine && isComplete() &&
@@ -57,23 +57,26 @@ struct CsvFormat
     bool operator==(const CsvFormat &) const = default;
 };
 
-/// Why a row of a file cannot become an entry.
+/// A row that cannot be imported.
 struct InvalidRow
 {
     qint64 line = 0;
-    ErrorKind reason = ErrorKind::Internal; ///< InvalidValue, InvalidTime, InvalidText, NotFound: it was
-                                            ///< deleted, InvalidArgument: it is no row at all
-    QString text;                           ///< what could not be read
+    /// InvalidValue, InvalidTime, InvalidText, NotFound (an exported deletion) or InvalidArgument (a
+    /// malformed row)
+    ErrorKind reason = ErrorKind::Internal;
+    QString text; ///< an excerpt of the offending text
 
     bool operator==(const InvalidRow &) const = default;
 };
 
-/// A number as a table holds it, with or without a currency sign, brought to the form `-1234.5`; nothing
-/// where it is none by this rule.
+/// Converts \p text, which may contain group separators and a currency sign, to the form `-1234.5`.
+/// \returns no value if \p text is not a number with the given \p decimalPoint.
 std::optional<QString> normalizeNumber(QStringView text, QChar decimalPoint);
 
-/// A row as the entry it is by these complete rules, or why it is none. \p before: the time of the row above,
-/// which tells the hours apart that there are twice when clocks are put back.
+/// Converts \p row to entry fields. \p format must be complete.
+///
+/// \p previous is the time of the preceding row. It disambiguates the hour that repeats when daylight saving
+/// time ends.
 std::variant<EntryFields, InvalidRow> readCsvEntry(const CsvRow &row, const CsvFormat &format,
                                                    std::optional<Instant> previous = {});
 

@@ -7,15 +7,15 @@ namespace daybook {
 
 namespace {
 
-/// In characters; far beyond the longest entry.
+/// In characters. Far larger than any valid entry.
 constexpr qsizetype maxCsvRowLength = 1'000'000;
 
 bool isLineBreak(QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); }
 
-/// Also what separates cells for others.
+/// Includes all common separators, so that other applications do not split the cell.
 bool needsQuotes(QChar c) { return QStringView(u",;\t|\"\r\n").contains(c); }
 
-/// Whether it begins as a formula does, behind any number of apostrophes.
+/// Returns true if \p text starts like a formula after any leading apostrophes.
 bool looksLikeFormula(QStringView text)
 {
     const auto *first =

@@ -4,27 +4,28 @@
 
 namespace daybook {
 
-/// One row of a table file.
+/// One row of a CSV file.
 struct CsvRow
 {
-    qint64 line = 1; ///< where it begins in the file
+    qint64 line = 1; ///< the line on which the row starts
     QStringList cells;
-    bool isMalformed = false; ///< its quotation mark never ends, or no row of a table is as long
+    bool isMalformed = false; ///< a quoted cell is unterminated, or the row is too long
 
     bool operator==(const CsvRow &) const = default;
 };
 
-/// Takes the text of a table file apart into rows, piece by piece (RFC 4180): cells in quotation marks may
-/// hold separators, line breaks and doubled quotation marks. Lines may end in CR LF, LF or CR; empty ones are
-/// no rows.
+/// Parses CSV text incrementally (RFC 4180).
+///
+/// Quoted cells may contain separators, line breaks and doubled quotation marks. Lines may end in CR LF, LF
+/// or CR. Empty lines are skipped.
 class CsvReader
 {
 public:
     explicit CsvReader(QChar separator) : m_separator(separator) {}
 
-    /// The rows that end in \p text.
+    /// Parses the next chunk, \p text, and returns the rows that it completes.
     QList<CsvRow> read(QStringView text);
-    /// The row that the file ends with, where no line break follows it.
+    /// Ends the input and returns the last row if no line break follows it.
     QList<CsvRow> finish();
 
 private:
@@ -39,18 +40,18 @@ private:
     State m_state = State::Start;
     QChar m_previous;
     qint64 m_line = 1;
-    qsizetype m_rowLength = 0; ///< of the row so far
+    qsizetype m_rowLength = 0; ///< in characters
     QString m_cell;
     CsvRow m_row;
     QList<CsvRow> m_rows;
 };
 
-/// \p cells as a row that CsvReader reads back.
+/// Encodes \p cells as one CSV row that ends in CR LF.
 QString toCsvRow(const QStringList &cells, QLatin1Char separator = QLatin1Char(','));
 
-/// What a spreadsheet would take for a formula gets an apostrophe before it, which unescapeFormula() takes
-/// away.
+/// Prefixes \p text with an apostrophe if a spreadsheet would evaluate it as a formula.
 QString escapeFormula(const QString &text);
+/// Reverses escapeFormula().
 QString unescapeFormula(const QString &text);
 
 } // namespace daybook

@@ -12,7 +12,8 @@ namespace {
 constexpr std::array decimalPoints = {QLatin1Char('.'), QLatin1Char(',')};
 constexpr std::array dateOrders = {DateOrder::DayFirst, DateOrder::MonthFirst, DateOrder::YearFirst};
 
-/// Of an export of ours: its decimals are told by a point, also where all of them have three digits.
+/// Identifies a Daybook export. Its decimal separator is a point, even if every value has three fraction
+/// digits and is therefore ambiguous.
 constexpr QLatin1StringView exportTimeColumnName("recordedAt");
 
 struct KnownColumnName
@@ -72,7 +73,8 @@ qsizetype nonEmptyCellCount(const QStringList &cells) { return cells.size() - ce
 
 } // namespace
 
-/// Banks write the account, the period and the balance above the table, in fewer columns than it has.
+/// Bank exports put the account, period and balance above the table, in rows with fewer cells than the
+/// header.
 bool CsvSniffer::isHeaderRow(const CsvRow &row) const
 {
     return !m_hasEntries && nonEmptyCellCount(row.cells) > nonEmptyCellCount(m_columnNames) &&
@@ -120,7 +122,7 @@ void CsvSniffer::addCell(Column &column, const QString &cell) const
     }
 }
 
-/// Mostly: some rows may be bad.
+/// Requires only half of the cells to match, because some rows may be invalid.
 bool CsvSniffer::Column::matchesRole(ColumnRole role) const
 {
     const auto isMajority = [this](qint64 count) { return count > 0 && count * 2 >= nonEmptyCount; };
@@ -140,7 +142,7 @@ bool CsvSniffer::Column::matchesRole(ColumnRole role) const
 
 int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
 {
-    const bool isText = role >= ColumnRole::Category; // holds whatever the person says it does
+    const bool isText = role >= ColumnRole::Category; // A matching header is sufficient for text columns.
     int firstMatch = noColumn;
     for (int i = 0; i < m_columns.size(); ++i) {
         if (std::find(assigned.columns.begin(), assigned.columns.end(), i) != assigned.columns.end())
@@ -151,9 +153,9 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
         if (matches && firstMatch == noColumn && !isKnownColumnName(m_columnNames.value(i)))
             firstMatch = i;
     }
-    // Of nameless texts the first is the category, the next one the note, and a single one is a note. What
-    // they hold must not decide: the next file of the same bank is longer, and its rows have to be known
-    // again.
+    // Without headers, the first text column is the category and the second is the note. A single text column
+    // is the note. This must not depend on the content: a later export from the same source must be mapped
+    // the same way, so that duplicates are detected.
     if (role == ColumnRole::Category && firstMatch != noColumn) {
         CsvFormat remaining = assigned;
         remaining.column(role) = firstMatch;
@@ -162,7 +164,8 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
     return firstMatch;
 }
 
-/// Of several nameless columns of numbers one may count the rows: only a person knows.
+/// Returns false if there are several unnamed numeric columns. The user must choose, because a column may
+/// contain row numbers.
 bool CsvSniffer::isUnambiguousValueColumn(int valueColumn, const CsvFormat &assigned) const
 {
     if (valueColumn == noColumn || isKnownColumnName(m_columnNames.value(valueColumn)))
@@ -194,7 +197,7 @@ CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
     format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
     const Column valueColumn = m_columns.value(format.columnIndex(ColumnRole::Value));
     if (const auto best = valueColumn.numbers.best(); best && !format.decimalPoint)
-        format.decimalPoint = decimalPoints[*best]; // an export may have been saved by a spreadsheet since
+        format.decimalPoint = decimalPoints[*best]; // A spreadsheet may have rewritten a Daybook export.
     if (!format.decimalPoint && format.isDaybookExport)
         format.decimalPoint = decimalPoints[0];
     const Column timeColumn = m_columns.value(format.columnIndex(ColumnRole::Time));

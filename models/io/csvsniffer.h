@@ -4,12 +4,13 @@
 
 namespace daybook {
 
-/// The ways in which cells could be read, judged by all of them.
+/// Scores alternative formats for a column by the number of cells that each format can parse.
 template<typename Reading, size_t count>
 struct FormatCandidates
 {
     using ParseResults = std::array<std::optional<Reading>, count>;
 
+    /// Records the \p results of parsing \p cell with each format.
     void add(const QString &cell, const ParseResults &results)
     {
         for (size_t a = 0; a < count; ++a) {
@@ -23,7 +24,8 @@ struct FormatCandidates
         }
     }
 
-    /// The one that reads most; nothing where another reads as many and some of them as something else.
+    /// Returns the index of the format that parses the most cells, or no value if another format parses as
+    /// many cells but yields different values.
     std::optional<size_t> best() const
     {
         size_t best = 0;
@@ -37,24 +39,26 @@ struct FormatCandidates
 
     std::array<qint64, count> parsedCount{};
     std::array<std::array<bool, count>, count> disagree{};
-    QString ambiguousExample; ///< a cell that means one thing or another
+    QString ambiguousExample; ///< the first cell that two formats parse differently
 };
 
-/// Finds out, from all rows of a table file, what its columns are and how numbers and dates are written in
-/// it.
+/// Detects the column roles, number format and date format of a CSV file from all of its rows.
 class CsvSniffer
 {
 public:
     void addRow(const CsvRow &row);
-    /// \p known with all that it leaves to the file and the file tells.
+    /// Returns \p format with each unset member filled in if the rows determine it unambiguously.
     CsvFormat completeFormat(CsvFormat format) const;
-    /// How many of the two that make an entry, values and times, have a column that could be theirs.
+    /// Returns how many of the two required roles, value and time, have a matching column.
     int requiredColumnsFound() const;
 
-    /// As the file names them; where it does not, what stands in its first row.
+    /// Returns the header row, or the first row if the file has no header.
     const QStringList &columnNames() const { return m_columnNames; }
-    /// An example of what complete() left open; empty where it is clear.
+    /// Returns a sample cell that needs the decimal point to be specified, or an empty string if \p format
+    /// specifies it.
     QString ambiguousNumber(const CsvFormat &format) const;
+    /// Returns a sample cell that needs the date order to be specified, or an empty string if \p format
+    /// specifies it.
     QString ambiguousDate(const CsvFormat &format) const;
 
 private:
@@ -62,10 +66,10 @@ private:
     {
         qint64 nonEmptyCount = 0;
         qint64 timeOfDayCount = 0;
-        qint64 dateTimeCount = 0; ///< dates; midnight is none, since databases write it where there is none
+        qint64 dateTimeCount = 0; ///< excludes midnight, which databases append to plain dates
         FormatCandidates<QString, 2> numbers;
         FormatCandidates<QDate, 3> dates;
-        bool hasLongText = false; ///< some of its texts are
+        bool hasLongText = false; ///< some cell is too long for a category
 
         bool matchesRole(ColumnRole role) const;
     };
@@ -81,7 +85,7 @@ private:
     QList<Column> m_columns;
 };
 
-/// The separator by which the beginning of a file makes the best table.
+/// Returns the separator that best splits \p sample, the beginning of a file, into a table of entries.
 QChar detectSeparator(const QString &sample);
 
 } // namespace daybook

@@ -9,15 +9,16 @@ namespace daybook {
 
 namespace {
 
-/// Of two digits, as C and POSIX read them.
+/// The pivot for two-digit years, as in POSIX strptime().
 constexpr int firstYearOf1900s = 69;
 
-/// `Jun`, `june`, `Sept.`: what begins the name of one month only; 0 where it is none.
+/// Returns the month whose name equals or uniquely starts with \p text, such as `june` or `Sept.`, or 0.
 int monthFromName(QString text)
 {
     text.remove(QLatin1Char('.'));
     for (const QLocale &locale : {QLocale::c(), QLocale()}) {
-        for (int month = 1; month <= 12; ++month) // one whole name may begin another
+        // Prefer an exact match: a name can be a prefix of another name.
+        for (int month = 1; month <= 12; ++month)
             if (text.compare(locale.monthName(month), Qt::CaseInsensitive) == 0 ||
                 text.compare(locale.standaloneMonthName(month), Qt::CaseInsensitive) == 0)
                 return month;
@@ -42,7 +43,7 @@ const QRegularExpression &compactDatePattern()
     return pattern;
 }
 
-Error nonexistentTimeError() { return {ErrorKind::InvalidTime, QStringLiteral("there is no such time")}; }
+Error nonexistentTimeError() { return {ErrorKind::InvalidTime, QStringLiteral("the time does not exist")}; }
 
 } // namespace
 
@@ -53,7 +54,7 @@ bool ParsedDateTime::isCompactDate(const QString &cell)
 
 std::optional<ParsedDateTime> ParsedDateTime::parse(const QString &cell)
 {
-    QString text = cell.simplified(); // newer programs write 3:05 PM with a space of its own kind
+    QString text = cell.simplified(); // Also replaces the narrow no-break space in "3:05 PM".
     text.replace(compactDatePattern(), QStringLiteral("\\1-\\2-\\3"));
     static const QRegularExpression pattern(
         QStringLiteral(R"(^(\d{1,4}|\p{L}{3,}\.?)[\s.,/년-]+(\d{1,2}|\p{L}{3,}\.?)[\s.,/월-]+(\d{1,4}))"
@@ -120,7 +121,7 @@ std::optional<QDate> ParsedDateTime::date(DateOrder order) const
     if (first.digits == 4 || (order == DateOrder::YearFirst && second.digits > 0 && first.digits > 0))
         ordered = {first, second, third};
     else if (order == DateOrder::MonthFirst && m_isDotSeparated && first.digits > 0 && second.digits > 0)
-        return std::nullopt; // nobody writes it so
+        return std::nullopt; // Dates with dots never start with the month.
     else if (first.digits == 0 || (order == DateOrder::MonthFirst && second.digits > 0))
         ordered = {third, first, second};
     const auto &[year, month, day] = ordered;

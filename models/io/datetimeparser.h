@@ -7,37 +7,42 @@
 
 namespace daybook {
 
-/// The order of day, month and year where all are numbers. Four digits in front are always the year.
+/// The order of the components of a numeric date. A leading four-digit number is always the year.
 enum class DateOrder { DayFirst, MonthFirst, YearFirst };
 
-/// A date as other programs write it, in numbers or with the name of its month (in English or the person's
-/// language); the time of day and the offset where they are there.
+/// A date from an imported file, with an optional time of day and UTC offset.
+///
+/// The month may be a number or a name in English or the user's language. The order of the components is
+/// applied only on conversion, so one parse result can be tested against each DateOrder.
 class ParsedDateTime
 {
 public:
     static std::optional<ParsedDateTime> parse(const QString &cell);
-    /// Whether it is a date such as `20260403`, which could be a number as well.
+    /// Returns true if \p cell is a date without separators, such as `20260403`, which is also a valid
+    /// number.
     static bool isCompactDate(const QString &cell);
-    /// Only the time of day, out of a column of its own.
+    /// Parses a cell that contains only a time of day and an optional UTC offset.
     static std::optional<ParsedDateTime> parseTimeOfDay(const QString &cell);
 
     bool hasTimeOfDay() const { return m_timeOfDay.isValid(); }
-    /// Also where no time of day was written.
+    /// Returns true if the time of day is 00:00 or absent.
     bool isMidnight() const { return m_timeOfDay.isNull() || m_timeOfDay == QTime(0, 0); }
+    /// Copies the time of day and the UTC offset from \p other.
     void setTimeOfDay(const ParsedDateTime &other);
 
-    /// Nothing where there is no such day by this rule.
+    /// Returns the date, or no value if the components are not a valid date in \p order.
     std::optional<QDate> date(DateOrder order) const;
-    /// The beginning of the day where no time of day was written, the clocks here where no offset was.
-    /// Of the two times there are when clocks are put back, the one that follows \p before, if one does.
-    /// InvalidTime where there is no such time.
+    /// Converts to a point in time. The defaults are the start of the day and the system time zone.
+    ///
+    /// In a daylight saving time overlap, returns the later time if only that time follows \p previous. Fails
+    /// with InvalidTime if the time does not exist.
     Result<OffsetDateTime> toOffsetDateTime(DateOrder order, std::optional<Instant> previous = {}) const;
 
 private:
     struct Part
     {
         int number = 0;
-        qsizetype digits = 0; ///< none where it is the name of a month
+        qsizetype digits = 0; ///< 0 for a month name
     };
     std::array<Part, 3> m_parts;
     bool m_isDotSeparated = false; ///< as in 03.04.2026

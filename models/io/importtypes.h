@@ -5,34 +5,34 @@
 
 namespace daybook {
 
-/// What a person wants of a file with entries: a table, or an export in JSON.
+/// The source and options for importing a CSV file or a JSON export.
 struct ImportRequest
 {
     QString path;
-    CsvFormat format;           ///< of a table; what is empty is for the file to tell
-    bool skipDuplicates = true; ///< leave out entries that are here already
-    bool writeEntries = false;  ///< else it is only looked through
-    QByteArray pastedText{};    ///< that was pasted, where there is no path
+    CsvFormat format;           ///< unset members are detected from the file
+    bool skipDuplicates = true; ///< skip entries that already exist
+    bool writeEntries = false;  ///< false for a dry run
+    QByteArray pastedText{};    ///< used if the path is empty
 };
 
-/// What came, or would come, of it.
+/// The result of an import or a dry run.
 struct ImportReport
 {
-    bool isWritten = false; ///< else the file was only looked through
+    bool isWritten = false; ///< false for a dry run
     bool isCsv = true;
-    CsvFormat format;        ///< of a table, completed; nothing is read while they are not complete
-    QStringList columns;     ///< as the file names them
-    QString ambiguousNumber; ///< an example of what can be read in two ways; empty where the rules are clear
+    CsvFormat format;        ///< the detected format; no rows are parsed if it is incomplete
+    QStringList columns;     ///< the column names in the file
+    QString ambiguousNumber; ///< a sample of an ambiguous cell; empty if there is none
     QString ambiguousDate;
 
     qint64 added = 0;
-    qint64 changed = 0;    ///< again, as they were before an unsynced change was exported and given up
-    qint64 duplicates = 0; ///< left out, since they are here already
+    qint64 changed = 0;    ///< existing entries to which an exported unsynced change was applied
+    qint64 duplicates = 0; ///< entries that were skipped because they already exist
     qint64 invalid = 0;
-    QList<InvalidRow> invalidRows; ///< the first ones
-    QList<EntryFields> preview;    ///< the first entries, as they are stored
-    QList<EntryChange> changes;    ///< all that was done, to be taken back
-    std::optional<Error> error;    ///< what ended it; what was added before stays
+    QList<InvalidRow> invalidRows; ///< the first few invalid rows
+    QList<EntryFields> preview;    ///< the first few parsed entries
+    QList<EntryChange> changes;    ///< all applied changes, for undo
+    std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
 
     qint64 importedCount() const { return added + changed; }
 };

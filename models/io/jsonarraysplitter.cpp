@@ -6,7 +6,7 @@ namespace daybook {
 
 namespace {
 
-/// Far beyond the longest entry; a longer one is cut, which leaves no good JSON.
+/// Limits memory use. A longer element is truncated and therefore fails to parse.
 constexpr qsizetype maxJsonElementSize = 1'000'000;
 
 } // namespace

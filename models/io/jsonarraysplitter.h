@@ -5,21 +5,21 @@
 
 namespace daybook {
 
-/// The JSON text of one entry in a file.
+/// The JSON text of one array element.
 struct JsonElement
 {
-    qint64 line = 1; ///< where it begins
+    qint64 line = 1; ///< the line on which the element starts
     QByteArray text;
 };
 
-/// Takes an export in JSON apart into its entries, piece by piece, so that none is too large: the objects in
-/// its first array. Whether each is good JSON is for whoever reads it.
+/// Splits a JSON stream into the objects of its outermost arrays, so that a large file can be parsed one
+/// object at a time. Does not validate the objects.
 class JsonArraySplitter
 {
 public:
-    /// The entries that end in \p bytes.
+    /// Consumes the next chunk of the stream and returns the elements that end in it.
     QList<JsonElement> read(QByteArrayView bytes);
-    /// Whether the file ended where it should.
+    /// Returns true if the stream contained an array and all brackets are closed.
     bool isComplete() const { return m_hasArray && m_outerBrackets.isEmpty() && m_depth == 0; }
     qint64 line() const { return m_line; }
 
@@ -28,8 +28,8 @@ private:
     void openBracket(char c);
     void closeBracket();
 
-    QByteArray m_outerBrackets; ///< brackets around the entries
-    int m_depth = 0;            ///< of brackets in an entry
+    QByteArray m_outerBrackets; ///< open brackets that enclose the elements
+    int m_depth = 0;            ///< bracket depth inside the current element
     bool m_hasArray = false;
     bool m_isInString = false;
     bool m_isEscaped = false;

@@ -4,10 +4,10 @@ namespace daybook {
 
 namespace {
 
-/// Enough for the first characters, which are names, digits or signs.
+/// The number of leading bytes to examine for UTF-16. Files typically start with ASCII characters.
 constexpr qsizetype encodingPrefixLength = 64;
 
-/// What 0x80 to 0x9F are in Windows-1252; the five that are nothing there stay control characters.
+/// The code points of 0x80 to 0x9F in Windows-1252. The five undefined bytes remain control characters.
 constexpr char16_t windows1252CodePoints[] = {0x20AC, 0x0081, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021,
                                               0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0x008D, 0x017D, 0x008F,
                                               0x0090, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
@@ -47,7 +47,7 @@ void EncodingDetector::endRun()
     QStringDecoder utf8(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     [[maybe_unused]] const QString text = utf8.decode(m_nonAsciiRun);
     ++(utf8.hasError() ? m_invalidUtf8Runs : m_validUtf8Runs);
-    // Two accented letters within a western word, as in Educação, say nothing about Korean.
+    // Two accented letters within a Latin word, as in "Educação", are no evidence of Korean.
     if (m_nonAsciiRun.size() != 2 || !m_followsLetter) {
         m_bytePairs += m_nonAsciiRun.size() / 2;
         m_singleBytes += m_nonAsciiRun.size() % 2;
@@ -57,15 +57,16 @@ void EncodingDetector::endRun()
 
 TextEncoding EncodingDetector::encoding()
 {
-    qsizetype zeros[2] = {0, 0}; // at even and at odd places
+    qsizetype zeros[2] = {0, 0}; // Zero bytes at even and odd offsets.
     for (qsizetype i = 0; i < m_prefix.size(); ++i)
         zeros[i % 2] += m_prefix[i] == '\0' ? 1 : 0;
     if (m_prefix.startsWith("\xFF\xFE") || zeros[1] * 4 > m_prefix.size())
         return TextEncoding::Utf16LittleEndian;
     if (m_prefix.startsWith("\xFE\xFF") || zeros[0] * 4 > m_prefix.size())
         return TextEncoding::Utf16BigEndian;
-    add("\n");                                     // shows a character that the file breaks off in
-    if (m_invalidUtf8Runs * 20 <= m_validUtf8Runs) // some programs cut texts off within a character
+    add("\n"); // Flush the last run.
+    if (m_invalidUtf8Runs * 20 <=
+        m_validUtf8Runs) // Some applications truncate text in the middle of a character.
         return TextEncoding::Utf8;
     return m_bytePairs > m_singleBytes ? TextEncoding::Windows949 : TextEncoding::Windows1252;
 }

@@ -5,12 +5,14 @@
 
 namespace daybook {
 
-/// How the bytes of a text file stand for characters.
+/// The character encodings that the CSV import supports.
 enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Windows1252, Windows949 };
 
-/// Finds the encoding out from all bytes of a file, given piece by piece: UTF-16 by its mark or by the zeros
-/// of its first characters, else UTF-8 unless more than a few characters are none. Then it is from Korea
-/// (Windows-949, also called EUC-KR) where the bytes beyond ASCII come in pairs.
+/// Detects the encoding of a file from all of its bytes, which may be added in chunks.
+///
+/// UTF-16 is recognized by its byte order mark or by zero bytes at the start. Otherwise, the file is UTF-8 if
+/// nearly all non-ASCII sequences are valid UTF-8, Windows-949 (a superset of EUC-KR) if most non-ASCII bytes
+/// occur in pairs, and Windows-1252 in all other cases.
 class EncodingDetector
 {
 public:
@@ -21,15 +23,15 @@ private:
     void endRun();
 
     QByteArray m_prefix;
-    QByteArray m_nonAsciiRun; ///< bytes beyond ASCII that stand together
+    QByteArray m_nonAsciiRun; ///< the current run of consecutive non-ASCII bytes
     bool m_followsLetter = false;
-    qint64 m_validUtf8Runs = 0;   ///< runs that are UTF-8
-    qint64 m_invalidUtf8Runs = 0; ///< and that are not
+    qint64 m_validUtf8Runs = 0;
+    qint64 m_invalidUtf8Runs = 0;
     qint64 m_bytePairs = 0;
     qint64 m_singleBytes = 0;
 };
 
-/// Makes text of bytes, piece by piece, without the byte order mark.
+/// Decodes text incrementally and removes the byte order mark.
 class TextDecoder
 {
 public:

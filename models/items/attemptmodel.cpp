@@ -36,8 +36,8 @@ void AttemptModel::setOperations(const QList<OperationDetails> &operations)
         updateOperation(row, target[row]);
 }
 
-/// \p held gets the rows of \p wanted, as runs inserted and removed; what is in rows that stay is not looked
-/// at.
+/// Inserts and removes ranges of rows until \p current has the same sort keys as \p target. Does not update
+/// the remaining rows.
 template<typename Row>
 void AttemptModel::syncRows(QList<Row> &current, const QList<Row> &target, const QModelIndex &parent)
 {
@@ -82,13 +82,13 @@ void AttemptModel::updateOperation(int row, const OperationDetails &target)
         return;
     current.operation = target.operation;
     Q_EMIT dataChanged(operation, operation);
-    if (!current.attempts.isEmpty()) // they tell of their operation as well
+    if (!current.attempts.isEmpty()) // Attempt rows also provide OperationRole.
         Q_EMIT dataChanged(index(0, 0, operation), index(rowCount(operation) - 1, 0, operation),
                            {OperationRole});
 }
 
-/// An attempt's index carries the sequence of its operation, which stays when rows come and go; that of an
-/// operation 0.
+/// The internal id is 0 for an operation. For an attempt it is the sequence number of the parent operation,
+/// which is stable when rows are inserted or removed.
 QModelIndex AttemptModel::index(int row, int column, const QModelIndex &parent) const
 {
     if (!hasIndex(row, column, parent))

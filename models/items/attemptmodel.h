@@ -6,22 +6,25 @@
 
 namespace daybook {
 
-/// The operations of one entry, the newest first, and below each its attempts, the newest first. What changes
-/// does so row by row: a selection stays. Gives facts; the words are the view's.
-/// **Thread:** the window's.
+/// A tree of one entry's operations, with their attempts as children. Both levels are sorted newest first.
+///
+/// The model provides data roles only; the view formats the text. Lives on the GUI thread.
 class AttemptModel final : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
     enum Role {
-        OperationRole = Qt::UserRole, ///< daybook::Operation; of an attempt, the one it belongs to
-        AttemptRole,                  ///< daybook::Attempt; of an operation none
+        OperationRole = Qt::UserRole, ///< daybook::Operation. For an attempt row, the parent operation.
+        AttemptRole,                  ///< daybook::Attempt. Invalid for an operation row.
     };
 
     explicit AttemptModel(QObject *parent = nullptr);
 
-    /// In the order of intents, as the store gives them. Of another entry: all rows change.
+    /// Sets the operations, given oldest first.
+    ///
+    /// If they belong to the same entry as before, rows are updated in place and the selection is preserved.
+    /// Otherwise the model is reset.
     void setOperations(const QList<OperationDetails> &operations);
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -35,7 +38,7 @@ private:
     void syncRows(QList<Row> &current, const QList<Row> &target, const QModelIndex &parent);
     void updateOperation(int row, const OperationDetails &target);
 
-    QList<OperationDetails> m_operations; ///< the newest first, and so are their attempts
+    QList<OperationDetails> m_operations; ///< Operations and attempts are sorted newest first.
 };
 
 } // namespace daybook

@@ -7,7 +7,7 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct DateTimeFormat
 {
     Q_DECLARE_TR_FUNCTIONS(DateTimeFormat)
@@ -19,14 +19,16 @@ QString withOffset(const QString &text, const OffsetDateTime &recordedAt)
     return isUnambiguous ? text : text + QLatin1Char(' ') + offsetText(recordedAt);
 }
 
-/// The locale's long date with short names, except of a weekday tied to what precedes it. Where its year
-/// stands first or last that can be left out together with what ties it to the rest; the few languages that
-/// have it in the middle always show it.
+/// Returns the locale's long date format with abbreviated names. A weekday that is attached to the preceding
+/// word is not abbreviated.
+///
+/// If \p withYear is false, a leading or trailing year is removed with its separator. A year in the middle of
+/// the format is kept.
 QString dayFormat(const QLocale &locale, bool withYear)
 {
     QString format = locale.dateFormat(QLocale::LongFormat);
     static const QRegularExpression weekday(QStringLiteral(R"((?<!\p{L})dddd)"));
-    if (locale.language() != QLocale::Korean) // where a lone syllable would be left of it
+    if (locale.language() != QLocale::Korean) // The Korean abbreviation is a single syllable.
         format.replace(weekday, QStringLiteral("ddd"));
     format.replace(QLatin1String("MMMM"), QLatin1String("MMM"));
     static const QRegularExpression year(

@@ -6,23 +6,23 @@
 
 namespace daybook {
 
-/// The locale's short time of day, without seconds.
+/// Returns the locale's short time format without seconds.
 QString timeFormat(const QLocale &locale);
-/// The locale's short date, with the whole year, and timeFormat().
+/// Returns the locale's short date format with a four-digit year, followed by timeFormat().
 QString dateTimeFormat(const QLocale &locale);
-/// The wall clock it was recorded with; its offset follows where the clocks here show that at another moment,
-/// or at two.
+/// Formats the date and time as recorded. Appends the UTC offset if it differs from the local offset or if
+/// the local time is ambiguous.
 QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale);
-/// Only the time of day, with the offset as in dateTimeText().
+/// Formats the time of day as recorded. Appends the UTC offset like dateTimeText().
 QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale);
-/// The day an entry belongs to, wherever and whenever it is looked at: the date its wall clock showed.
+/// Returns the date in the recorded offset. The result does not depend on the local time zone.
 QDate recordedDay(const OffsetDateTime &recordedAt);
-/// "Today", "Yesterday", otherwise weekday and date in the locale's way, with the year where that is not
-/// today's.
+/// Returns "Today", "Yesterday", or the localized weekday and date. Includes the year if it differs from that
+/// of \p today.
 QString dayText(QDate day, QDate today, const QLocale &locale);
-/// The same offset that this computer's time zone has at that instant.
+/// Returns true if the recorded offset equals the offset of the local time zone at that instant.
 bool hasLocalOffset(const OffsetDateTime &recordedAt);
-/// `UTC+09:00`
+/// Formats the offset, for example `UTC+09:00`.
 QString offsetText(const OffsetDateTime &recordedAt);
 
 } // namespace daybook

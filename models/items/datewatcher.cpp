@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// How long a date that was set, or that changed while the computer slept, may go unnoticed.
+/// Limits how long a date change goes undetected after a suspend or a clock adjustment.
 constexpr Milliseconds maxDateCheckInterval = 60s;
 
 } // namespace

@@ -7,16 +7,16 @@
 
 namespace daybook {
 
-/// Which date it is here, and when it becomes another.
+/// Tracks the local date and emits dateChanged() at midnight or after the system clock changes.
 class DateWatcher final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// Borrows the clock.
+    /// \p clock must outlive the watcher.
     explicit DateWatcher(const Clock &clock, QObject *parent = nullptr);
 
-    /// As of the last signal.
+    /// Returns the date as of the last dateChanged() signal.
     QDate today() const { return m_today; }
 
 Q_SIGNALS:

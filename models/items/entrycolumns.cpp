@@ -10,13 +10,13 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct EntryColumns
 {
     Q_DECLARE_TR_FUNCTIONS(EntryColumns)
 };
 
-/// Marks where its lines end.
+/// Replaces line breaks with a return symbol.
 QString withVisibleLineBreaks(const QString &note)
 {
     static const QRegularExpression lineBreaks(QStringLiteral("\\s*[\\n\\r\\x{2028}\\x{2029}]\\s*"));

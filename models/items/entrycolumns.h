@@ -4,12 +4,12 @@
 
 namespace daybook {
 
-/// What stands over the column.
 QString columnTitle(EntryTableModel::Column column);
 Qt::Alignment columnAlignment(EntryTableModel::Column column);
-/// What its cell says in one line. The words of a badge are the view's.
+/// Returns the single-line text of a cell. The badge column is empty, because the view provides its text.
 QString columnText(EntryTableModel::Column column, const Entry &entry, QDate today);
-/// The same with nothing left out: the date with its year, the time with its date, the note with its lines.
+/// Returns the unabridged text of a cell: the date with its year, the time with its date, the note with its
+/// line breaks.
 QString fullColumnText(EntryTableModel::Column column, const Entry &entry, QDate today);
 
 } // namespace daybook

@@ -130,8 +130,7 @@ bool EntryPageCache::fill(const Gap &gap, QList<Entry> entries)
 
 std::optional<int> EntryPageCache::rowForKey(const EntryKey &key) const
 {
-    int contiguousEnd =
-        0; // rows above here are placed for certain: the list starts there, or a page ended there
+    int contiguousEnd = 0; // The end of the previous page, or the top of the list.
     for (const Page &page : m_pages) {
         if (comesBefore(key, keyOf(page.entries.first())))
             return page.first == contiguousEnd ? std::optional(page.first) : std::nullopt;
@@ -269,7 +268,7 @@ void EntryPageCache::splitLargePages()
     }
 }
 
-/// The first page stays: nearly everything new arrives there.
+/// The first page is never evicted, because most new entries are inserted there.
 void EntryPageCache::evictPages()
 {
     if (m_pages.size() <= maxPages)

@@ -10,76 +10,77 @@
 
 namespace daybook {
 
-/// What is known of a long list: how many rows it has, which entries stand in some of them, and where in
-/// between a row can be found again. Entries are held in pages of neighbours, of which the least recently
-/// used are forgotten. It reads nothing itself.
+/// Caches pages of a long entry list, together with its row count and anchors for seeking.
+///
+/// The least recently used pages are evicted. The cache does not read from the source.
 class EntryPageCache
 {
 public:
-    static constexpr int pageSize = 128; ///< what is read at once; a page grows to twice that by insertions
+    static constexpr int pageSize = 128; ///< Rows per read. Insertions can grow a page to twice this size.
     static constexpr int maxPages = 32;
 
-    /// A place in the list: so many rows stand at or above that key. Stays true when the entry with the key
-    /// is gone.
+    /// A known position in the list: \c rows rows sort at or before the key \c last. It remains valid if the
+    /// entry with that key is deleted.
     struct Anchor
     {
         int rows = 0;
-        std::optional<EntryKey> last; ///< empty at the top of the list
+        std::optional<EntryKey> last; ///< Empty at the top of the list.
     };
 
-    /// Rows that are not in memory.
+    /// A range of uncached rows.
     struct Gap
     {
         int first = 0;
         int length = 0;
-        Anchor above; ///< where reading them starts
+        Anchor above; ///< The position from which to read the range.
     };
 
-    /// Forgets everything; the list now starts with \p firstPage. A full page is not known to be all.
+    /// Clears the cache and stores \p firstPage. If the page is full, the end of the list is unknown.
     void reset(QList<Entry> firstPage);
-    /// The list is as long as size() says.
+    /// Marks size() as the full length of the list.
     void setEndKnown() { m_endKnown = true; }
 
     int size() const { return m_size; }
-    /// How many entries are in memory.
     int cachedCount() const;
-    /// Null where the row is not in memory; otherwise it counts as used. The pointer lives until the next
-    /// change.
+    /// Returns the entry in \p row and marks its page as used, or returns null if it is not cached. The
+    /// pointer is valid until the cache changes.
     const Entry *find(int row);
     bool contains(int row) const;
-    /// Wherever it stands.
     bool contains(const ClientEntryId &id) const { return m_ids.contains(id); }
-    /// An entry that is in memory.
+    /// Returns the entry in \p row, which must be cached.
     const Entry &at(int row) const;
     QHash<ClientEntryId, int> rowsById() const;
-    /// The page's worth of missing rows to read for \p row.
+    /// Returns the range of at most pageSize uncached rows that contains \p row.
     Gap gapAt(int row) const;
-    /// Takes in what was read for a gap. False, and nothing is taken, where it does not fit between its
-    /// neighbours or has an entry that is held elsewhere: the list changed without this window being told.
+    /// Stores the \p entries that were read for \p gap.
+    /// \returns false, without storing anything, if they do not fit between the adjacent pages or one of them
+    /// is already cached. Both indicate an unreported change.
     bool fill(const Gap &gap, QList<Entry> entries);
 
-    /// The row an entry with \p key has or would get; empty where that lies among rows not in memory.
+    /// Returns the row that \p key has or would have, or nothing if that position is among uncached rows.
     std::optional<int> rowForKey(const EntryKey &key) const;
-    /// The lowest known place that is not below \p key.
+    /// Returns the nearest anchor at or above \p key.
     Anchor anchorAbove(const EntryKey &key) const;
-    /// The next known place below \p mark, in the end the end of the list, which has no key; empty where the
-    /// list is not known any further. Between the two either all rows are in memory or none.
+    /// Returns the next anchor below \p anchor, or nothing if the list is not known further.
+    ///
+    /// The last anchor marks the end of the list and has no key. The rows between the two anchors are either
+    /// all cached or all uncached.
     std::optional<Anchor> anchorBelow(const Anchor &anchor) const;
     void addAnchor(const Anchor &anchor);
-    /// How far the list has been counted; moves along with the rows above it.
+    /// Returns the position that RowCounter has reached. Insertions and removals above it adjust it.
     const Anchor &countProgress() const { return m_countProgress; }
     void setCountProgress(const Anchor &anchor) { m_countProgress = anchor; }
 
-    /// This entry stays in memory, so that its row is always known.
+    /// Protects the page that contains \p id from eviction.
     void pin(const std::optional<ClientEntryId> &id) { m_pinnedId = id; }
 
     void replace(int row, const Entry &entry);
-    /// Rows that stand together in the list, none of them held so far; they are in memory afterwards.
+    /// Inserts and caches adjacent \p entries. None of them may be cached already.
     void insert(int row, const QList<Entry> &entries);
-    /// Rows right below \p mark of which nothing but the number is known.
+    /// Inserts \p count uncached rows directly below \p anchor.
     void insertUncached(const Anchor &anchor, int count);
     void remove(int row, int count);
-    /// More rows at the end, up to a mark that has been added below it.
+    /// Appends \p count uncached rows. An anchor at or below the new end must exist.
     void append(int count) { m_size += count; }
 
 private:
@@ -99,14 +100,14 @@ private:
     Page &pageForRow(int row);
     void addIds(const QList<Entry> &entries);
     void removeIds(const QList<Entry> &entries);
-    /// Moves the pages that start at \p row or below, and each mark by what \p anchorDelta says of it.
+    /// Moves the pages that start at or after \p row by \p delta, and each anchor by \p anchorDelta.
     void shift(int row, int delta, const std::function<int(const Anchor &)> &anchorDelta);
     void splitLargePages();
     void evictPages();
 
-    Pages m_pages;                 ///< by first row, never overlapping, never empty
-    QSet<ClientEntryId> m_ids;     ///< the entries of all pages, each once
-    std::vector<Anchor> m_anchors; ///< from top to bottom
+    Pages m_pages;                 ///< Sorted by first row. Pages are non-empty and do not overlap.
+    QSet<ClientEntryId> m_ids;     ///< The ids of all cached entries.
+    std::vector<Anchor> m_anchors; ///< Sorted from top to bottom.
     Anchor m_countProgress;
     std::optional<ClientEntryId> m_pinnedId;
     int m_size = 0;

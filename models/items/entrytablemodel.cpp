@@ -15,14 +15,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// How soon rows that turned out to be others are counted.
+/// The delay between detecting a stale cache and recounting.
 constexpr Milliseconds recountDelay = 100ms;
 constexpr Milliseconds refreshDelay = 50ms;
-/// How many changed entries are read in one turn of the event loop, so that no key has to wait for more.
+/// The number of changed entries read per event loop iteration. Keeps the UI responsive.
 constexpr int changeBatchSize = 256;
-/// As many as somebody changes, or a request confirms, are shown at once.
+/// Changes up to this size, such as a user edit or one acknowledged batch, are applied synchronously.
 constexpr int maxImmediateChanges = 64;
-/// Where more rows came or went unheard, they are not compared one by one.
+/// If a range differs by more rows, it is replaced instead of compared row by row.
 constexpr int maxReconciledRows = 512;
 
 } // namespace
@@ -101,7 +101,7 @@ const Entry *EntryTableModel::loadRow(int row) const
     return nullptr;
 }
 
-/// Later, since the view that asked for the row is in the middle of painting.
+/// Queues the signal, because the view may be painting.
 void EntryTableModel::reportError(const Error &error) const
 {
     auto *self = const_cast<EntryTableModel *>(this);
@@ -236,7 +236,7 @@ void EntryTableModel::applyChanges(const QList<ClientEntryId> &ids)
     const RowDiff diff(m_cache, ids, *visible);
     for (const RowDiff::Edit &edit : diff.edited)
         m_cache.replace(edit.row, edit.entry);
-    // Only now, since whoever hears it may read other rows, for which some of these are forgotten.
+    // Emit only after all replacements: a slot may load other rows and evict these pages.
     for (const RowDiff::Edit &edit : diff.edited) {
         emitRowChanged(edit.row);
         if (edit.dayChanged)
@@ -255,7 +255,7 @@ void EntryTableModel::emitRowChanged(int row)
     Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
 }
 
-/// Another row stands above \p row than before.
+/// Call this after the row above \p row has changed.
 void EntryTableModel::emitDayStartChanged(int row)
 {
     if (row < m_cache.size())
@@ -288,7 +288,7 @@ void EntryTableModel::moveEntry(const Entry &entry)
     const int from = m_cache.rowsById().value(entry.id, -1);
     const std::optional<int> to = from < 0 ? std::nullopt : rowForKey(keyOf(entry));
     if (!to) {
-        if (from < 0) // an earlier move took the room of its page: where it stood is not known any more
+        if (from < 0) // An earlier move evicted its page, so its old row is unknown.
             insertEntries({entry});
         else
             removeCachedRows({from});
@@ -312,7 +312,7 @@ bool EntryTableModel::insertEntries(QList<Entry> entries)
               [](const Entry &a, const Entry &b) { return comesBefore(keyOf(a), keyOf(b)); });
     bool allPlaced = true;
     for (qsizetype first = 0, end = 0; first < entries.size(); first = end) {
-        // Whoever heard of another row may have read this one meanwhile, where its place was not told yet.
+        // A slot connected to an earlier signal may already have loaded this entry.
         const auto isCached = [&](qsizetype position) { return m_cache.contains(entries[position].id); };
         const std::optional<int> row =
             isCached(first) ? std::nullopt : m_cache.rowForKey(keyOf(entries[first]));
@@ -330,8 +330,8 @@ bool EntryTableModel::insertEntries(QList<Entry> entries)
     return allPlaced;
 }
 
-/// Where the entry with \p key belongs, which the source has there already. Empty where the list is not known
-/// so far.
+/// Returns the row for \p key, which must exist in the source. Returns nothing if that part of the list is
+/// not counted yet.
 std::optional<int> EntryTableModel::rowForKey(const EntryKey &key)
 {
     if (const std::optional<int> row = m_cache.rowForKey(key))
@@ -356,8 +356,8 @@ void EntryTableModel::appendRows(int count)
     tryFinishSeek(false);
 }
 
-/// Which of the rows not in memory came or went cannot be known, so a selection among them is dropped rather
-/// than moved by guess.
+/// It is unknown which uncached rows were inserted or removed, so the whole range is replaced. This clears a
+/// selection in the range instead of moving it to a wrong entry.
 void EntryTableModel::handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount,
                                           int actualCount)
 {
@@ -397,7 +397,8 @@ void EntryTableModel::reconcileCachedRows(const EntryPageCache::Anchor &from, in
 
 void EntryTableModel::handleCountFinished()
 {
-    if (std::exchange(m_isStale, false) && m_cache.size() > 0) // rows were shown empty meanwhile
+    // Rows were displayed empty while the cache was stale.
+    if (std::exchange(m_isStale, false) && m_cache.size() > 0)
         Q_EMIT dataChanged(index(0, 0), index(m_cache.size() - 1, ColumnCount - 1));
     tryFinishSeek(true);
 }

@@ -9,10 +9,10 @@
 
 namespace daybook {
 
-/// The entries of one account, newest first, as a table that never holds more than a window of them. The
-/// first page is there at once; the rows that follow come in while they are counted, from a moment after
-/// somebody looked at it.
-/// **Thread:** that of its source, which must outlive it.
+/// A table of one account's entries, newest first, that caches a bounded number of rows.
+///
+/// The first page is available immediately. Shortly after the first access, the remaining rows are counted
+/// and appended in the background. Lives on the thread of its source.
 class EntryTableModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -20,31 +20,31 @@ class EntryTableModel final : public QAbstractTableModel
 public:
     enum Column { Badge, Day, Time, Category, Value, Note, ColumnCount };
     enum Role {
-        EntryRole = Qt::UserRole, ///< the whole daybook::Entry
+        EntryRole = Qt::UserRole, ///< daybook::Entry
         IdRole,                   ///< daybook::ClientEntryId
         KeyRole,                  ///< daybook::EntryKey
         SyncStatusRole,           ///< daybook::SyncStatus
-        DayStartRole,             ///< bool: the row above shows another day, or there is none
+        DayStartRole,             ///< bool: true for the first row of each day.
     };
 
-    /// Borrows both.
+    /// \p source and \p clock must outlive the model.
     EntryTableModel(const EntrySource &source, const Clock &clock, QObject *parent = nullptr);
 
     const EntryFilter &filter() const { return m_filter; }
     void setFilter(const EntryFilter &filter);
 
-    /// Reads the row if it is not in memory; empty where that fails.
+    /// Returns the entry in \p row and loads its page if necessary. Returns nothing if loading fails.
     std::optional<Entry> entry(int row) const;
-    /// How many entries are in memory.
+    /// Returns the number of cached entries.
     int loadedRows() const { return m_cache.cachedCount(); }
 
-    /// Where the entry stands; nothing where the filter hides it.
+    /// Returns the sort key of the entry, or nothing if it does not exist or the filter hides it.
     std::optional<EntryKey> visibleKey(const ClientEntryId &id) const;
-    /// Its row stays known until there is another one, so that whoever selected it does not get a neighbour.
+    /// Keeps the entry cached until another one is pinned, so that a selection stays on this entry.
     void pin(const std::optional<ClientEntryId> &id) { m_cache.pin(id); }
-    /// Where a count is due, it does not wait: rows are right then. See RowCounter::finishCounting().
+    /// Completes any pending row count synchronously. See RowCounter::finishCounting().
     void finishCounting() { m_counter->finishCounting(); }
-    /// Looks for an entry, also where the list is not known so far; found() follows.
+    /// Looks up the row of \p key, including rows that are not counted yet, and emits seekFinished().
     void seek(const EntryKey &key);
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -53,17 +53,18 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 public Q_SLOTS:
-    /// These entries were added, edited, deleted or got another badge. Rows in memory change one by one, and
-    /// only those that have to, where they are many piece by piece; what became of rows not in memory is
-    /// found out by counting, a little later.
+    /// Updates the rows of entries that were added, edited or deleted, or whose sync status changed.
+    ///
+    /// Cached rows are updated individually; long lists are processed in batches. Changes to uncached rows
+    /// are found by a later count.
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    /// Something changed that nobody named, in another process say: the rows in memory and the newest entries
-    /// are compared with the source as in entriesChanged(), a little later.
+    /// Schedules a comparison of the cached rows and the first page with the source. Call this if the changed
+    /// ids are unknown, for example after another process has written.
     void refresh();
 
 Q_SIGNALS:
-    void seekFinished(const std::optional<int> &row); ///< empty where the list does not show the entry
-    /// The source could not be read; rows may be missing until the next change.
+    void seekFinished(const std::optional<int> &row); ///< \p row is empty if the entry is not in the list.
+    /// Emitted if the source cannot be read. Rows may be missing until the next change.
     void readFailed(const daybook::Error &error);
 
 private:
@@ -91,12 +92,13 @@ private:
     EntryFilter m_filter;
     mutable EntryPageCache m_cache;
     std::optional<EntryKey> m_seekKey;
-    mutable bool m_isStale = false; ///< the list changed unheard: nothing is read before it was counted
-    mutable bool m_countOnFirstAccess = false; ///< so that the first paint never waits for a count
+    mutable bool m_isStale = false; ///< An unreported change was detected. No page loads until a recount.
+    mutable bool m_countOnFirstAccess =
+        false; ///< Defers counting, so that it does not delay the first paint.
     RowCounter *m_counter;
-    QList<ClientEntryId> m_pendingChanges; ///< and not looked at so far
+    QList<ClientEntryId> m_pendingChanges;
     QTimer *m_changeTimer;
-    QTimer *m_refreshTimer; ///< refreshes asked for meanwhile are one
+    QTimer *m_refreshTimer; ///< Coalesces calls to refresh().
     DateWatcher *m_dateWatcher;
 };
 

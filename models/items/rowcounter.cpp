@@ -8,9 +8,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Long enough for the rows that are known to be painted, and for several changes to be one.
+/// Lets the view paint first and coalesces bursts of changes.
 constexpr Milliseconds countDelay = 100ms;
-/// After a count there is none for this many times as long as it took, however long the list is.
+/// The cooldown is this multiple of the duration of the last pass.
 constexpr int countCooldownFactor = 20;
 constexpr Milliseconds maxCountCooldown = 5s;
 
@@ -59,7 +59,7 @@ void RowCounter::restart(Milliseconds delay)
 bool RowCounter::countChunk()
 {
     if (!m_counting) {
-        emitRowsFound(); // of a count that was given up
+        emitRowsFound(); // Report the rows that a canceled pass found.
         m_counting = true;
         m_needsRecount = false;
         m_passDuration = {};
@@ -89,7 +89,8 @@ void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPage
 {
     const int cachedCount = to.rows - from.rows;
     const int actualCount = static_cast<int>(chunk.count);
-    if (actualCount == 2 * chunkSize) { // which of the rows known below these are, nobody can tell
+    if (actualCount ==
+        2 * chunkSize) { // The chunk ended before the next anchor, so its exact size is unknown.
         const EntryPageCache::Anchor reached{from.rows + actualCount, chunk.last};
         Q_EMIT countMismatch(from, cachedCount, std::max(cachedCount, actualCount));
         m_cache.addAnchor(reached);
@@ -103,8 +104,8 @@ void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPage
         finishPass();
 }
 
-/// A view pays for new rows with a walk over all it has. Therefore the longer the list, the more of them are
-/// told at once.
+/// A view iterates over all of its rows on each insertion, so new rows are reported in batches that grow with
+/// the list.
 void RowCounter::appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk)
 {
     const EntryPageCache::Anchor reached{from.rows + static_cast<int>(chunk.count),

@@ -9,49 +9,50 @@
 
 namespace daybook {
 
-/// Counts a list piece by piece, one piece a turn of the event loop, and compares each with what the window
-/// knows of it: at first it learns so how long the list is, later which rows came or went unheard. The marks
-/// it leaves keep every jump short.
-/// **Thread:** that of its source.
+/// Counts the rows of a filtered entry list, one chunk per event loop iteration.
+///
+/// The first pass finds the length of the list. Later passes compare each chunk with the page cache to detect
+/// unreported insertions and removals. The counter adds an anchor to the cache after each chunk, which bounds
+/// the cost of seeking to a row. Lives on the thread of its source.
 class RowCounter final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// Marks are so far apart when they are made. No turn goes through more than twice as many entries, and
-    /// no jump passes over more, unless very many came in since the last count.
+    /// The initial distance between anchors, in rows. One iteration reads at most twice as many rows. So does
+    /// a seek, unless many entries were inserted since the last pass.
     static constexpr int chunkSize = 8192;
 
-    /// What could not be read is left alone for so long.
+    /// The delay before a failed read is retried.
     static constexpr Milliseconds retryDelay{1000};
 
-    /// Borrows source and window.
+    /// \p source and \p cache must outlive the counter.
     RowCounter(const EntrySource &source, EntryPageCache &cache, QObject *parent);
 
-    /// The window was reset and shows this. Whatever was being counted is dropped; nothing starts.
+    /// Cancels the current pass and sets the filter. Call this after the cache is reset.
     void reset(const EntryFilter &filter);
-    /// Starts a count unless one is due, a moment later and never so often that it keeps the computer busy.
-    /// While one is under way: another after it.
+    /// Schedules a pass after a cooldown that limits CPU use. If a pass is running, another one follows it.
     void scheduleCount();
-    /// All that is due, before it returns: for a million entries about as long as people notice.
+    /// Completes any running or scheduled pass synchronously. With a million entries, this causes a
+    /// noticeable pause.
     void finishCounting();
-    /// Counts from the top after \p delay, whatever was under way.
+    /// Cancels the current pass and starts a new one after \p delay.
     void restart(Milliseconds delay);
 
 Q_SIGNALS:
-    /// The list goes on below the last row of the window, at least for so many rows. The receiver appends
-    /// them before it returns.
+    /// Emitted when \p count rows are found after the last known row. The slot must append them before it
+    /// returns.
     void rowsFound(int count);
-    /// Right below \p from the window knows \p known rows, and the list has \p found. The receiver changes
-    /// the window before it returns.
+    /// Emitted when the range after \p from has \p actualCount rows but the cache expects \p cachedCount. The
+    /// slot must update the cache before it returns.
     void countMismatch(const daybook::EntryPageCache::Anchor &from, int cachedCount, int actualCount);
-    /// The window knows the whole list.
+    /// Emitted when a pass reaches the end of the list.
     void finished();
-    /// It goes on by itself, after a rest.
+    /// Emitted when a read fails. The pass resumes after retryDelay.
     void failed(const daybook::Error &error);
 
 private:
-    bool countChunk(); ///< false where it cannot be read
+    bool countChunk(); ///< Returns false if the read fails.
     void verifyChunk(const EntryPageCache::Anchor &from, const EntryPageCache::Anchor &to,
                      const EntryRange &chunk);
     void appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk);
@@ -63,10 +64,10 @@ private:
     EntryFilter m_filter;
     QTimer m_timer;
     bool m_counting = false;
-    bool m_needsRecount = false;               ///< something may have changed above what is counted already
-    Milliseconds m_cooldown{};                 ///< how long no other count starts after the last one
-    QElapsedTimer m_sinceLastPass;             ///< of the last count
-    std::chrono::nanoseconds m_passDuration{}; ///< of this count
+    bool m_needsRecount = false; ///< Rows that this pass has already counted may have changed.
+    Milliseconds m_cooldown{};   ///< The minimum time between two passes.
+    QElapsedTimer m_sinceLastPass;
+    std::chrono::nanoseconds m_passDuration{};
 };
 
 } // namespace daybook

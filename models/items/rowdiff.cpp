@@ -12,7 +12,7 @@ RowDiff::RowDiff(const EntryPageCache &cache, const QList<ClientEntryId> &ids, c
     QSet<ClientEntryId> hidden(ids.begin(), ids.end());
     for (const Entry &entry : visible) {
         if (!hidden.remove(entry.id))
-            continue; // named twice
+            continue; // Duplicate id.
         const int row = cachedRows.value(entry.id, -1);
         if (row < 0) {
             inserted.append(entry);

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// What has to happen to the rows in memory, after \p ids changed, for them to be those of the list again.
+/// The row operations that bring an EntryPageCache up to date after some entries have changed.
 struct RowDiff
 {
     struct Edit
@@ -14,13 +14,13 @@ struct RowDiff
         bool dayChanged = false;
     };
 
-    QList<Edit> edited;         ///< rows that stay where they are
-    QList<int> removed;         ///< rows that are not shown any more
-    QList<Entry> moved;         ///< in memory, at another place
-    QList<Entry> inserted;      ///< shown, not in memory
-    bool hasUnknownIds = false; ///< neither shown nor in memory: rows not in memory may have gone
+    QList<Edit> edited;         ///< Cached entries that keep their position.
+    QList<int> removed;         ///< Cached rows that were deleted or no longer match the filter.
+    QList<Entry> moved;         ///< Cached entries whose position changed.
+    QList<Entry> inserted;      ///< Visible entries that are not cached.
+    bool hasUnknownIds = false; ///< An id is neither visible nor cached, so an uncached row may be gone.
 
-    /// \p shown are those of \p ids that the list shows.
+    /// \p visible holds the entries among \p ids that exist and match the filter.
     RowDiff(const EntryPageCache &cache, const QList<ClientEntryId> &ids, const QList<Entry> &visible);
 };
 

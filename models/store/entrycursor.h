@@ -9,23 +9,24 @@
 
 namespace daybook {
 
-/// All entries of an account as they were when the walk began, the oldest first, page by page. Nobody who
-/// writes meanwhile waits. **Thread:** the one that made it.
+/// Iterates over a snapshot of an account's entries in pages, oldest first.
+///
+/// The cursor has its own connection and does not block writers. Use it only in the thread that created it.
 class EntryCursor
 {
 public:
     static Result<std::unique_ptr<EntryCursor>> open(const QString &databasePath, AccountId account);
 
-    /// Empty once all were given.
+    /// Returns the next page, or an empty list at the end.
     Result<QList<Entry>> next();
 
 private:
     EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account);
 
     std::unique_ptr<Connection> m_connection;
-    ReadTransaction m_snapshot; ///< goes first
+    ReadTransaction m_snapshot; ///< must be destroyed before m_connection
     AccountId m_account;
-    qint64 m_lastPosition = std::numeric_limits<qint64>::min(); ///< position
+    qint64 m_lastPosition = std::numeric_limits<qint64>::min();
 };
 
 } // namespace daybook

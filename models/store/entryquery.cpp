@@ -8,12 +8,12 @@ namespace daybook {
 
 namespace {
 
-/// Looking one entry up in the search index takes as long as a walk over a hundred of them.
+/// One lookup in the search index costs about as much as scanning 100 matches, so lookups pay off only for
+/// few entries.
 constexpr int maxEntriesForLookup = 200;
-/// How many entries one statement looks up by their ids.
 constexpr qsizetype idLookupBatchSize = 50;
 
-/// Text of a statement together with the values of its parameters, growing side by side.
+/// A piece of SQL together with the values of its parameters.
 struct SqlFragment
 {
     QString sql;
@@ -35,7 +35,7 @@ struct SqlFragment
     }
 };
 
-/// The condition word for word as the partial index has it.
+/// SQLite uses a partial index only if the query repeats the index's condition literally.
 QString syncStateCondition(EntryFilter::Sync sync)
 {
     switch (sync) {
@@ -56,11 +56,11 @@ SqlFragment syncFilter(const EntryFilter &filter, AccountId account)
     return query;
 }
 
-/// What the filter shows, the search left out.
+/// Returns the condition for \p filter without its search text.
 SqlFragment filterCondition(const EntryFilter &filter, AccountId account)
 {
     SqlFragment query = syncFilter(filter, account);
-    // The plus keeps the category's index out of it where the badge's is shorter.
+    // The unary plus disables the category index, so that SQLite uses the smaller sync state index.
     if (filter.category)
         query.add(filter.sync == EntryFilter::Sync::All ? QStringLiteral(" AND category = ?")
                                                         : QStringLiteral(" AND +category = ?"),
@@ -68,8 +68,8 @@ SqlFragment filterCondition(const EntryFilter &filter, AccountId account)
     return query;
 }
 
-/// `FROM … WHERE` by way of the entries, each looked up in the search index where there is a search. \p index
-/// is that of the entries, where SQLite is not to choose one.
+/// Returns a `FROM … WHERE` clause that scans the entries and, if \p expression is not empty, looks each up
+/// in the search index. \p index is an optional `INDEXED BY` clause.
 SqlFragment fromEntries(const EntryFilter &filter, AccountId account, const QString &expression,
                         const QString &index = {})
 {
@@ -83,7 +83,8 @@ SqlFragment fromEntries(const EntryFilter &filter, AccountId account, const QStr
     return query.add(filterCondition(filter, account));
 }
 
-/// `FROM … WHERE` by way of the search index, no farther than the last entry that may be shown.
+/// Returns a `FROM … WHERE` clause that scans the search index and stops at the oldest entry that matches the
+/// sync filter.
 SqlFragment fromSearch(const EntryFilter &filter, AccountId account, const QString &expression)
 {
     SqlFragment query;
@@ -98,13 +99,13 @@ SqlFragment fromSearch(const EntryFilter &filter, AccountId account, const QStri
     return query;
 }
 
-/// Categories are read with each Save.
+/// These limits keep categories() cheap, because it runs after every save.
 constexpr int maxSampledCategories = 500;
 constexpr int maxRecentEntries = 2000;
 
 } // namespace
 
-/// The list as the filter shows it: `FROM … WHERE`, and the column whose order is that of the walk.
+/// The `FROM … WHERE` clause for a filter and the column that orders its rows.
 struct EntryQuery::Scan
 {
     SqlFragment from;
@@ -123,8 +124,7 @@ struct EntryQuery::Scan
     }
 };
 
-/// Either way costs what it goes past: the search goes past found entries of any badge, the badge past those
-/// that are not found.
+/// Chooses between scanning the entries that match the sync filter and scanning the matches of the search.
 Result<EntryQuery::Scan> EntryQuery::planScan(const EntryFilter &filter) const
 {
     const auto expression = searchExpression(m_connection, m_account, filter);
@@ -179,12 +179,12 @@ Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QL
     const auto expression = searchExpression(m_connection, m_account, filter);
     if (!expression)
         return expression.error();
-    // It would rather walk over a whole category than look fifty up.
+    // Without the hint, SQLite prefers scanning a whole category to 50 lookups.
     const SqlFragment from =
         fromEntries(filter, m_account, *expression, QStringLiteral("INDEXED BY entries_by_id"));
     QList<Entry> entries;
     for (qsizetype first = 0, count = 0; first < ids.size(); first += count) {
-        // So many or one: two statements that stay prepared.
+        // Using only two list lengths keeps the number of cached statements small.
         count = ids.size() - first >= idLookupBatchSize ? idLookupBatchSize : 1;
         SqlFragment query{QStringLiteral("SELECT ") + entryColumns()};
         query.add(from).add(QStringLiteral(" AND local_id IN (?%1)")
@@ -228,11 +228,12 @@ Result<QList<FailureGroup>> EntryQuery::attentionCauses() const
         m_account);
 }
 
-/// Of the first so many in the alphabet; a table of payees has tens of thousands.
+/// Considers only the first maxSampledCategories categories in alphabetical order. Imported bank data can
+/// have tens of thousands.
 Result<QStringList> EntryQuery::sampleCategories(int limit, Instant now) const
 {
-    // From each category straight to the next: SQLite has no loose index scan of its own. The index knows the
-    // latest place in each, but not the time.
+    // The recursive query emulates a loose index scan, which SQLite lacks. It compares positions because the
+    // index does not contain the timestamp.
     const auto names = selectAll(
         m_connection,
         QStringLiteral("WITH RECURSIVE used (category) AS ("

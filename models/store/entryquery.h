@@ -8,10 +8,10 @@ namespace daybook {
 
 class Connection;
 
-/// The list of one account's entries, newest first, page by page.
-/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All.
-/// Signs are no words: a search of nothing else shows everything.
-/// **Thread:** that of its connection.
+/// Queries the entries of one account in pages, newest first.
+///
+/// Entries with a pending deletion are included only if EntryFilter::sync is not Sync::All. A search that
+/// contains only punctuation matches every entry. Use it only in the thread of its connection.
 class EntryQuery final : public EntrySource
 {
 public:
@@ -24,12 +24,14 @@ public:
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override;
 
-    /// What the filters of these names show. Walks their indexes.
+    /// Returns the number of entries that match each sync filter.
     Result<EntryCounts> counts() const;
-    /// Why entries need the person, the most frequent cause first.
+    /// Returns the error codes of the entries that need attention, most frequent first.
     Result<QList<FailureGroup>> attentionCauses() const;
-    /// Those in use, the one of the newest entry first; entries dated after \p now do not count for that. Of
-    /// very many, those used lately and some others. Costs the same however many entries there are.
+    /// Returns up to \p limit categories, ordered by their newest entry that is not later than \p now.
+    ///
+    /// The cost does not depend on the number of entries. If there are very many categories, the result has
+    /// the recently used categories and a sample of the others.
     Result<QStringList> categories(int limit, Instant now) const;
 
 private:

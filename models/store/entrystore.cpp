@@ -16,7 +16,7 @@ namespace daybook {
 
 namespace {
 
-/// Tells the listeners where that changes what can be taken back.
+/// Runs \p work and emits undoStateChanged() if it changed the undo state.
 template<typename Work>
 void modifyUndoHistory(EntryStore &store, const Work &work)
 {
@@ -46,7 +46,7 @@ struct EntryStore::Private
     UndoWriter undoWriter;
     UndoHistory history;
     std::function<bool()> shouldContinue;
-    QString lastUsedCategory; ///< of the entry made last, whatever its date
+    QString lastUsedCategory; ///< of the entry added last, regardless of its timestamp
 };
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
@@ -67,7 +67,7 @@ EntryStore::~EntryStore() = default;
 
 const Account &EntryStore::account() const { return d->context->account; }
 
-// --- Intents ---------------------------------------------------------------------------------------------
+// --- Mutations -------------------------------------------------------------------------------------------
 
 Result<ClientEntryId> EntryStore::addEntry(const EntryFields &fields)
 {
@@ -142,7 +142,7 @@ Result<void> EntryStore::resolveConflict(const ConflictResolution &resolution)
     });
     if (!resolved)
         return resolved;
-    takeUndoHistory(); // it cannot be taken back, and nobody means what was done before it
+    takeUndoHistory(); // A resolution cannot be undone, and Undo must not skip to an earlier mutation.
     notifyChanged(resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id});
     return {};
 }
@@ -157,7 +157,7 @@ Result<void> EntryStore::discardChange(const ClientEntryId &id)
     const auto discarded =
         save(id, [&](Transaction &transaction) { return d->failedOperations.discard(transaction, id); });
     if (discarded)
-        takeUndoHistory(); // as after a decision
+        takeUndoHistory(); // See resolveConflict().
     return discarded;
 }
 
@@ -235,7 +235,7 @@ Result<void> EntryStore::revert(UndoHistory::Direction direction)
 {
     const QList<EntryChange> changes = d->history.next(direction);
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, QStringLiteral("there is nothing to take back")};
+        return Error{ErrorKind::Stale, QStringLiteral("there is nothing to undo or redo")};
     UndoResult total;
     qsizetype processed = 0;
     const auto result = inBatches(
@@ -293,7 +293,7 @@ Result<Entry> EntryStore::entry(const ClientEntryId &id) const
     if (!stored)
         return stored.error();
     if (!*stored)
-        return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
+        return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
     return **stored;
 }
 

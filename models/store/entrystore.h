@@ -18,83 +18,102 @@
 
 namespace daybook {
 
-/// The store of one account as the window and the CLI use it: every intent becomes an entry change and an
-/// operation in one durable transaction. In the local-only account there are entries but no operations.
-/// **Thread:** the one that made it (one SQLite connection of its own). **Owner:** AccountSession or the CLI.
+/// Provides the UI and the CLI with access to the entries of one account.
+///
+/// Each mutation writes the entry and its queued operation in one durable transaction. The local-only account
+/// has entries but no operations. See queue.md for the rules.
+///
+/// The store owns an SQLite connection and must be used only in the thread that created it.
 class EntryStore final : public QObject, public EntrySource
 {
     Q_OBJECT
 
 public:
-    /// Opens the store in \p databasePath (made and migrated when needed) for \p account, which must exist in
-    /// it. \p clock and \p random must outlive the store.
+    /// Opens the database at \p databasePath, creating or migrating it if necessary.
+    ///
+    /// \p clock and \p random must outlive the store. Fails with NotFound if \p account does not exist.
     static Result<std::unique_ptr<EntryStore>> open(const QString &databasePath, AccountId account,
                                                     Clock &clock, Random &random);
     ~EntryStore() override;
 
     const Account &account() const;
 
-    /// Makes an entry. When it returns, the entry is on the disk (a power cut cannot take it away). Refuses
-    /// what checkFields() refuses; on any error nothing is written.
+    /// Adds an entry and returns its id. The entry survives a power failure once the function has returned.
+    ///
+    /// Fails if checkFields() rejects \p fields. Nothing is written on failure.
     Result<ClientEntryId> addEntry(const EntryFields &fields);
-    /// Edits. Merges into the entry's last operation if that never left, else queues behind it. An edit that
-    /// changes nothing queues nothing. NotFound where the entry is gone meanwhile.
+    /// Applies \p edit. If the entry's last operation is unsent, the edit is coalesced with it; otherwise a
+    /// new operation is queued. An edit that changes nothing queues nothing.
+    ///
+    /// Fails with NotFound if the entry has been deleted.
     Result<void> editEntry(const EntryEdit &edit);
-    /// Deletes. Over a create that never left, both vanish and nothing is sent. Of several, those that are
-    /// gone meanwhile are passed over; a single one is NotFound. Many are deleted piece by piece, so that no
-    /// other writer waits long: after an error some may be deleted.
+    /// Deletes the entries \p ids. Deleting an entry whose create is unsent sends nothing to the server.
+    ///
+    /// Missing entries are skipped, unless \p ids has only one element; then the function fails with
+    /// NotFound. The entries are deleted in batches, so some may have been deleted when an error is returned.
     Result<void> deleteEntries(const QList<ClientEntryId> &ids);
 
-    /// Ends a conflict as the person wants it, in one transaction: one operation takes over from all that
-    /// were unfinished, or none where the server has just that. Both sides stay in the entry's past. Stale
-    /// where it is not in conflict any more, or has changed on the server since that was shown. Neither this
-    /// nor what was done before it can be taken back any more, as after discardChange().
+    /// Resolves a conflict in one transaction and clears the undo history.
+    ///
+    /// One new operation supersedes all unfinished operations of the entry; none is queued if the server
+    /// already has the chosen state. The values that were not chosen are saved as revisions.
+    ///
+    /// Fails with Stale if the conflict no longer exists or the server version has changed since it was
+    /// displayed.
     Result<void> resolveConflict(const ConflictResolution &resolution);
 
-    /// The entry's refused operation goes out again as it is: permanent_failed -> pending, same operation id
-    /// (the server does not remember refusals). One that waits for its time does not wait any longer:
-    /// retry_waiting -> pending (where the server told the whole account to wait, it still does). Stale where
-    /// nothing is refused or waits any more.
+    /// Makes the entry's rejected or backing-off operation pending again.
+    ///
+    /// The operation keeps its id, because the server does not store rejections. A backoff that the server
+    /// imposed on the whole account still applies. Fails with Stale if the entry has no such operation.
     Result<void> retryChange(const ClientEntryId &id);
-    /// Gives up all unfinished operations of the entry; what is shown becomes the server's state again (an
-    /// entry the server never had disappears, kept in the history). Where one is being sent or may have
-    /// reached the server, it is asked, and what it did is taken back.
+    /// Discards all unfinished operations of the entry, resets it to the server state and clears the undo
+    /// history.
+    ///
+    /// An entry that the server never had is removed and saved as a revision. An operation that may have
+    /// reached the server is canceled there, or reverted if the server has executed it.
     Result<void> discardChange(const ClientEntryId &id);
-    /// What is shown of the entry takes over from its refused or conflicting operation, and all behind it, as
-    /// one new operation with a new id (or none, where the server has it by now). Stale where nothing is
-    /// refused or in conflict any more.
+    /// Supersedes the entry's rejected or conflicting operation and all later operations with one new
+    /// operation that sends the local state. No operation is queued if the server already has that state.
+    ///
+    /// Fails with Stale if the entry is neither rejected nor in conflict.
     Result<void> sendAsNew(const ClientEntryId &id);
-    /// retryChange() for every entry refused with this code, piece by piece, so that no other writer waits
-    /// long; gives how many. After an error some may be retried.
+    /// Calls retryChange() for every entry that needs attention because of \p errorCode, and returns their
+    /// number.
+    ///
+    /// Works in batches, so some entries may have been retried when an error is returned.
     Result<qint64> retryRejected(const QString &errorCode);
 
-    /// Takes the last intent (add, edit, delete) of this store object back: an operation that never left, or
-    /// certainly never arrived, is cancelled and nothing is sent; any other is followed by a new one. What
-    /// others made of other fields since stays; where they changed the same ones and the server has that, it
-    /// becomes a conflict. Of what is in conflict the other side stays. Stale, and the intent is forgotten,
-    /// where that cannot be told apart: undo never overwrites what somebody else did (so the decision of a
-    /// conflict cannot be undone). A deletion that may have reached the server is given up, as after
-    /// discardChange(). Of several changes those that can be are taken back; on an error the others stay to
-    /// be taken back.
+    /// Reverts the last mutation made through this object.
+    ///
+    /// An operation that cannot have reached the server is superseded; any other operation is followed by its
+    /// inverse. Later changes to other fields are kept. A later change to the same field becomes a conflict
+    /// if it came from the server. Otherwise the function fails with Stale and drops the mutation from the
+    /// history, because undo never overwrites the change of another process.
+    ///
+    /// If the mutation affected several entries, as many as possible are reverted. After a database error,
+    /// the remaining entries stay in the history. See "Undo and redo" in queue.md.
     Result<void> undo();
-    Result<void> redo(); ///< as undo(), of what it took back
+    Result<void> redo(); ///< reverts the last undo() by the same rules
     const UndoState &undoState() const;
     /// Restores entry \p id, including unsent edits, if its deletion is pending; otherwise fails with Stale.
+    ///
     /// Follows the rules of undo() but needs no undo history, so it also works after a restart. The history
     /// records the restored entry as an addition.
     Result<void> undoDeletion(const ClientEntryId &id);
 
-    /// Another object of this account has done that, and this one can take it back.
+    /// Adds \p changes, which another object made to this account, to the undo history.
     void recordUndo(MutationKind kind, const QList<EntryChange> &changes);
-    /// Takes the history away, for another object of this account to go on with; until it is given back here,
-    /// only what is done meanwhile can be taken back.
+    /// Removes and returns the undo history, so that another store of this account can use it in a worker
+    /// thread.
     UndoHistory takeUndoHistory();
+    /// Inserts \p history before the mutations that were recorded since takeUndoHistory().
     void restoreUndoHistory(UndoHistory history);
-    /// \p goesOn is asked before each piece of many entries; it may take its time, so that others can write.
+    /// Sets a function that is called before each batch of a bulk change. The function may sleep to let other
+    /// connections write. If it returns false, the change stops with Stale.
     void setBatchCallback(std::function<bool()> shouldContinue);
 
-    Result<Entry>
-    entry(const ClientEntryId &id) const; ///< also a deleted one that still has unfinished operations
+    Result<Entry> entry(const ClientEntryId &id) const; ///< includes entries whose deletion is pending
     Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                       int limit, qint64 skip = 0) const override;
     Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
@@ -102,21 +121,21 @@ public:
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override;
 
-    /// Those the person used before, most recent first.
+    /// Returns up to \p limit categories that are in use, most recently used first.
     Result<QStringList> categories(int limit) const;
-    Result<QList<Operation>> operations(const ClientEntryId &id) const; ///< in the order of intents
-    Result<QList<Attempt>> attempts(const OperationId &id) const;       ///< in their order
+    Result<QList<Operation>> operations(const ClientEntryId &id) const; ///< in queue order
+    Result<QList<Attempt>> attempts(const OperationId &id) const;       ///< oldest first
     Result<EntryDetails> details(const ClientEntryId &id) const;
     Result<EntryCounts> entryCounts() const;
-    Result<bool> hasPulled() const; ///< its entries, or that it has none, on this computer
-    Result<QList<FailureGroup>> attentionCauses() const; ///< the most frequent first
+    Result<bool> hasPulled() const;                      ///< true once a page of changes has been applied
+    Result<QList<FailureGroup>> attentionCauses() const; ///< most frequent first
     Result<QueueSummary> queueSummary() const;
-    Result<qint64> awaitingResponseCount() const; ///< see there
-    Result<QueueMetrics> metrics() const;         ///< reads every operation and attempt
+    Result<qint64> awaitingResponseCount() const; ///< operations sent without a response so far
+    Result<QueueMetrics> metrics() const;         ///< scans all operations and attempts
 
 Q_SIGNALS:
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    void operationQueued(); ///< or decided upon: there may be something to send
+    void operationQueued(); ///< there may be new work for the sync service
     void undoStateChanged();
 
 private:

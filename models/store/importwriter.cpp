@@ -29,7 +29,7 @@ Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &database
     auto context = StoreContext::open(databasePath, account, clock, random);
     if (!context)
         return context.error();
-    // Waiting for the disk after every few entries would take far longer than all else, also for others.
+    // An fsync after every batch would dominate the import time and delay other writers.
     if (const auto set = execute(*(*context)->connection, QStringLiteral("PRAGMA synchronous = NORMAL"));
         !set)
         return set.error();
@@ -46,7 +46,7 @@ ImportWriter::~ImportWriter() = default;
 
 Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
 {
-    // The search index begins anew at each step back, and many files tell the newest first.
+    // FTS5 starts a new segment whenever a row id decreases, and many files list the newest entry first.
     std::stable_sort(entries.begin(), entries.end(), [](const ImportedEntry &a, const ImportedEntry &b) {
         return a.fields.recordedAt.instant < b.fields.recordedAt.instant;
     });
@@ -102,7 +102,7 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
 
 Result<void> ImportWriter::flush()
 {
-    // SQLite waits for all of its log where something is written, if only what is there already.
+    // Any write with synchronous = FULL syncs the whole WAL, even if it stores an unchanged value.
     for (const QString &statement : {QStringLiteral("PRAGMA synchronous = FULL"),
                                      QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId),
                                      QStringLiteral("PRAGMA synchronous = NORMAL")})
@@ -131,7 +131,8 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
     return added;
 }
 
-/// Empty where it is none, or its entry is not what it was made to any more.
+/// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
+/// not an edit or the stored entry has changed since.
 Result<std::optional<Entry>> ImportWriter::entryToEdit(const ImportedEntry &entry)
 {
     if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
@@ -145,7 +146,7 @@ Result<std::optional<Entry>> ImportWriter::entryToEdit(const ImportedEntry &entr
                              current.server->fields == current.fields && current.fields != entry.fields;
     if (!isUnchanged)
         return std::optional<Entry>();
-    countOccurrence(entry.fields); // it takes the place of one that is here, then
+    countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
     return stored;
 }
 
@@ -222,8 +223,8 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
     const EntryFields &fields = entry.fields;
     const Instant at = fields.recordedAt.instant;
     const qint64 occurrence = countOccurrence(fields);
-    // Many entries of one millisecond stand among those of the next ones. An entry that was edited counts as
-    // what it was, too; but not as the change that was given up and shall come back.
+    // The position range allows for overflow into later milliseconds. An edited entry also matches by its
+    // revisions, except for a discarded change that this row is meant to apply again.
     const auto excludedReason = entry.baseVersion ? std::optional(RevisionReason::Discarded) : std::nullopt;
     const auto matches = selectOne(
         *m_context->connection,

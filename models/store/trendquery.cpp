@@ -10,7 +10,7 @@ namespace {
 
 constexpr int cancelCheckInterval = 4096;
 
-/// `SELECT` … in the order of time, by way of the index of categories.
+/// Returns a query for \p columns in chronological order that uses the category index.
 QString selectTrendSql(const char *columns, const char *order)
 {
     return QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
@@ -18,7 +18,7 @@ QString selectTrendSql(const char *columns, const char *order)
         .arg(QLatin1StringView(columns), QLatin1StringView(order));
 }
 
-/// The lowest position of an instant; see the table `entries`.
+/// Returns the lowest `entries.position` for the instant \p at.
 qint64 positionOf(Instant at) { return toEpochMilliseconds(at) * 32768; }
 
 Result<Instant> readInstant(const Statement &row) { return row.instant(0); }

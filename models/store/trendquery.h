@@ -8,8 +8,10 @@ namespace daybook {
 
 class Connection;
 
-/// The values of a category. Goes through all of them, a million in about a second, so not in the window's
-/// thread; asks now and then whether to go on, and gives what it has where not.
+/// Reads and downsamples the values of one category in \p range.
+///
+/// This takes about a second per million values, so call it in a worker thread. If \p shouldContinue returns
+/// false, the function returns the values read so far.
 Result<Trend> readTrend(Connection &connection, AccountId account, const TrendRange &range,
                         const std::function<bool()> &shouldContinue);
 

@@ -6,20 +6,23 @@
 
 namespace daybook {
 
-/// What came of an attempt.
+/// An attempt together with its classified response.
 struct FinishedAttempt
 {
     Lease lease;
     ClassifiedResponse response;
-    /// How long the operation (and where the account is blocked, all of it) waits; zero where it does not.
+    /// The backoff of the operation, which also applies to the account if it is throttled. Zero if there is
+    /// none.
     Milliseconds backoff = {};
 };
 
-/// How long the account waits after it was told to.
+/// Returns how long to pause the account after the throttling \p response. Uses Retry-After if present,
+/// otherwise the probe backoff that follows \p probeStep.
 Milliseconds throttleBackoff(const ClassifiedResponse &response, int probeStep, Random &random);
 
-/// Decides how long each waits and writes down all of them, in one transaction. \p probeStep is that of the
-/// account, which paces a block without a time.
+/// Computes the backoff of each of the \p attempts and records all results in one transaction.
+///
+/// \p probeStep is the account's current backoff step; see throttleBackoff().
 Result<ChangedEntries> recordAttempts(QList<FinishedAttempt> &attempts, int probeStep, SyncStore &store,
                                       Random &random);
 

@@ -8,7 +8,7 @@ namespace daybook {
 
 namespace {
 
-/// What a measurement may be off is no news.
+/// Smaller changes of the clock offset are measurement noise.
 constexpr Milliseconds clockOffsetTolerance = std::chrono::seconds(1);
 
 } // namespace
@@ -64,7 +64,7 @@ ServiceStatus ConnectionMonitor::status(SyncPhase phase) const
     ServiceStatus status = m_status;
     switch (phase) {
     case SyncPhase::SignInNeeded: status.connection = ServiceStatus::Connection::SignInNeeded; break;
-    case SyncPhase::Paused: // what was under way then may have ended well
+    case SyncPhase::Paused: // A request that was still in flight may have cleared the error.
         status.lastErrorCode = problemInfo(ProblemCode::AccountMismatch).name;
         status.connection = ServiceStatus::Connection::Paused;
         break;

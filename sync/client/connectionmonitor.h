@@ -7,28 +7,31 @@
 
 namespace daybook {
 
-/// How it stands with the server, as the latest exchanges showed it. Knows no clock; what time it is, is
-/// handed in.
+/// Derives the connection status and the last error from the most recent responses.
 class ConnectionMonitor
 {
 public:
     enum class Direction { Push, Pull };
 
-    /// An exchange ended. Whether this server answered it. What was wrong with an operation is told until the
-    /// next one goes well, however well reading does.
+    /// Records a completed request.
+    ///
+    /// A push error remains the last error until a push succeeds; a successful pull does not clear it.
+    /// \returns true if \p reply came from a Daybook server.
     bool recordResponse(const ClassifiedResponse &response, const TransportReply &reply, Instant sentAt,
                         Instant now, Direction direction = Direction::Push);
+    /// Records a token refresh that failed because of the network or the server. Ignores other results.
     void recordTokenResult(const TokenResult &result);
-    /// Nothing waits or is under way any more: all is synced, provided the server has answered since.
+    /// Records that the queue is empty. Updates the last sync time if the server has responded since the
+    /// previous call.
     void recordEmptyQueue(Instant now);
 
-    /// Without what the worker itself is about to do.
+    /// Returns the status for \p phase. SyncWorker fills in the members that describe its own activity.
     ServiceStatus status(SyncPhase phase) const;
 
 private:
     ServiceStatus m_status;
     bool m_hasResponseSinceEmptyQueue = false;
-    bool m_isPushError = false; ///< what m_facts tells of an error
+    bool m_isPushError = false; ///< the last error in m_status came from a push
 };
 
 } // namespace daybook

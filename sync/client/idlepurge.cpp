@@ -7,9 +7,9 @@ namespace daybook {
 
 namespace {
 
-/// So few that writing them takes a few milliseconds in a store of a million.
+/// Limits a batch to a few milliseconds in a database with a million entries.
 constexpr int purgeBatchSize = 50;
-/// Saves and the disk have the time between two steps to themselves.
+/// Lets other connections acquire the write lock between batches.
 constexpr Milliseconds purgeBatchPause = std::chrono::milliseconds(20);
 constexpr Milliseconds purgeInterval = std::chrono::hours(1);
 
@@ -22,8 +22,8 @@ std::optional<Milliseconds> IdlePurge::step()
     const auto hasMore = m_store.purge(purgeBatchSize);
     if (hasMore && *hasMore)
         return purgeBatchPause;
-    if (!hasMore) // nothing waits for it; the next pass tries again
-        qCWarning(lcSync) << "nothing forgotten:" << hasMore.error().detail;
+    if (!hasMore) // Not urgent. The next purge retries.
+        qCWarning(lcSync) << "purge failed:" << hasMore.error().detail;
     m_lastFinishedAt = m_clock.steady();
     return std::nullopt;
 }

@@ -8,20 +8,22 @@ namespace daybook {
 
 class SyncStore;
 
-/// Lets the journal forget what is over while the worker has nothing else to do: a short step at a time, and
-/// an hour of rest after the last one. **Thread:** that of the journal. **Owner:** SyncWorker.
+/// Purges expired sync history in small batches while SyncWorker is idle, at most once per hour.
+///
+/// Use it only in the thread of the store.
 class IdlePurge
 {
 public:
     IdlePurge(SyncStore &store, const Clock &clock) : m_store(store), m_clock(clock) {}
 
-    /// A step, if it is time for one. How long to wait before the next; empty where there is none to do.
+    /// Purges one batch if a purge is due.
+    /// \returns the delay before the next batch, or no value if no work remains.
     std::optional<Milliseconds> step();
 
 private:
     SyncStore &m_store;
     const Clock &m_clock;
-    std::optional<Milliseconds> m_lastFinishedAt; ///< the last pass, in steady time
+    std::optional<Milliseconds> m_lastFinishedAt; ///< steady time
 };
 
 } // namespace daybook

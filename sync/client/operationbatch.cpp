@@ -13,7 +13,7 @@ using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
-// The longest note and category, each character of them escaped, and what stands around them.
+// An upper bound for an operation whose note and category have maximum length and are fully escaped.
 constexpr qint64 maxEncodedOperationBytes = 16 * 1024;
 static_assert(maxOperationsPerRequest <= maximumBatchOperations);
 static_assert(maxOperationsPerRequest * maxEncodedOperationBytes <= maximumBatchBytes);
@@ -25,7 +25,7 @@ BatchOperation toBatchOperation(const Lease &lease, const TransportRequest &sing
             singleRequest.body};
 }
 
-/// What the frame says about all of them belongs to each.
+/// Converts \p result to a standalone reply, which inherits the protocol and Date headers of \p batchReply.
 TransportReply toTransportReply(const BatchResult &result, const TransportReply &batchReply)
 {
     TransportReply reply;
@@ -39,7 +39,8 @@ TransportReply toTransportReply(const BatchResult &result, const TransportReply 
     return reply;
 }
 
-/// What needs another question is asked alone as well.
+/// Makes the operation retry in a smaller batch without backoff. This also applies to an operation that needs
+/// a receipt, because receipts are requested only for single requests.
 ClassifiedResponse asBatchRejected(ClassifiedResponse response)
 {
     response.kind = Kind::BatchRejected;

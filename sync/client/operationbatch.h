@@ -4,17 +4,18 @@
 
 namespace daybook {
 
-/// Operations in one request at most. So many of the largest entries stay below what a batch and its reply
-/// may have, and writing down what came of them keeps a Save waiting for a few milliseconds only.
+/// The maximum batch size. A batch of the largest possible entries stays within the request and response size
+/// limits, and committing its results blocks a concurrent save for only a few milliseconds.
 inline constexpr int maxOperationsPerRequest = 50;
 
-/// An operation as itself, several as one `POST /v1/batch`.
+/// Returns a single request for one lease, or a `POST /v1/batch` request for several leases.
 TransportRequest buildPushRequest(const Account &account, const QList<Lease> &leases,
                                   const QString &accessToken);
 
-/// What the reply to buildPushRequest() means for each of them. In a batch an operation is judged as if it
-/// had come alone; one without a result is Unknown. Where the server refuses the batch itself, none is
-/// judged.
+/// Classifies the \p reply to buildPushRequest() and returns one result per lease.
+///
+/// Each result in a batch is classified like the response to a single request. A missing result is Unknown.
+/// If the server rejects the batch as a whole, every result is BatchRejected.
 QList<ClassifiedResponse> classifyPushResponse(const QList<Lease> &leases, const TransportReply &reply,
                                                Instant now);
 

@@ -12,7 +12,7 @@ namespace {
 
 using Kind = ClassifiedResponse::Kind;
 
-/// A page was overtaken by an answer, or by another program, and the next one may be as well.
+/// The delay after a page was discarded because a push response or another process changed the checkpoint.
 constexpr Milliseconds stalePageRetryDelay = std::chrono::seconds(1);
 
 std::optional<ChangePage> parseChangePage(const TransportReply &reply)
@@ -32,7 +32,8 @@ QList<RemoteEntry> toRemoteEntries(const ChangePage &page)
     return entries;
 }
 
-/// A gateway that tires of waiting speaks as one whose server is away, but does not say for how long.
+/// Returns true if \p response may mean only that an intermediary ended an idle connection. A gateway reports
+/// that with the same statuses as an outage, but without Retry-After.
 bool isDroppedLongPoll(const ClassifiedResponse &response, const TransportReply &reply)
 {
     const Kind kind = response.kind;
@@ -91,13 +92,13 @@ std::optional<Milliseconds> Puller::timeUntilDue() const
 void Puller::handleReply(const PullCheckpoint &checkpoint, const PullOutcome &pending,
                          const TransportReply &reply)
 {
-    const auto finishedCall = std::move(m_call); // destroying it may destroy what called this
+    const auto finishedCall = std::move(m_call); // Keep the call alive, because it owns the calling lambda.
     PullOutcome outcome = pending;
     outcome.reply = reply;
     outcome.changed = processReply(checkpoint, reply, outcome.response);
     if (m_isLongPoll)
         outcome.sentAt = m_clock.now();
-    // A connection on which nothing happens may be cut by anybody: that says nothing about the server.
+    // A dropped long poll does not indicate an outage. Check with a regular request.
     if (m_isLongPoll && isDroppedLongPoll(outcome.response, reply)) {
         m_nextLongPollAt = m_requestStartedAt + m_longPollTimeout;
         restart();
@@ -125,7 +126,8 @@ Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, co
     const auto pulled = m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore);
     if (!pulled)
         return pulled.error();
-    if (!pulled->isApplied && m_longPollTimeout.count() > 0) // else somebody waits until all is here
+    // Without long polling, the caller is waiting, so retry at once.
+    if (!pulled->isApplied && m_longPollTimeout.count() > 0)
         m_dueAt = m_clock.steady() + stalePageRetryDelay;
     m_receivedCount += entries.size();
     if (pulled->isUpToDate)
@@ -133,7 +135,8 @@ Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, co
     return pulled->changed;
 }
 
-/// A server that does not know where the account stands was restored; any other refusal is not about that.
+/// Starts a full resync if the server rejects the cursor, which happens after its database is restored. Other
+/// rejections only postpone the next pull.
 Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
                                                const ClassifiedResponse &response)
 {
@@ -144,14 +147,14 @@ Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
         m_dueAt = m_clock.steady() + pollInterval;
         return ChangedEntries();
     }
-    qCWarning(lcSync) << "the server's database is another one: all is read again";
+    qCWarning(lcSync) << "the server rejected the cursor; starting a full resync";
     restart();
     const auto started = m_store.beginFullResync(checkpoint);
     return started ? Result<ChangedEntries>(ChangedEntries()) : Result<ChangedEntries>(started.error());
 }
 
-/// An answer that came early and empty, as from a server about to end, or was cut is not asked for again
-/// before its time.
+/// Schedules the next request. If a long poll ended early without changes, for example because the server is
+/// shutting down, the next one starts only after the full timeout.
 void Puller::markCaughtUp(bool hadChanges)
 {
     m_isCatchingUp = false;

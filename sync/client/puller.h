@@ -5,19 +5,23 @@
 
 namespace daybook {
 
-/// What one question for changes came to.
+/// The outcome of one pull request.
 struct PullOutcome
 {
     ClassifiedResponse response;
     TransportReply reply;
-    Instant sentAt; ///< when the answer came, where the server may have held it back
+    Instant sentAt; ///< for a long poll, the time at which the response arrived
     QString accessToken;
-    Result<ChangedEntries> changed; ///< or why what came could not be written
+    Result<ChangedEntries> changed; ///< the changed entries, or the error from applying the page
 };
 
-/// Keeps up with what changes on the server: reads it page by page, then lets the server hold back its answer
-/// until there is more, or looks again every few minutes. Whether it may ask is up to the worker.
-/// **Thread:** that of its transport. **Ends:** what is under way is aborted without a word.
+/// Reads the server's change feed and applies it to the store.
+///
+/// After reading all pages, it long polls for further changes, or polls every pollInterval if long polling is
+/// disabled. SyncWorker decides when fetch() may be called.
+///
+/// Use it only in the thread of the transport. The destructor aborts the request in flight without calling
+/// the handler.
 class Puller
 {
 public:
@@ -25,31 +29,35 @@ public:
 
     static constexpr Milliseconds pollInterval = std::chrono::minutes(5);
 
-    /// \p hold: how long the server may hold back an answer; zero where nobody watches.
+    /// Constructs a puller that calls \p handler after each request. A zero \p longPollTimeout disables long
+    /// polling.
     Puller(SyncStore &store, Transport &transport, const Clock &clock, std::chrono::seconds longPollTimeout,
            Handler handler);
     Q_DISABLE_COPY_MOVE(Puller)
 
-    /// Where it is due and nothing is under way.
+    /// Requests the next page if a pull is due and no request is in flight. Fails if the checkpoint cannot be
+    /// read.
     Result<void> fetch(const QString &accessToken);
     void abort() { m_call.reset(); }
-    /// What is known may be old, and an answer that is held back may never come.
+    /// Aborts the request in flight and makes a pull without long polling due immediately.
     void restart();
-    /// There is news for certain: neither a long queue nor an answer that was empty is a reason to wait.
+    /// Makes a pull due and overdue immediately. Call this if the server is known to have changes.
     void scheduleNow()
     {
         m_caughtUpAt.reset();
         m_dueAt = {};
     }
 
+    /// Returns true if the pull has been deferred for so long that it must run even while operations are
+    /// being sent.
     bool isOverdue() const;
-    /// Returns true if the last page of the change feed has been stored since startAnew().
+    /// Returns true if the last page of the change feed has been stored since restart().
     bool isComplete() const { return !m_isCatchingUp; }
-    /// How long until it is due; empty while a question is under way.
+    /// Returns the time until the next pull is due, or no value while a request is in flight.
     std::optional<Milliseconds> timeUntilDue() const;
-    /// An answer is on its way that is not held back.
+    /// Returns true if a request other than a long poll is in flight.
     bool isFetching() const { return m_call != nullptr && !m_isLongPoll; }
-    /// How many entries came since it began to catch up.
+    /// Returns the number of entries received while catching up, or 0 if the puller has caught up.
     qint64 receivedCount() const { return m_isCatchingUp ? m_receivedCount : 0; }
 
 private:
@@ -68,14 +76,14 @@ private:
     Handler m_handler;
 
     std::unique_ptr<TransportCall> m_call;
-    bool m_isLongPoll = false;  ///< the answer under way may take its time
-    bool m_isCatchingUp = true; ///< there may be more than is here
+    bool m_isLongPoll = false;  ///< applies to the latest request
+    bool m_isCatchingUp = true; ///< the server may have more pages
     qint64 m_receivedCount = 0;
-    // In steady time.
+    // The following times are steady times.
     Milliseconds m_requestStartedAt{};
     Milliseconds m_dueAt{};
-    Milliseconds m_nextLongPollAt{}; ///< whoever cut the last answer that was held back may cut the next one
-    std::optional<Milliseconds> m_caughtUpAt; ///< it was up to date; empty: it is to hurry
+    Milliseconds m_nextLongPollAt{};          ///< prevents a busy loop if a proxy drops every long poll
+    std::optional<Milliseconds> m_caughtUpAt; ///< empty after scheduleNow()
 };
 
 } // namespace daybook

@@ -9,8 +9,8 @@ namespace daybook {
 
 namespace {
 
-/// Returns \p verdict as Unexpected if it is a gateway's 5xx response without Retry-After. The content of the
-/// request may have caused such a response, so it must not block the account.
+/// Returns \p response as Unexpected if it is a gateway's 5xx response without Retry-After. The content of
+/// the request may have caused such a response, so it must not throttle the account.
 ClassifiedResponse withoutGatewayThrottling(ClassifiedResponse response)
 {
     if (response.kind == ClassifiedResponse::Kind::Throttled && !response.retryAfter &&
@@ -21,7 +21,7 @@ ClassifiedResponse withoutGatewayThrottling(ClassifiedResponse response)
 
 } // namespace
 
-// One attempt is at most two exchanges, the operation and its receipt; its lease outlives both.
+// An attempt makes at most two requests, for the operation and its receipt. The lease must outlast both.
 static_assert(leaseDuration > 2 * requestTimeout);
 
 Pusher::Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &stateMachine,
@@ -58,8 +58,8 @@ PushStartResult Pusher::start(const QString &accessToken, AttemptTrigger trigger
     return result;
 }
 
-/// Few operations go side by side, each in a request of its own; what would have to wait for them goes
-/// together. How many lanes that takes.
+/// Sends \p leases as individual requests if they fit into \p slotCount slots, otherwise as one batch.
+/// \returns the number of slots used.
 int Pusher::distribute(int slotCount, const QList<Lease> &leases, const QString &accessToken)
 {
     if (leases.size() > slotCount) {
@@ -97,13 +97,12 @@ void Pusher::handleReply(const InFlightRequest &request, const TransportReply &r
 void Pusher::handleReceiptReply(const InFlightRequest &request, const TransportReply &reply)
 {
     ClassifiedResponse response = classifyReceipt(request.leases.first().operation, reply, m_clock.now());
-    // The operation was executed; that its receipt is gone is no verdict on it.
+    // The server reported that it applied the operation, so a missing receipt must not reject it.
     if (response.kind == ClassifiedResponse::Kind::Rejected)
         response.kind = ClassifiedResponse::Kind::ServerError;
     commitResults(request, {response}, reply);
 }
 
-/// A long queue that the server takes as it comes.
 bool Pusher::isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses) const
 {
     return isBatchingEnabled() && responses.size() > 1 &&
@@ -112,8 +111,11 @@ bool Pusher::isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses
            });
 }
 
-/// Where writing fails nothing is lost: the rows stay `sending`, their leases end, and the server replays.
-/// While the queue flows, what goes next is leased in the same transaction: half as often waits the disk.
+/// Commits the results of \p request and calls the handler.
+///
+/// If the commit fails, the operations remain leased and are sent again later, and the server replays its
+/// responses. After a fully acknowledged batch, the next batch is leased in the same transaction, which
+/// halves the number of fsyncs.
 void Pusher::commitResults(const InFlightRequest &request, const QList<ClassifiedResponse> &responses,
                            const TransportReply &reply)
 {
@@ -141,8 +143,10 @@ void Pusher::commitResults(const InFlightRequest &request, const QList<Classifie
     m_handler({attempts, reply, request.sentAt, request.accessToken, changed});
 }
 
-/// Only a request of its own judges an operation, so a batch that was refused as such is halved; so is one
-/// that may have taken a slow line longer than a request has. More go again once as many have got through.
+/// Halves the batch size after a batch is rejected or times out, and doubles it after a full batch succeeds.
+///
+/// Halving isolates an invalid operation, because only the rejection of a single request is final. It also
+/// adapts to slow connections.
 void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply)
 {
     const int size = static_cast<int>(responses.size());

@@ -7,26 +7,28 @@
 
 namespace daybook {
 
-/// What could leave at once.
+/// The result of Pusher::start().
 struct PushStartResult
 {
     bool hasLeased = false;
     ChangedEntries changed;
-    std::optional<Error> error; ///< the store's, which ended it
+    std::optional<Error> error; ///< the store error that stopped leasing
 };
 
-/// What one exchange came to.
+/// The outcome of one push request.
 struct PushOutcome
 {
-    QList<FinishedAttempt> attempts; ///< as far as they could be written down
+    QList<FinishedAttempt> attempts; ///< empty if the results could not be committed
     TransportReply reply;
     Instant sentAt;
     QString accessToken;
     Result<ChangedEntries> changed;
 };
 
-/// Sends operations: leases what is ready, has the answers classified and writes down what came of them.
-/// Whether it may is up to the pass. **Thread:** that of its transport. **Ends:** as its dispatcher.
+/// Sends operations: leases them, builds the requests, classifies the responses and commits the results.
+///
+/// The phase of the SyncStateMachine limits the number of concurrent requests. Use it only in the thread of
+/// the transport. The destructor aborts all requests without calling the handler.
 class Pusher
 {
 public:
@@ -36,14 +38,13 @@ public:
            Random &random, Handler handler);
     Q_DISABLE_COPY_MOVE(Pusher)
 
-    /// As much as lanes are free.
+    /// Leases and sends ready operations until all slots are occupied or no operation is ready.
     PushStartResult start(const QString &accessToken, AttemptTrigger trigger);
     bool hasFreeSlot() const { return freeSlots() > 0; }
     bool isIdle() const { return m_requestPool.isEmpty(); }
     void abortAll() { m_requestPool.abortAll(); }
 
 private:
-    /// Operations under way in one request, the token they were sent with, and when.
     struct InFlightRequest
     {
         QList<Lease> leases;
@@ -73,8 +74,8 @@ private:
     Handler m_handler;
 
     RequestPool m_requestPool;
-    AttemptTrigger m_trigger = AttemptTrigger::Start; ///< of what is leased next
-    int m_batchSize = maxOperationsPerRequest;        ///< less after a batch was refused or took too long
+    AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
+    int m_batchSize = maxOperationsPerRequest;        ///< see adjustBatchSize()
 };
 
 } // namespace daybook

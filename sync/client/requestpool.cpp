@@ -16,7 +16,7 @@ void RequestPool::send(const QList<OperationId> &operations, const TransportRequ
     m_slots[slotId] = {
         operations, m_transport.sendForAccount(
                         request, [this, slotId, handler = std::move(handler)](const TransportReply &reply) {
-                            // The call outlives its handler: destroying it may destroy this very function.
+                            // Keep the call alive until the handler returns, because it owns this lambda.
                             const auto finished = m_slots.extract(slotId);
                             handler(reply);
                         })};

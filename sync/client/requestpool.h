@@ -7,19 +7,23 @@
 
 namespace daybook {
 
-/// The lanes to the server: each carries one exchange at a time, from the hand-over to its one end.
-/// **Thread:** that of its transport. **Ends:** what is still under way is aborted without a word.
+/// Tracks the push requests in flight. Each request occupies one slot until it completes.
+///
+/// Use it only in the thread of the transport. The destructor aborts all requests without calling their
+/// handlers.
 class RequestPool
 {
 public:
     explicit RequestPool(Transport &transport) : m_transport(transport) {}
     Q_DISABLE_COPY_MOVE(RequestPool)
 
-    /// \p handler is called once, its lane already free, unless the exchange is aborted before. An earlier
-    /// exchange of one of the operations that is still under way (its lease ran out, as in a long sleep) is.
+    /// Sends \p request, which carries \p operations, and calls \p handler after freeing its slot.
+    ///
+    /// Aborts any earlier request that carries one of the \p operations. That happens if a lease expires in
+    /// flight, for example while the system is suspended. The handler of an aborted request is not called.
     void send(const QList<OperationId> &operations, const TransportRequest &request,
               Transport::Handler handler);
-    /// How many more exchanges may start where \p open lanes are open.
+    /// Returns how many more requests may start if at most \p maxInFlight are allowed.
     int freeSlots(int maxInFlight) const;
     bool isEmpty() const { return m_slots.empty(); }
     void abortAll() { m_slots.clear(); }
@@ -33,7 +37,7 @@ private:
 
     Transport &m_transport;
     std::map<quint64, Slot> m_slots;
-    quint64 m_lastSlotId = 0; ///< names the lanes
+    quint64 m_lastSlotId = 0;
 };
 
 } // namespace daybook

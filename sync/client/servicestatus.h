@@ -10,33 +10,29 @@
 
 namespace daybook {
 
-/// What the service is doing, as separate facts for the status bar and the CLI.
+/// A snapshot of the sync service's state, for the status bar and the CLI.
 struct ServiceStatus
 {
     enum class Connection {
-        Unknown,       ///< nothing was tried yet
-        Online,        ///< the last exchange was answered by the server
-        NotReachable,  ///< nothing gets out: no connection
-        NotResponding, ///< something is there, but no answer of a Daybook server comes
-        SignInNeeded,  ///< the session ended; the queue stays as it is
-        Paused,        ///< the server named another account, or the local store failed
-        WorkingOffline ///< the person said so
+        Unknown,       ///< no request has completed yet
+        Online,        ///< the server responded to the last request
+        NotReachable,  ///< no connection could be established
+        NotResponding, ///< connected, but no valid Daybook response arrived
+        SignInNeeded,  ///< the session has ended; the queue is preserved
+        Paused,        ///< the token belongs to another account, or the local database failed
+        WorkingOffline ///< the user turned on offline mode
     };
 
     Connection connection = Connection::Unknown;
-    bool isBusy = false; ///< requests are under way
-    qint64 receivedCount =
-        0; ///< entries that came from the server since it began to catch up; 0 where it has
-    std::optional<Instant>
-        lastSyncedAt; ///< when the queue was last found empty after an answer of the server
+    bool isBusy = false;                 ///< requests other than a long poll are in flight
+    qint64 receivedCount = 0;            ///< entries pulled while catching up; 0 after catching up
+    std::optional<Instant> lastSyncedAt; ///< when the queue was last found empty after a server response
     std::optional<Instant> nextAttemptAt;
-    QString lastErrorCode; ///< of the last exchange; empty after a success
+    QString lastErrorCode; ///< empty after a success
     QString lastErrorDetail;
-    std::optional<ServerCertificate>
-        untrustedCertificate; ///< of the last exchange: nothing is sent to this server
-    std::optional<Milliseconds>
-        clockOffset; ///< how far the server's clock is ahead of the one here; see clockDifference()
-    bool isPullComplete = false; ///< the change feed has been read to its end
+    std::optional<ServerCertificate> untrustedCertificate; ///< set if it prevented the last request
+    std::optional<Milliseconds> clockOffset; ///< how far the server's clock is ahead of the local clock
+    bool isPullComplete = false;             ///< the change feed has been read to its end
 
     bool operator==(const ServiceStatus &) const = default;
 };

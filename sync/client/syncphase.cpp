@@ -4,7 +4,7 @@ namespace daybook {
 
 namespace {
 
-/// Would send if it could: nobody has to do anything before it goes on.
+/// Returns true if syncing continues from \p phase without user action.
 bool resumesAutomatically(SyncPhase phase)
 {
     using enum SyncPhase;
@@ -14,27 +14,6 @@ bool resumesAutomatically(SyncPhase phase)
 
 } // namespace
 
-/// The table in words; what is not in it stays.
-///
-///     idle                      -> sending (leased)
-///     sending                   -> idle (drained)
-///     unreachable, probing      -> sending (answered): the first answer opens all lanes
-///     idle, sending, probing,
-///       refreshing              -> unreachable (unanswered)
-///     these and unreachable     -> blocked (throttled): a block outlasts answers and failures of others
-///     unreachable               -> probing (wait over, reconnected, sync requested, session renewed)
-///     blocked                   -> probing (wait over, sync requested)
-///     idle, sending, probing,
-///       unreachable             -> refreshing (session expired)
-///     refreshing, unreachable   -> probing (session refreshed): one request shows whether it is accepted
-///     all that go on            -> sign-in needed (session lost), paused (account refused),
-///                                  store failed
-///     store failed              -> idle (wait over, woken, reconnected, sync requested, session renewed)
-///     sign-in needed            -> probing (session renewed)
-///     paused                    -> probing (session renewed, sync requested)
-///     all but stopping          -> working offline (went offline)
-///     working offline           -> probing (went online)
-///     all                       -> stopping (stopped), and never out of it
 SyncPhase nextPhase(SyncPhase phase, SyncEvent event)
 {
     using enum SyncPhase;
@@ -101,7 +80,7 @@ QLatin1StringView name(SyncPhase phase)
     case Unreachable: return QLatin1StringView("unreachable");
     case Probing: return QLatin1StringView("probing");
     case Throttled: return QLatin1StringView("blocked");
-    case RefreshingSession: return QLatin1StringView("refreshing session");
+    case RefreshingSession: return QLatin1StringView("throttled");
     case SignInNeeded: return QLatin1StringView("sign-in needed");
     case Paused: return QLatin1StringView("paused");
     case StoreFailed: return QLatin1StringView("store failed");

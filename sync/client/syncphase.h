@@ -6,23 +6,22 @@
 
 namespace daybook {
 
-/// Requests of one account under way at most.
+/// The maximum number of concurrent push requests per account.
 inline constexpr int maxConcurrentRequests = 6;
 
-/// What the sync worker is about. How many requests are under way is not part of it: those that run go on
-/// while no new ones are handed out.
+/// The phase of the sync worker. It limits new requests; requests in flight continue after a phase change.
 enum class SyncPhase {
-    Idle,              ///< nothing is ready or under way
-    Sending,           ///< all lanes are open
-    Unreachable,       ///< no usable answer came; waits for the time of the next probe
-    Probing,           ///< one operation alone tries the server
-    Throttled,         ///< the server asked the whole account to wait
-    RefreshingSession, ///< no usable access token; one question for it is under way for all
-    SignInNeeded,      ///< the session is over; only signing in again helps
-    Paused,            ///< the server takes the session for another account's
-    StoreFailed,       ///< the local store failed; looked at again soon
-    WorkingOffline,    ///< the person said so
-    Stopping,          ///< nothing starts any more
+    Idle,              ///< no operation is ready or in flight
+    Sending,           ///< sending with full concurrency
+    Unreachable,       ///< backing off until the next probe
+    Probing,           ///< a single request tests the server
+    Throttled,         ///< the server asked the client to pause
+    RefreshingSession, ///< waiting for an access token
+    SignInNeeded,      ///< the session has ended
+    Paused,            ///< the token belongs to another account
+    StoreFailed,       ///< the local database failed; retried after storeRetryInterval
+    WorkingOffline,    ///< the user turned on offline mode
+    Stopping,          ///< the final phase
 };
 
 inline constexpr std::array allSyncPhases = {
@@ -31,26 +30,26 @@ inline constexpr std::array allSyncPhases = {
     SyncPhase::StoreFailed, SyncPhase::WorkingOffline,    SyncPhase::Stopping,
 };
 
-/// What happens to the worker.
+/// An input to the sync state machine.
 enum class SyncEvent {
-    Leased,           ///< operations were handed to the lanes
-    Drained,          ///< nothing is ready and nothing under way
-    Responded,        ///< the server answered and has no objection to going on
-    Unreachable,      ///< no connection, an answer that is not the server's, or too many failures in a row
-    Throttled,        ///< the server asked the account to wait
-    BackoffElapsed,   ///< the wait for a probe, of a block or for the store has ended
-    WorkAdded,        ///< there may be new work
-    Reconnected,      ///< the network may be back
-    SyncRequested,    ///< the person wants it tried now
-    SessionExpired,   ///< there is no access token, or it was refused
-    SessionRefreshed, ///< there is a new one
-    SessionLost,      ///< refused for good
-    SignedIn,         ///< the person has signed in again
-    AccountMismatch,  ///< the session is another account's
-    StoreFailed,      ///< reading or writing the local store failed
-    WentOffline,      ///< the person works offline
-    WentOnline,       ///< and no longer does
-    Stopped,          ///< the program ends or the account is left
+    Leased,           ///< operations were leased and sent
+    Drained,          ///< no operation is ready or in flight
+    Responded,        ///< the server processed a request
+    Unreachable,      ///< no connection, an unexpected response, or too many consecutive failures
+    Throttled,        ///< the server asked the client to pause
+    BackoffElapsed,   ///< the current backoff expired
+    WorkAdded,        ///< an operation may have been queued
+    Reconnected,      ///< the network may be available again
+    SyncRequested,    ///< the user chose Sync Now
+    SessionExpired,   ///< the access token is missing or was rejected
+    SessionRefreshed, ///< an access token is available
+    SessionLost,      ///< the tokens are missing or revoked
+    SignedIn,         ///< the user signed in again
+    AccountMismatch,  ///< the token belongs to another account
+    StoreFailed,      ///< the local database failed
+    WentOffline,      ///< the user turned on offline mode
+    WentOnline,       ///< the user turned off offline mode
+    Stopped,          ///< the application quits or the account is closed
 };
 
 inline constexpr std::array allSyncEvents = {
@@ -61,10 +60,12 @@ inline constexpr std::array allSyncEvents = {
     SyncEvent::WentOnline,    SyncEvent::Stopped,
 };
 
-/// The phase after \p event. Where an event means nothing to a phase, the phase stays.
+/// Returns the phase that follows \p phase after \p event, or \p phase itself if the event does not apply.
+///
+/// See resources/docs/architecture.md for a diagram.
 SyncPhase nextPhase(SyncPhase phase, SyncEvent event);
 
-/// How many requests may be under way before another operation is leased.
+/// Returns the number of concurrent push requests that \p phase allows.
 int maxRequestsInFlight(SyncPhase phase);
 
 QLatin1StringView name(SyncPhase phase);

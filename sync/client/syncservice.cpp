@@ -13,7 +13,7 @@
 
 namespace daybook {
 
-/// What lives in the service's thread: the worker and all it works with are made, used and closed there.
+/// Creates, owns and destroys the worker and its dependencies in the sync thread.
 class SyncService::WorkerHost final : public QObject
 {
 public:
@@ -27,7 +27,7 @@ public:
 
     void open();
     void close();
-    /// Opens first where that failed before.
+    /// Runs \p task on the worker. Retries opening the database first, and skips the task if that fails.
     void withWorker(const std::function<void(SyncWorker &)> &task);
     void setWorkingOffline(bool offline);
     void setFaults(const QList<Fault> &faults, int generation);
@@ -39,15 +39,15 @@ private:
     void reportFaultHit(const FaultHit &hit, const QList<Fault> &remaining);
 
     Configuration m_configuration;
-    SyncService &m_service; ///< outlives the thread; only posted to
+    SyncService &m_service; ///< outlives the thread; use only through queued calls
     SystemClock m_clock;
     SystemRandom m_random;
-    QTimer m_reopenTimer{this}; ///< a child, so that it moves to the thread too
+    QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
     bool m_isWorkingOffline = false;
     int m_faultGeneration = 0;
     std::optional<LeaseOwner> m_leaseOwner;
-    FaultInjectingTransport *m_transport = nullptr; ///< the worker's
-    std::unique_ptr<SyncWorker> m_worker;           ///< null while the store cannot be opened
+    FaultInjectingTransport *m_transport = nullptr; ///< owned by the worker
+    std::unique_ptr<SyncWorker> m_worker;           ///< null while the database cannot be opened
 };
 
 void SyncService::WorkerHost::open()
@@ -85,7 +85,7 @@ std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_pt
         std::make_unique<EventLoopTimer>(), m_clock, m_random, m_configuration.longPollTimeout});
 }
 
-/// All of these cross the threads: the service gets them queued.
+/// The service lives in another thread, so these connections are queued.
 void SyncService::WorkerHost::connectSignals()
 {
     connect(m_worker.get(), &SyncWorker::entriesChanged, &m_service, &SyncService::entriesChanged);
@@ -96,7 +96,7 @@ void SyncService::WorkerHost::connectSignals()
 
 void SyncService::WorkerHost::reportOpenFailure(const Error &error)
 {
-    qCWarning(lcSync) << "local store:" << error.detail;
+    qCWarning(lcSync) << "local database error:" << error.detail;
     const auto notify = [service = &m_service, error] {
         ServiceStatus status = service->m_status;
         status.connection = ServiceStatus::Connection::Paused;
@@ -171,9 +171,10 @@ void SyncService::stop()
 {
     if (m_isStopping)
         return;
-    const bool isRunning = m_thread.isRunning(); // afterwards it may have ended already, and said so
+    // Check before posting, because the thread may then finish and emit stopped().
+    const bool isRunning = m_thread.isRunning();
     post([](WorkerHost &host) { host.close(); });
-    m_thread.requestInterruption(); // what it does is not to wait long for another program
+    m_thread.requestInterruption(); // Shortens the SQLite busy timeout.
     m_isStopping = true;
     if (!isRunning)
         QMetaObject::invokeMethod(this, &SyncService::stopped, Qt::QueuedConnection);
@@ -208,7 +209,8 @@ void SyncService::resumeAfterSignIn()
     post([](WorkerHost &host) { host.withWorker([](SyncWorker &worker) { worker.resumeAfterSignIn(); }); });
 }
 
-/// What is posted before start() is done after it, and nothing after stop().
+/// Queues \p task for the sync thread. Tasks posted before start() run after it. Tasks posted after stop()
+/// are dropped.
 template<typename Step>
 void SyncService::post(Step task)
 {
@@ -223,7 +225,7 @@ void SyncService::setStatus(const ServiceStatus &status)
     Q_EMIT statusChanged(m_status);
 }
 
-/// One that was on its way while all were replaced says nothing about what is on now.
+/// Ignores \p remaining if setFaults() was called while the hit was queued.
 void SyncService::handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration)
 {
     if (faultGeneration == m_faultGeneration)

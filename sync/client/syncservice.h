@@ -16,10 +16,11 @@
 
 namespace daybook {
 
-/// Sends the queue of one account, on a thread of its own. The only class of this room that others talk to.
-/// **Thread:** all public methods and signals in the thread that made it. **Owner:** AccountSession or the
-/// CLI.
-/// **Ends:** stop(), then stopped(); the destructor stops and joins, never waiting for the network.
+/// Synchronizes one account in a background thread. This class is the facade of the sync client.
+///
+/// Call all functions from the thread that created the service; signals are emitted in that thread too. The
+/// functions only post work to the sync thread and return immediately. The destructor stops and joins the
+/// thread without waiting for the network.
 class SyncService final : public QObject
 {
     Q_OBJECT
@@ -31,37 +32,45 @@ public:
         AccountId account;
         TokenStoreFactory tokenStoreFactory;
         QList<Fault> faults;                           ///< active from the start
-        Milliseconds reopenDelay = storeRetryInterval; ///< a store that could not be opened
-        std::chrono::seconds
-            longPollTimeout{}; ///< how long the server may wait for changes; zero where nobody watches
+        Milliseconds reopenDelay = storeRetryInterval; ///< delay before retrying to open the database
+        std::chrono::seconds longPollTimeout{};        ///< zero disables long polling
         TrustedCertificates trustedCertificates{};
     };
 
     explicit SyncService(const Configuration &configuration, QObject *parent = nullptr);
     ~SyncService() override;
 
+    /// Starts the sync thread, which opens the database and begins to sync.
     void start();
-    /// Aborts what is in flight (it becomes unknown), gives leases back, ends the thread; stopped() follows.
+    /// Aborts the requests in flight, releases their leases and ends the thread. Emits stopped() afterward.
     void stop();
 
-    void wake(AttemptTrigger trigger); ///< new work, a nudge, a network change: look at the queue now
-    void syncNow();                    ///< ends every wait and really tries
+    /// Makes the worker check the queue now, for example after a save or a network change.
+    void wake(AttemptTrigger trigger);
+    /// Clears all backoffs and syncs immediately.
+    void syncNow();
+    /// Suspends or resumes syncing. Going offline aborts the requests in flight.
     void setWorkingOffline(bool offline);
-    void setFaults(const QList<Fault> &faults); ///< replaces all; empty for none
-    /// A new session after signing in again.
+    /// Replaces the simulated network faults.
+    void setFaults(const QList<Fault> &faults);
+    /// Reloads the tokens and resumes syncing after the user has signed in again.
     void resumeAfterSignIn();
 
     const ServiceStatus &status() const { return m_status; }
-    const QList<Fault> &faults() const { return m_faults; } ///< that are still on
+    /// Returns the simulated faults that are still active.
+    const QList<Fault> &faults() const { return m_faults; }
 
 Q_SIGNALS:
+    /// Emitted after the worker has committed changes to the entries \p ids or to their sync status.
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
     void statusChanged(const daybook::ServiceStatus &status);
-    /// Nothing is ready or under way any more (the CLI's `sync` ends here). What is left waits for a time, a
-    /// person or a session.
+    /// Emitted when no operation is ready or in flight and the pull has paused. Remaining operations wait for
+    /// a backoff or for user action.
     void idle();
+    /// Emitted if the database or the token store fails. The service retries automatically.
     void storeFailed(const daybook::Error &error);
-    /// A request met a fault; \p left are those that are still on, with what is left of their times.
+    /// Emitted after a simulated fault affected a request. \p remaining lists the faults that are still
+    /// active.
     void faultHit(const daybook::FaultHit &hit, const QList<daybook::Fault> &remaining);
     void stopped();
 
@@ -75,9 +84,9 @@ private:
 
     ServiceStatus m_status;
     QList<Fault> m_faults;
-    int m_faultGeneration = 0; ///< counts setFaults()
+    int m_faultGeneration = 0; ///< incremented by setFaults()
     QThread m_thread;
-    std::unique_ptr<WorkerHost> m_host; ///< lives in the thread; empty of all but settings when that ends
+    std::unique_ptr<WorkerHost> m_host; ///< lives in m_thread
     bool m_isStopping = false;
 };
 

@@ -10,7 +10,7 @@ namespace daybook {
 
 namespace {
 
-/// So many different entries in a row that got no answer worth the name: the server's fault, not theirs.
+/// If this many different entries fail in a row, the server is the likely cause.
 constexpr int maxConsecutiveEntryFailures = 5;
 
 } // namespace
@@ -55,8 +55,8 @@ void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now
     case ClassifiedResponse::Kind::ServerError:
     case ClassifiedResponse::Kind::Unknown: return handleEntryFailure(attempt.lease.operation.entryId, now);
     case ClassifiedResponse::Kind::NotReachable:
-    case ClassifiedResponse::Kind::DependencyFailed: // sent alone it depends on no other: nonsense, and ready
-                                                     // again at once
+    case ClassifiedResponse::Kind::DependencyFailed: // Invalid for a single request. Back off to avoid a busy
+                                                     // loop.
     case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
     case ClassifiedResponse::Kind::Throttled:
         return handleThrottled(attempt.backoff, attempt.response.outcome.errorCode, now);

@@ -7,43 +7,46 @@
 
 namespace daybook {
 
-/// Where the work on one account's queue stands: its phase, the wait it is in, and what failed in a row.
-/// Knows no store, network or clock; what time it is, is handed in.
+/// Tracks the sync phase of one account, its backoff and its consecutive failures.
+///
+/// The class performs no I/O and reads no clock. nextPhase() defines the transitions.
 class SyncStateMachine
 {
 public:
     explicit SyncStateMachine(Random &random) : m_random(random) {}
 
     SyncPhase phase() const { return m_phase; }
-    /// Over a restart these are kept.
+    /// Returns the state that BackoffStore persists.
     const BackoffState &backoffState() const { return m_backoffState; }
-    /// Of a phase that waits for a time: Unreachable, Blocked or StoreFailed.
+    /// Returns the end of the backoff. Meaningful only in the phases Unreachable, Throttled and StoreFailed.
     Instant backoffEndsAt() const { return m_backoff.endsAt(); }
-    /// When to go on where no lane is open; empty where only a person can help.
+    /// Returns when the worker should run next in a phase that allows no requests, or no value if user action
+    /// is required.
     std::optional<Instant> nextRunAt(Instant now) const;
 
-    /// Whether the phase became another one.
+    /// Applies \p event and returns true if the phase changed.
     bool handleEvent(SyncEvent event);
 
-    /// What an earlier run left or another process of this account was told. A block that is over is dropped.
+    /// Applies the state that an earlier run or another process has stored. Drops an expired throttle.
     void restoreBackoff(const BackoffState &stored, Instant now);
-    /// What the end of one attempt says about all the others.
+    /// Applies the account-wide effect of \p attempt.
     void handleAttempt(const FinishedAttempt &attempt, Instant now);
-    /// The server can be worked with: the next failure is the first one again.
+    /// Records that the server is working. Resets the backoff unless the account is throttled.
     void handleSuccess();
-    /// One attempt came to nothing. Too many on different entries in a row are unanswered(), and so is the
-    /// probe of a server that did not answer before.
+    /// Records a failed attempt for \p entry. Calls handleUnreachable() if the attempt was a probe after a
+    /// backoff, or if five different entries have failed in a row.
     void handleEntryFailure(const ClientEntryId &entry, Instant now);
-    /// The pass is over until a probe is due. Of those that were under way together only the first counts.
+    /// Starts the backoff before the next probe. Concurrent failures increase the backoff only once.
     void handleUnreachable(Instant now);
     /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
     void resetBackoff();
-    /// The account waits that long at least.
+    /// Pauses the account for at least \p duration. \p reason is the error code of the response.
     void handleThrottled(Milliseconds duration, const QString &reason, Instant now);
+    /// Enters the StoreFailed phase and returns true if the phase changed.
     bool handleStoreFailure(Instant now);
-    /// The person wants every wait to end.
+    /// Clears the backoff and any throttle because the user requested a sync.
     void handleSyncRequest();
-    /// A look at the clock: ends the wait whose time has come.
+    /// Ends the backoff if it has expired at \p now.
     void handleTimeout(Instant now);
 
 private:
@@ -53,7 +56,7 @@ private:
     SyncPhase m_phase = SyncPhase::Idle;
     BackoffPeriod m_backoff;
     BackoffState m_backoffState;
-    QSet<ClientEntryId> m_failingEntries; ///< entries whose attempts failed since the server last answered
+    QSet<ClientEntryId> m_failingEntries; ///< entries that failed since the last success
 };
 
 } // namespace daybook

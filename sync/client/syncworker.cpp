@@ -9,13 +9,13 @@ namespace daybook {
 
 namespace {
 
-/// Where the queue says "ready" and yet gave nothing, another process was faster.
+/// The delay if an operation is ready but could not be leased, because another process won the race.
 constexpr Milliseconds leaseRaceDelay = std::chrono::seconds(1);
 
 } // namespace
 
-/// Journal, session and requests are of one account by construction: no operation can go out with the token
-/// of another. The Daybook-Account header lets the server check the same.
+/// The store, the tokens and the requests all belong to the store's account, so an operation cannot be sent
+/// with another account's token. The server verifies this with the Daybook-Account header.
 SyncWorker::SyncWorker(Dependencies dependencies)
     : m_dependencies(std::move(dependencies)),
       m_store(*m_dependencies.store),
@@ -52,7 +52,7 @@ void SyncWorker::wake(AttemptTrigger trigger)
 {
     m_trigger = trigger;
     m_isIdleSignalPending = true;
-    // New work by the hundred must not become probes by the hundred.
+    // New operations must not end the backoff. Otherwise, every save during an outage would send a probe.
     const bool isNewWork =
         trigger == AttemptTrigger::NewOperation || trigger == AttemptTrigger::ExternalChange;
     if (!isNewWork)
@@ -99,7 +99,7 @@ void SyncWorker::handleTimeout()
     run();
 }
 
-/// One step. Everything that can change what may be done next ends here.
+/// Starts all work that the current phase allows. Every event handler ends by calling this function.
 void SyncWorker::run()
 {
     checkStoreResult(m_backoffStore.save());
@@ -154,13 +154,13 @@ void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
     run();
 }
 
-/// What the end of one exchange says about all the others.
+/// Updates the token provider and the state machine with the result of \p attempt.
 void SyncWorker::processAttempt(const FinishedAttempt &attempt, const QString &accessToken,
                                 bool isServerResponse)
 {
     if (attempt.response.kind == ClassifiedResponse::Kind::SessionExpired) {
         if (accessToken != m_accessToken)
-            return; // somebody asked for another token already
+            return; // A newer token has already been requested.
         m_rejectedToken = std::exchange(m_accessToken, {});
     } else if (isServerResponse) {
         m_tokenProvider.markAccepted(accessToken);
@@ -170,7 +170,7 @@ void SyncWorker::processAttempt(const FinishedAttempt &attempt, const QString &a
     m_stateMachine.handleAttempt(attempt, now());
 }
 
-/// What others changed is read when nothing is ready. A server that may be away gets one question at a time.
+/// Pushes take priority unless the pull is overdue. During a probe, the pull waits for the push to finish.
 bool SyncWorker::canPull() const
 {
     const SyncPhase phase = m_stateMachine.phase();
@@ -201,7 +201,8 @@ void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
         outcome.response, outcome.reply, outcome.sentAt, now(), ConnectionMonitor::Direction::Pull);
     if (attempt.response.kind == ClassifiedResponse::Kind::Unknown ||
         attempt.response.kind == ClassifiedResponse::Kind::ServerError)
-        attempt.response.kind = ClassifiedResponse::Kind::Unexpected; // no operation waits in its place
+        // A pull has no backoff of its own, so the account backs off.
+        attempt.response.kind = ClassifiedResponse::Kind::Unexpected;
     processAttempt(attempt, outcome.accessToken, isServerResponse);
     emitChanges(outcome.changed);
     run();
@@ -248,11 +249,12 @@ void SyncWorker::abortAll()
     m_puller.abort();
     if (const auto changed = m_store.releaseLeases())
         emitChanges(changed);
-    else // they end by themselves
-        qCWarning(lcSync) << "leases not given back:" << changed.error().detail;
+    else // The leases will expire.
+        qCWarning(lcSync) << "cannot release leases:" << changed.error().detail;
 }
 
-/// A queue that is not empty always owns a wake-up, unless only a person can help.
+/// Starts the timer for the next run and publishes the status. If the queue is not empty, the timer always
+/// runs unless user action is required.
 void SyncWorker::scheduleNextRun()
 {
     const std::optional<Instant> runAt = computeNextRunTime();
@@ -266,7 +268,7 @@ void SyncWorker::scheduleNextRun()
     else
         m_dependencies.timer->stop();
     publishStatus(runAt);
-    // Later: who woke the worker twice in a row hears once, when both are done.
+    // Queue the signal, so that consecutive wake() calls result in a single idle().
     if (isIdle())
         QMetaObject::invokeMethod(this, &SyncWorker::emitIdle, Qt::QueuedConnection);
 }
@@ -328,7 +330,7 @@ void SyncWorker::handleStoreError(const Error &error)
     m_mayHaveOrphanedLeases = true;
     if (!m_stateMachine.handleStoreFailure(now()))
         return;
-    qCWarning(lcSync) << "local store:" << error.detail;
+    qCWarning(lcSync) << "local database error:" << error.detail;
     Q_EMIT storeFailed(error);
 }
 

@@ -17,34 +17,36 @@
 
 namespace daybook {
 
-/// A step of the queue at a time: sends what is ready, learns from what came of it how to go on, and sees to
-/// it that it is woken again. When nothing is ready, it reads what others have changed.
-/// **Thread:** the one that made it and all its parts. **Ends:** as stop() says.
+/// Drives the synchronization of one account.
+///
+/// After each event, the worker sends the operations that are ready, pulls remote changes if the queue is
+/// idle, and schedules its next run. It never blocks on the network. The worker and its dependencies must be
+/// created and used in one thread. See SyncService for the public functions and signals.
 class SyncWorker final : public QObject
 {
     Q_OBJECT
 
 public:
+    /// The objects that the worker uses. Tests substitute fakes.
     struct Dependencies
     {
         std::unique_ptr<SyncStore> store;
         std::unique_ptr<Transport> pushTransport;
-        std::unique_ptr<Transport> authTransport; ///< apart, so that a refresh never queues behind entries
-        std::unique_ptr<Transport> pullTransport; ///< apart, since an answer may be held back
+        std::unique_ptr<Transport> authTransport; ///< separate, so that pushes cannot delay a refresh
+        std::unique_ptr<Transport> pullTransport; ///< separate, because a long poll occupies a connection
         std::unique_ptr<TokenStore> tokenStore;
         std::unique_ptr<AbstractTimer> timer;
         std::unique_ptr<AbstractTimer> authTimer;
         Clock &clock;
         Random &random;
-        std::chrono::seconds
-            longPollTimeout{}; ///< how long the server may wait for changes before it answers
+        std::chrono::seconds longPollTimeout{}; ///< zero disables long polling
     };
 
     explicit SyncWorker(Dependencies dependencies);
     ~SyncWorker() override;
 
     void start();
-    /// Aborts what is under way (it becomes unknown), gives its leases back and does nothing any more.
+    /// Aborts the requests in flight and releases their leases. The worker cannot be restarted.
     void stop();
     void wake(AttemptTrigger trigger);
     void syncNow();
@@ -72,7 +74,8 @@ private:
     void abortAll();
 
     void scheduleNextRun();
-    /// Whatever may be sent would have been leased by now.
+    /// Returns true if the worker may send but has no request in flight, which means that no operation is
+    /// ready.
     bool canPurge() const { return maxRequestsInFlight(m_stateMachine.phase()) > 0 && m_pusher.isIdle(); }
     bool isIdle() const
     {
@@ -96,16 +99,16 @@ private:
     OutageDetector m_outageDetector;
     bool m_pullsDuringBackoff = false; ///< the phase is Unreachable, but only pushes are known to fail
 
-    AttemptTrigger m_trigger = AttemptTrigger::Start; ///< of what is leased next
+    AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
 
-    QString m_accessToken;   ///< empty while there is none
-    QString m_rejectedToken; ///< what the server said 401 to, until there is another
+    QString m_accessToken;   ///< empty until the token provider delivers a token
+    QString m_rejectedToken; ///< the last token that received a 401
     bool m_isAwaitingToken = false;
 
     ConnectionMonitor m_connectionMonitor;
-    ServiceStatus m_status; ///< as they were published
+    ServiceStatus m_status; ///< the last published status
     bool m_isIdleSignalPending = false;
-    bool m_mayHaveOrphanedLeases = false; ///< the store failed: what ended meanwhile may still have its lease
+    bool m_mayHaveOrphanedLeases = false; ///< a store failure may have left finished attempts leased
 };
 
 } // namespace daybook

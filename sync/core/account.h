@@ -10,17 +10,16 @@
 
 namespace daybook {
 
-/// Bounds of a password, in code points.
+/// Password length limits, in Unicode code points.
 constexpr int minimumPasswordCodePoints = 8;
 constexpr int maximumPasswordCodePoints = 256;
 
-/// An account as this computer knows it. The local-only account has no server: its origin is empty.
+/// An account in the local database. The local-only account has no server, so its origin is empty.
 struct Account
 {
     AccountId id;
-    QString serverOrigin; ///< scheme, host and port, such as `https://example.org`; empty for the local-only
-                          ///< account
-    QString serverAccountId; ///< sent as Daybook-Account
+    QString serverOrigin;    ///< scheme, host and port, such as `https://example.org`
+    QString serverAccountId; ///< sent in the Daybook-Account header
     QString username;
     QString displayName;
     bool signedIn = false;
@@ -29,18 +28,18 @@ struct Account
     bool operator==(const Account &) const = default;
 };
 
-/// What an account that is not signed in left on this computer.
+/// Describes the unsynced entries of an account that is not signed in.
 struct UnsyncedAccountSummary
 {
     Account account;
-    qint64 unsyncedCount = 0; ///< that the server does not have as they are
-    bool isReplaced = false; ///< its server has another account of that name by now: nobody can sign in to it
-    QString exportCommand{}; ///< for a terminal; writes all entries of the account to a file
+    qint64 unsyncedCount = 0; ///< entries with changes that the server has not acknowledged
+    bool isReplaced = false; ///< the username now belongs to another server account, so sign-in is impossible
+    QString exportCommand{}; ///< shell command that exports all entries of the account
 
     bool operator==(const UnsyncedAccountSummary &) const = default;
 };
 
-/// The queue of one account in numbers.
+/// Counts the unfinished operations of one account by state.
 struct QueueSummary
 {
     qint64 pending = 0;
@@ -49,13 +48,15 @@ struct QueueSummary
     qint64 permanentFailed = 0;
     qint64 conflict = 0;
     qint64 quarantined = 0;
-    std::optional<Instant> oldestQueuedAt; ///< when the oldest operation that still has to be sent was made
+    std::optional<Instant> oldestQueuedAt; ///< creation time of the oldest queued operation
     std::optional<Instant>
-        nextAttemptAt; ///< the earliest end of a wait; empty when something is ready or nothing waits
-    std::optional<Instant> blockedUntil;       ///< the server asked the whole account to wait
-    std::optional<Instant> lastAcknowledgedAt; ///< the latest confirmation still on record
+        nextAttemptAt; ///< earliest backoff expiry; empty if an operation is ready or none is queued
+    std::optional<Instant> blockedUntil;       ///< set while the server throttles the account
+    std::optional<Instant> lastAcknowledgedAt; ///< latest acknowledgment that has not been purged
 
+    /// Returns the number of operations that will be sent without user action.
     qint64 queued() const { return pending + sending + retryWaiting; }
+    /// Returns the number of operations that the user must retry or discard.
     qint64 needAttention() const { return permanentFailed + quarantined; }
     qint64 unfinished() const { return queued() + needAttention() + conflict; }
     bool operator==(const QueueSummary &) const = default;

@@ -17,24 +17,25 @@ inline constexpr auto utcZone = Qt::UTC;
 
 using Milliseconds = std::chrono::milliseconds;
 
-/// A point in time, UTC, to the millisecond.
+/// A point in time in UTC, with millisecond precision.
 using Instant = std::chrono::sys_time<Milliseconds>;
 
 constexpr qint64 toEpochMilliseconds(Instant instant) { return instant.time_since_epoch().count(); }
 constexpr Instant fromEpochMilliseconds(qint64 milliseconds) { return Instant(Milliseconds(milliseconds)); }
 QDateTime toUtcDateTime(Instant instant);
 
-/// Seam: what time it is. Wall-clock time may jump; steady time does not and says nothing about the date.
+/// Provides the current time. Tests inject a fake implementation.
 class Clock
 {
 public:
     virtual ~Clock() = default;
+    /// Returns the wall-clock time, which can jump in either direction.
     virtual Instant now() const = 0;
-    /// Time since an arbitrary start, never going back. For durations and deadlines.
+    /// Returns monotonic time since an arbitrary epoch. Use it for durations and timeouts.
     virtual Milliseconds steady() const = 0;
 };
 
-/// The computer's clocks. **Thread:** any.
+/// A Clock that reads the system clocks. Thread-safe.
 class SystemClock final : public Clock
 {
 public:

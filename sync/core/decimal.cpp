@@ -16,18 +16,18 @@ Error notANumber() { return {ErrorKind::InvalidValue, QStringLiteral("the value 
 
 Error tooManyFractionDigits()
 {
-    return {ErrorKind::InvalidValue,
-            QStringLiteral("the value has more than three digits after the decimal separator")};
+    return {ErrorKind::InvalidValue, QStringLiteral("the value has more than 3 decimal places")};
 }
 
 Error outOfRange()
 {
-    return {ErrorKind::InvalidValue, QStringLiteral("the value is beyond 999,999,999,999.999")};
+    return {ErrorKind::InvalidValue,
+            QStringLiteral("the value must be between -999,999,999,999.999 and 999,999,999,999.999")};
 }
 
 bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
-/// Takes the leading digits off \p text.
+/// Removes the leading digits from \p text and returns them.
 std::string_view takeDigits(std::string_view &text)
 {
     size_t length = 0;
@@ -38,8 +38,9 @@ std::string_view takeDigits(std::string_view &text)
     return digits;
 }
 
-/// The exponent behind `e` or `E`; saturates, since anything beyond the saturation is out of range or needs
-/// too many fraction digits anyway, unless the number is zero.
+/// Removes an optional exponent from \p text and returns it, or no value if it is malformed.
+///
+/// The result saturates at one million, because a nonzero number with a larger exponent is invalid anyway.
 std::optional<int> takeExponent(std::string_view &text)
 {
     if (text.empty() || (text.front() != 'e' && text.front() != 'E'))
@@ -58,8 +59,8 @@ std::optional<int> takeExponent(std::string_view &text)
     return negative ? -exponent : exponent;
 }
 
-/// The magnitude of 0.DIGITS times ten to the power of \p point, in thousandths. \p digits has neither
-/// leading nor trailing zeros and is not empty.
+/// Returns 0.DIGITS times ten to the power of \p point, in thousandths. \p digits must not be empty or have
+/// leading or trailing zeros.
 Result<qint64> toThousandths(std::string_view digits, qint64 point)
 {
     constexpr qint64 wholeDigits = 12;
@@ -76,14 +77,13 @@ Result<qint64> toThousandths(std::string_view digits, qint64 point)
     return thousandths;
 }
 
-/// What stands between the digits of a number.
 struct Separators
 {
     QChar group;
     QChar decimal;
 };
 
-/// Signs that people type or paste for those of ASCII.
+/// Maps Unicode variants of signs and separators to ASCII.
 constexpr std::array<std::pair<char32_t, char16_t>, 7> asciiSigns = {{{0x2212, u'-'},
                                                                       {0xFF0D, u'-'},
                                                                       {0x066B, u'.'},
@@ -92,11 +92,11 @@ constexpr std::array<std::pair<char32_t, char16_t>, 7> asciiSigns = {{{0x2212, u
                                                                       {0xFF0C, u','},
                                                                       {0x2019, u'\''}}};
 
-/// With the digits, signs and spaces of ASCII, whatever script they were written in.
+/// Converts the digits, signs and spaces of any script in \p text to ASCII.
 QString toAsciiNumber(const QString &text)
 {
     QString ascii;
-    for (const char32_t c : text.toUcs4()) { // some digits take two UTF-16 units
+    for (const char32_t c : text.toUcs4()) { // Some digits are outside the Basic Multilingual Plane.
         const auto sign = std::find_if(asciiSigns.begin(), asciiSigns.end(),
                                        [c](const auto &mapping) { return mapping.first == c; });
         if (sign != asciiSigns.end())
@@ -105,7 +105,7 @@ QString toAsciiNumber(const QString &text)
             ascii += QChar(u'0' + QChar::digitValue(c));
         else if (QChar::isSpace(c))
             ascii += u' ';
-        else if (QChar::category(c) != QChar::Other_Format) // direction marks around signs
+        else if (QChar::category(c) != QChar::Other_Format) // Drop the direction marks around signs.
             ascii += QChar::fromUcs4(c);
     }
     return ascii;
@@ -124,14 +124,14 @@ bool isGroupedByThree(const QStringList &groups)
                        [](const QString &group) { return group.size() == 3; });
 }
 
-/// Not all group by three: it is 1,00,000 in India.
+/// Accepts groups of three and the grouping of \p locale, such as 1,00,000 in India.
 bool isGrouped(const QString &whole, const QStringList &groups, const QLocale &locale)
 {
     return isGroupedByThree(groups) ||
            whole == toAsciiNumber(locale.toString(groups.join(QString()).toLongLong()));
 }
 
-/// What \p text, in ASCII, means where these separators are usual.
+/// Parses \p text, which toAsciiNumber() must have converted.
 std::optional<Decimal> parseWithSeparators(const QString &text, const Separators &separators,
                                            const QLocale &locale)
 {
@@ -145,7 +145,7 @@ std::optional<Decimal> parseWithSeparators(const QString &text, const Separators
     const QByteArray digits = whole + fraction;
     if (digits.isEmpty() || !std::all_of(digits.begin(), digits.end(), isDigit))
         return std::nullopt;
-    // People write ".5", "5." and "007"; JSON does not.
+    // Users type ".5", "5." and "007", which are not valid JSON numbers.
     while (whole.startsWith('0'))
         whole.remove(0, 1);
     const QByteArray json = (negative ? "-" : "") + (whole.isEmpty() ? "0" : whole) + '.' + fraction + '0';
@@ -198,7 +198,7 @@ QList<Decimal> Decimal::parseCandidates(const QString &text, const QLocale &loca
 {
     const QString input = toAsciiNumber(text.trimmed());
     const Separators localSeparators = localeSeparators(locale);
-    // Where decimals begin with a comma people may group by points, whatever the locale says of it.
+    // If the decimal separator is a comma, users may group with points even if the locale does not.
     const bool pointMayBeGroupSeparator = localSeparators.decimal == u',' && input.contains(u'.');
     const auto localValue = parseWithSeparators(
         input, pointMayBeGroupSeparator ? Separators{u'.', u','} : localSeparators, locale);
@@ -220,13 +220,12 @@ Result<Decimal> Decimal::fromUserText(const QString &text, const QLocale &locale
         return candidates.first();
     const auto invalidValue = [](const QString &detail) { return Error{ErrorKind::InvalidValue, detail}; };
     if (!candidates.isEmpty())
-        return invalidValue(
-            QStringLiteral("the value can be read in two ways; leave out the group separators"));
+        return invalidValue(QStringLiteral("the value is ambiguous; enter it without group separators"));
     if (const auto commaValue = parseWithDecimalComma(text))
-        return invalidValue(QStringLiteral("decimals begin with a point, not with a comma: %1")
+        return invalidValue(QStringLiteral("use a point as the decimal separator instead of a comma: %1")
                                 .arg(commaValue->toUserText(locale)));
     return invalidValue(
-        QStringLiteral("the value is not a number up to 999,999,999,999.999 with at most 3 decimals"));
+        QStringLiteral("the value must be a number up to 999,999,999,999.999 with at most 3 decimal places"));
 }
 
 QString Decimal::toString() const

@@ -12,35 +12,39 @@
 
 namespace daybook {
 
-/// An exact decimal number with at most three fraction digits and an absolute value of at most
-/// 999,999,999,999.999. It never passes through a binary floating-point number.
+/// An exact decimal number with up to three fraction digits and a magnitude of at most 999,999,999,999.999.
+///
+/// The value is stored in thousandths and is never converted to binary floating point.
 class Decimal
 {
 public:
     static constexpr qint64 maximumThousandths = 999'999'999'999'999;
 
     constexpr Decimal() = default;
-    /// Refuses what is out of range.
+    /// Fails with InvalidValue if \p thousandths is out of range.
     static Result<Decimal> fromThousandths(qint64 thousandths);
-    /// Reads a JSON number (RFC 8259: `-12.5`, `1.50e1`; no leading plus, zero or point) exactly. Trailing
-    /// zeros of the fraction do not count; a fourth fraction digit other than zero is refused, never rounded.
-    /// `-0` is 0.
+    /// Parses a JSON number (RFC 8259) exactly, such as `-12.5` or `1.50e1`.
+    ///
+    /// Fails with InvalidValue instead of rounding if there are more than three significant fraction digits.
+    /// `-0` is parsed as 0.
     static Result<Decimal> fromJsonNumber(std::string_view text);
-    /// What a text that a person typed or pasted can mean, the locale's own way of reading it first: nothing
-    /// where it is no value, two where a point may group as well as begin the decimals (`1.234` in German).
-    /// Digits and signs of any script; groups by three or as the locale has them; a point always begins
-    /// decimals where it cannot group.
+    /// Returns the possible values of the user input \p text, with the interpretation of \p locale first.
+    ///
+    /// The list is empty if \p text is invalid. It has two elements if a point can be either a group
+    /// separator or the decimal separator, as in `1.234` in German. Digits and signs of any script are
+    /// accepted. Digits may be grouped in threes or as in \p locale. A point that cannot be a group separator
+    /// is the decimal separator.
     static QList<Decimal> parseCandidates(const QString &text, const QLocale &locale);
-    /// What it means to people whose decimals begin with a comma: where there is no other reading, something
-    /// to ask about, never to take.
+    /// Parses \p text with a comma as the decimal separator. Use the result only to suggest a correction.
     static std::optional<Decimal> parseWithDecimalComma(const QString &text);
-    /// The only reading; what has two is refused rather than guessed.
+    /// Parses user input. Fails with InvalidValue unless parseCandidates() finds exactly one value.
     static Result<Decimal> fromUserText(const QString &text, const QLocale &locale);
 
     constexpr qint64 thousandths() const { return m_thousandths; }
-    /// JSON form: no exponent, no trailing zeros, no `-0`.
+    /// Returns the value as a JSON number without an exponent or trailing zeros.
     QString toString() const;
-    /// For people: the locale's decimal separator and digits, no group separators, no trailing zeros.
+    /// Returns the value with the digits and decimal separator of \p locale, without group separators or
+    /// trailing zeros.
     QString toUserText(const QLocale &locale) const;
 
     constexpr auto operator<=>(const Decimal &) const = default;

@@ -12,8 +12,9 @@ namespace daybook {
 
 class Random;
 
-/// A UUID that cannot be mistaken for a UUID of another kind. Its text form is the lower-case one without
-/// braces.
+/// A strongly typed UUID. \p Tag prevents mixing up ids of different kinds.
+///
+/// The text form is lowercase and has no braces.
 template<typename Tag>
 class UuidId
 {
@@ -21,9 +22,10 @@ public:
     UuidId() = default;
     explicit UuidId(const QUuid &uuid) : m_uuid(uuid) {}
 
-    /// A new UUIDv4 (RFC 9562).
+    /// Generates a version 4 UUID (RFC 9562).
     static UuidId random(Random &random);
-    /// The canonical 36 characters in either case; anything else (braces, nil, other lengths) is refused.
+    /// Parses the canonical 36-character form, ignoring case. Returns no value for other forms and for the
+    /// nil UUID.
     static std::optional<UuidId> fromString(QStringView text);
 
     bool isNull() const { return m_uuid.isNull(); }
@@ -32,7 +34,7 @@ public:
 
     bool operator==(const UuidId &other) const { return m_uuid == other.m_uuid; }
     bool operator!=(const UuidId &other) const { return m_uuid != other.m_uuid; }
-    /// The order of the text form, which is also the order the store sorts by.
+    /// Orders ids like their text form, which matches the sort order in the database.
     bool operator<(const UuidId &other) const { return m_uuid.toRfc4122() < other.m_uuid.toRfc4122(); }
 
 private:
@@ -45,12 +47,12 @@ size_t qHash(const UuidId<Tag> &id, size_t seed = 0)
     return qHash(id.uuid(), seed);
 }
 
-/// An entry's identity everywhere; made by the client (`clientEntryId`).
+/// Identifies an entry on all devices and on the server (`clientEntryId`). The client generates it.
 using ClientEntryId = UuidId<struct ClientEntryIdTag>;
-/// One intent of the user; sent as the Idempotency-Key of each attempt.
+/// Identifies an operation. Every attempt sends it in the Idempotency-Key header.
 using OperationId = UuidId<struct OperationIdTag>;
 
-/// The key of an account in one local store. It means nothing elsewhere.
+/// The primary key of an account in the local database. It has no meaning on the server.
 class AccountId
 {
 public:

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-// One category per room. Messages never hold a password, a token, a value or a note.
+// One category per module. Never log passwords, tokens, entry values or notes.
 Q_DECLARE_LOGGING_CATEGORY(lcStore)
 Q_DECLARE_LOGGING_CATEGORY(lcSync)
 Q_DECLARE_LOGGING_CATEGORY(lcServer)

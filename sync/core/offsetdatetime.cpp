@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::chrono;
 
-/// Reads fixed-width pieces off a text; once one does not fit, all is refused.
+/// Reads the components of a timestamp. After the first error, isValid() remains false.
 class Rfc3339Reader
 {
 public:
@@ -32,7 +32,7 @@ public:
 
     void require(bool condition) { m_isValid = m_isValid && condition; }
 
-    /// Milliseconds out of any number of fraction digits; further ones are cut off, not rounded.
+    /// Reads any number of fraction digits and returns them truncated to milliseconds.
     int readFraction()
     {
         int value = readDigit() * 100;
@@ -78,14 +78,14 @@ minutes readOffset(Rfc3339Reader &reader)
 
 Error invalidRfc3339Error()
 {
-    return {
-        ErrorKind::InvalidTime,
-        QStringLiteral("the time is not an RFC 3339 time with an offset, such as 2026-01-13T09:10:00+09:00")};
+    return {ErrorKind::InvalidTime,
+            QStringLiteral(
+                "the time must be in RFC 3339 format with an offset, such as 2026-01-13T09:10:00+09:00")};
 }
 
 constexpr qsizetype maxRfc3339Length = std::string_view("2026-01-13T09:10:00.123+09:00").size();
 
-/// Appends \p before and the last \p digits of \p number.
+/// Appends \p prefix and \p number, padded with zeros to \p digits digits.
 void appendPadded(QString &text, const char *prefix, qint64 number, int digits)
 {
     text += QLatin1StringView(prefix);
@@ -166,7 +166,7 @@ QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock)
     const QDateTime utc(wallClock.date(), wallClock.time(), utcZone);
     const Instant wallClockAsUtc = fromEpochMilliseconds(utc.toMSecsSinceEpoch());
     QList<OffsetDateTime> candidates;
-    for (const hours shift : {-24h, 24h}) { // before and after whatever change is near
+    for (const hours shift : {-24h, 24h}) { // Try the offsets before and after a nearby transition.
         const minutes offset = withLocalOffset(wallClockAsUtc + shift).utcOffset;
         const OffsetDateTime candidate{wallClockAsUtc - offset, offset};
         if (withLocalOffset(candidate.instant) == candidate && !candidates.contains(candidate))

@@ -9,30 +9,34 @@
 
 namespace daybook {
 
-/// When something was recorded: the instant, and the UTC offset of the wall clock it was read from. Order is
-/// by instant; what is shown is the wall clock of then and there.
+/// A point in time together with the UTC offset at which it was recorded.
+///
+/// Entries are sorted by the instant and displayed in the original offset.
 struct OffsetDateTime
 {
     Instant instant;                  ///< years 0001 to 9999 in UTC
     std::chrono::minutes utcOffset{}; ///< -23:59 to +23:59
 
-    /// Two spellings of one instant differ here; for the same moment compare `instant`.
+    /// Also compares the offsets. To test for the same point in time, compare `instant`.
     bool operator==(const OffsetDateTime &) const = default;
 
-    /// Strict RFC 3339: the offset is required, 1 to 9 fraction digits of which those beyond milliseconds are
-    /// cut off; 24:00:00, leap seconds and impossible dates are refused. `-00:00` (offset unknown) is taken
-    /// as UTC.
+    /// Parses an RFC 3339 timestamp. The offset is required, and `-00:00` is treated as UTC.
+    ///
+    /// Fractions of a millisecond are truncated. Fails with InvalidTime for 24:00:00, leap seconds and
+    /// nonexistent dates.
     static Result<OffsetDateTime> fromRfc3339(std::string_view text);
-    /// With `Z` for UTC, and milliseconds only where there are any.
+    /// Returns the RFC 3339 form. Uses `Z` for UTC and omits the milliseconds if they are zero.
     QString toRfc3339() const;
-    /// The wall clock of the place where it was recorded, carrying that offset.
+    /// Returns the date and time in the original UTC offset.
     QDateTime wallClock() const;
 };
 
-/// The instant read with the offset that the computer's time zone had (or will have) at that instant.
+/// Returns \p instant with the UTC offset that the system time zone has at that instant.
 OffsetDateTime withLocalOffset(Instant instant);
-/// When the clocks here show this date and time, the earlier moment first: never where they are put forward
-/// over it, twice in the hour that comes again when they are put back.
+/// Returns the instants at which the system time zone shows the date and time of \p wallClock, earliest
+/// first.
+///
+/// The list is empty in a daylight saving time gap and has two elements in an overlap.
 QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock);
 
 } // namespace daybook

@@ -6,7 +6,7 @@ namespace daybook {
 
 double Random::nextDouble()
 {
-    return static_cast<double>(next64() >> 11U) * 0x1p-53; // 53 bits are what a double holds exactly
+    return static_cast<double>(next64() >> 11U) * 0x1p-53; // A double has a 53-bit significand.
 }
 
 quint64 SystemRandom::next64() { return QRandomGenerator::system()->generate64(); }

@@ -6,26 +6,28 @@
 
 namespace daybook {
 
-/// Seam: where random bits come from, so that a whole run can be repeated from one seed.
-/// **Thread:** an object belongs to one thread.
+/// A source of random bits. Tests inject a seeded implementation to make a run reproducible.
+///
+/// Not thread-safe.
 class Random
 {
 public:
     virtual ~Random() = default;
+    /// Returns 64 uniformly distributed random bits.
     virtual quint64 next64() = 0;
 
-    /// Uniform in [0, 1).
+    /// Returns a uniformly distributed value in [0, 1).
     double nextDouble();
 };
 
-/// The operating system's generator; fit for ids and tokens.
+/// Reads the operating system's secure random generator. Suitable for ids and tokens.
 class SystemRandom final : public Random
 {
 public:
     quint64 next64() override;
 };
 
-/// A repeatable sequence, for tests and simulations. Never for ids that leave the machine.
+/// A deterministic generator for tests and simulations. Do not use it for production ids.
 class SeededRandom final : public Random
 {
 public:

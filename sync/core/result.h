@@ -8,41 +8,41 @@
 
 namespace daybook {
 
-/// What went wrong, as the program has to tell it apart. Only `ui` and `app/cli` turn a kind into words for
-/// people.
+/// The error categories that callers can distinguish. The UI and the CLI map them to user-facing messages.
 enum class ErrorKind {
     InvalidValue,     ///< not a number, more than three fraction digits, or out of range
-    InvalidTime,      ///< no such instant, or an offset is missing
-    InvalidText,      ///< too long, not storable (as U+0000) or broken Unicode
-    InvalidArgument,  ///< any other input that makes no sense
-    NotFound,         ///< no such entry, operation or account here
-    Stale,            ///< somebody was faster: the row is no longer in the state the caller started from
-    StoreUnavailable, ///< the file or its folder cannot be opened or made
-    StoreReadOnly,    ///< the file, its folder or the file system refuses writing
-    StoreBusy,        ///< another process kept the write lock too long
-    DiskFull,         ///< no room left; nothing was written
-    StoreCorrupt,     ///< the file is damaged or no database
-    StoreTooNew,      ///< written by a newer version of the program
-    Network,          ///< no usable answer from the server
-    Rejected,         ///< the server answered no; the detail says why
-    Credentials,      ///< user name, password or session not accepted, or no place to keep the session
-    Internal,         ///< a fault of this program
+    InvalidTime,      ///< a nonexistent time or a missing UTC offset
+    InvalidText,      ///< too long, invalid Unicode, or contains a character that cannot be stored
+    InvalidArgument,  ///< any other invalid input
+    NotFound,         ///< the entry, operation or account does not exist locally
+    Stale,            ///< the row was changed concurrently
+    StoreUnavailable, ///< the database file or its folder cannot be opened or created
+    StoreReadOnly,    ///< the database file, its folder or the file system is read-only
+    StoreBusy,        ///< another connection held the write lock beyond the busy timeout
+    DiskFull,         ///< no space left; nothing was written
+    StoreCorrupt,     ///< the file is damaged or is not a database
+    StoreTooNew,      ///< a newer version of Daybook wrote the database
+    Network,          ///< no valid response from the server
+    Rejected,         ///< the server rejected the request; see the detail
+    Credentials,      ///< the credentials were rejected, or the tokens cannot be stored
+    Internal,         ///< a bug in Daybook
 };
 
-/// An error: its kind for the program, its detail (English, one sentence, no secrets) for logs and
-/// developers.
+/// An error category with an untranslated description for logs and developers. The description must not
+/// contain secrets.
 struct Error
 {
     ErrorKind kind = ErrorKind::Internal;
     QString detail;
-    QString code = {}; ///< the problem code behind it, from the server or the client; mostly there is none
+    QString code = {}; ///< the protocol or client error code, if any
 
     bool operator==(const Error &) const = default;
 };
 
-/// A value or the error in its place. Asking for the one that is not there ends the process. A temporary
-/// gives away what it holds, not a reference to it, so that `for (x : *read())` does not walk over what is
-/// gone.
+/// Holds either a value or an Error, like std::expected.
+///
+/// Accessing the wrong alternative aborts the process. The rvalue accessors return by value, so `for (x :
+/// *read())` does not iterate over a destroyed temporary.
 template<typename T>
 class [[nodiscard]] Result
 {
@@ -77,7 +77,7 @@ private:
     std::variant<T, Error> m_state;
 };
 
-/// Success without a value, or an error.
+/// The result of a function that returns no value on success. A default-constructed object means success.
 template<>
 class [[nodiscard]] Result<void>
 {

@@ -6,12 +6,12 @@
 
 namespace daybook {
 
-/// What a server showed where nobody the system knows vouches for it, or not for this address or this day.
+/// A server certificate that failed TLS verification, for example because it is self-signed or expired.
 struct ServerCertificate
 {
-    QString server;          ///< host, and the port where it is not the usual one
+    QString server;          ///< the host, followed by the port unless it is the default
     QByteArray fingerprint;  ///< SHA-256 of the certificate
-    bool hasChanged = false; ///< the person trusts another one of this server
+    bool hasChanged = false; ///< the user trusts a different certificate for this server
 
     bool operator==(const ServerCertificate &) const = default;
 };

@@ -9,7 +9,8 @@ enum class CodeUnitKind { Single, SurrogatePair, Unstorable };
 CodeUnitKind codeUnitKindAt(const QString &text, qsizetype index)
 {
     const QChar unit = text[index];
-    const bool isNoncharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF); // SQLite makes U+FFFD of them
+    // SQLite replaces these with U+FFFD.
+    const bool isNoncharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF);
     if (unit.isNull() || isNoncharacter || unit.isLowSurrogate())
         return CodeUnitKind::Unstorable;
     if (!unit.isHighSurrogate())
@@ -27,7 +28,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
         const CodeUnitKind kind = codeUnitKindAt(text, i);
         if (kind == CodeUnitKind::Unstorable)
             return Error{ErrorKind::InvalidText,
-                         QStringLiteral("the %1 holds a character that cannot be stored (U+%2)")
+                         QStringLiteral("the %1 contains a character that cannot be stored (U+%2)")
                              .arg(name)
                              .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
         if (kind == CodeUnitKind::SurrogatePair)

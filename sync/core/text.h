@@ -9,12 +9,13 @@ namespace daybook {
 constexpr int maximumCategoryCodePoints = 64;
 constexpr int maximumNoteCodePoints = 2000;
 
-/// Valid Unicode without U+0000, U+FFFE, U+FFFF and lone surrogates, of at most \p maximumCodePoints code
-/// points; \p name (such as "note") stands in the error. Nothing is changed: text is kept as typed.
+/// Fails with InvalidText if \p text exceeds \p maximumCodePoints or contains U+0000, U+FFFE, U+FFFF or an
+/// unpaired surrogate.
+///
+/// \p name, such as "note", identifies the field in the error message.
 Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1StringView name);
 
-/// Without what can never be stored (U+0000, U+FFFE, U+FFFF, lone surrogates): for text that is pasted, where
-/// nobody typed them.
+/// Returns \p text without the characters that checkText() rejects. Use it for pasted and imported text.
 QString removeUnstorableCharacters(const QString &text);
 
 enum class EscapeStyle {

@@ -17,7 +17,7 @@ constexpr QLatin1StringView ifMatch("ifMatch");
 constexpr QLatin1StringView headers("headers");
 constexpr QLatin1StringView content("body");
 
-/// Null where there is none.
+/// Returns a null string if the member is absent or null, and a non-null string otherwise.
 QString readNullableText(ObjectReader &members, QLatin1StringView name)
 {
     const QString text = members.optionalText(name);
@@ -32,7 +32,7 @@ QByteArray readBody(ObjectReader &members)
     return value ? serializeJson(*value) : QByteArray();
 }
 
-/// Also of a body that is not acceptable: what comes behind a refused create must know that it does.
+/// Ignores validation errors, because later operations on the entry must fail if its create is rejected.
 ClientEntryId entryIdInBody(const JsonValue &body)
 {
     ObjectReader members(body);
@@ -104,7 +104,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
             members.reject(operations,
-                           QStringLiteral("must hold at most %1 operations").arg(maximumBatchOperations));
+                           QStringLiteral("must contain at most %1 operations").arg(maximumBatchOperations));
             return elements;
         }
         for (const JsonValue &value : array)
@@ -136,7 +136,7 @@ std::optional<std::vector<BatchResult>> decodeBatchResults(const QByteArray &tex
             ObjectReader reader(value);
             batch.push_back(readResult(reader));
             if (!reader.isValid())
-                members.reject(results, QStringLiteral("must hold results"));
+                members.reject(results, QStringLiteral("must contain valid results"));
         }
         return batch;
     });

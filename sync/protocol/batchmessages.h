@@ -10,37 +10,37 @@ namespace daybook {
 constexpr int maximumBatchOperations = 100;
 constexpr qint64 maximumBatchBytes = 1024 * 1024;
 
-/// One operation in the body of `POST /v1/batch`: what would be a request of its own.
+/// One operation in a `POST /v1/batch` request. It has the same parts as a single request.
 struct BatchOperation
 {
-    QString operationId; ///< null where there is none
+    QString operationId; ///< the idempotency key; null if absent
     QByteArray method;
     QByteArray path;
-    QByteArray ifMatch = {}; ///< the header's text; null where there is none
-    QByteArray body = {};    ///< JSON; empty where there is none
+    QByteArray ifMatch = {}; ///< the If-Match value; null if absent
+    QByteArray body = {};    ///< JSON; empty if absent
 
     bool operator==(const BatchOperation &) const = default;
 };
 
-/// An element of a batch as the server finds it. One that is not valid does not touch its neighbours.
+/// A decoded element of a batch request. An invalid element does not affect the other elements.
 struct BatchElement
 {
     BatchOperation operation;
-    ClientEntryId entryId = {};          ///< that the body names, valid or not; null where it names none
-    std::optional<Problem> problem = {}; ///< why it cannot be read
+    ClientEntryId entryId = {};          ///< the id in the body, even if the body is invalid; else null
+    std::optional<Problem> problem = {}; ///< set if the element is invalid
 };
 
 QByteArray encodeBatch(const std::vector<BatchOperation> &operations);
-/// A problem is one of the whole frame.
+/// Decodes a batch request. Returns a Problem only if the request as a whole is invalid.
 Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &body);
 
-/// What would be a reply of its own.
+/// The result of one operation in a batch. It has the same parts as a single response.
 struct BatchResult
 {
-    QString operationId; ///< null where the operation had none
+    QString operationId; ///< null if the operation had no id
     int status = 0;
-    QList<std::pair<QByteArray, QByteArray>> headers = {}; ///< Content-Type among them
-    QByteArray body = {};                                  ///< JSON; empty where there is none
+    QList<std::pair<QByteArray, QByteArray>> headers = {}; ///< includes Content-Type
+    QByteArray body = {};                                  ///< JSON; empty if absent
 
     bool operator==(const BatchResult &) const = default;
 };

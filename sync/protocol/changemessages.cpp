@@ -60,7 +60,7 @@ std::optional<ChangePage> decodeChangePage(const QByteArray &body)
             ObjectReader change(element);
             page.changes.push_back(readChange(change));
             if (!change.isValid())
-                members.reject(changes, QStringLiteral("must hold entries"));
+                members.reject(changes, QStringLiteral("must contain valid entries"));
         }
         page.nextCursor = members.text(nextCursor);
         page.hasMore = members.boolean(hasMore);

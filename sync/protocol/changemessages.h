@@ -6,16 +6,16 @@
 
 namespace daybook {
 
-/// What an entry has become.
+/// The current state of an entry in the change feed.
 struct RemoteChange
 {
-    EntryResource entry; ///< of a deleted one only the id and the version mean something
+    EntryResource entry; ///< only clientEntryId and version are valid for a tombstone
     bool deleted = false;
 
     bool operator==(const RemoteChange &) const = default;
 };
 
-/// `GET /v1/changes`: in the order of the commits, each entry at most once.
+/// A response to `GET /v1/changes`. The changes are in commit order and include each entry at most once.
 struct ChangePage
 {
     std::vector<RemoteChange> changes;
@@ -25,7 +25,7 @@ struct ChangePage
     bool operator==(const ChangePage &) const = default;
 };
 
-/// As an element of the page.
+/// Encodes \p change as it appears in the `changes` array.
 QByteArray encodeChange(const RemoteChange &change);
 QByteArray encodeChangePage(const ChangePage &page);
 std::optional<ChangePage> decodeChangePage(const QByteArray &body);

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-// Paths and header names of the protocol, version 1 (sync/protocol/protocol.md).
+// Paths and header names of protocol version 1. See resources/docs/protocol.md.
 namespace path {
 inline constexpr const char *entries = "/v1/entries";
 inline constexpr const char *batch = "/v1/batch";
@@ -30,7 +30,7 @@ inline QByteArray entry(const ClientEntryId &id)
 } // namespace path
 
 namespace header {
-inline constexpr const char *protocol = "Daybook-Protocol"; ///< on every reply of a Daybook server; value `1`
+inline constexpr const char *protocol = "Daybook-Protocol"; ///< present in every response
 inline constexpr const char *account = "Daybook-Account";
 inline constexpr const char *idempotencyKey = "Idempotency-Key";
 inline constexpr const char *idempotentReplayed = "Idempotent-Replayed";

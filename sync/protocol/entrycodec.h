@@ -7,10 +7,10 @@ namespace daybook {
 class JsonWriter;
 class ObjectReader;
 
-/// The fields of an entry among the members of a request, a reply or a problem: the same everywhere.
+/// Reads the editable entry fields, which have the same form in requests, responses and problems.
 EntryFields readFields(ObjectReader &members);
 void writeFields(JsonWriter &writer, const EntryFields &fields);
-/// The entry in a reply.
+/// Reads the members of an entry in a response.
 EntryResource readEntry(ObjectReader &members);
 void writeEntry(JsonWriter &writer, const EntryResource &entry);
 

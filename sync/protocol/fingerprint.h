@@ -7,28 +7,31 @@
 
 namespace daybook {
 
-/// The version tag inside every fingerprint; also stored beside it. A change of canonicalForm() is a new one.
+/// Hashed into every fingerprint and stored with it. Increment it if canonicalForm() changes.
 constexpr int fingerprintVersion = 1;
 
-/// What a request means, as it would be stored, independent of its spelling: 1.50 and 1.5e0, +02:00 and Z,
-/// `null` and absent are the same; UTC offset, If-Match, dates and user agent are not in it. One after the
-/// other, integers big-endian:
+/// Returns a binary encoding of an operation that is independent of its JSON formatting.
 ///
-///     19 bytes  "daybook-fingerprint"
-///      1 byte   fingerprintVersion
-///      1 byte   operation type: 1 create, 2 update, 3 delete (which ends after the id)
-///     16 bytes  clientEntryId, in RFC 9562 order
-///      8 bytes  value in thousandths, signed
-///      8 bytes  recordedAt in milliseconds since 1970-01-01T00:00:00Z, signed
-///      4 bytes  length of category in bytes, then category in UTF-8 (not normalised)
-///      4 bytes  length of note in bytes, then note in UTF-8 (not normalised)
+/// For example, 1.50 equals 1.5e0, and a null member equals an absent member. The UTC offset and the request
+/// headers are excluded. Integers are big-endian, and text is UTF-8 without normalization.
 ///
-/// No two different requests have the same form, since every part has a fixed width or its length before it.
-/// \p fields must be null for a delete and non-null otherwise.
+/// | Bytes | Content |
+/// | --- | --- |
+/// | 19 | "daybook-fingerprint" |
+/// | 1 | fingerprintVersion |
+/// | 1 | operation type: 1 create, 2 update, 3 delete |
+/// | 16 | clientEntryId in RFC 9562 byte order; a deletion ends here |
+/// | 8 | value in thousandths, signed |
+/// | 8 | recordedAt in milliseconds since the Unix epoch, signed |
+/// | 4 + n | length of the category in bytes, then the category |
+/// | 4 + n | length of the note in bytes, then the note |
+///
+/// The encoding is unambiguous, because each part has a fixed width or a length prefix. \p fields is ignored
+/// for a deletion and must not be null otherwise.
 QByteArray canonicalForm(OperationType type, const ClientEntryId &entryId, const EntryFields *fields);
 
-/// SHA-256 (32 bytes) of canonicalForm(). The client keeps it with the operation, the server with the
-/// idempotency record.
+/// Returns the 32-byte SHA-256 hash of canonicalForm(). The client stores it with the operation, and the
+/// server stores it with the idempotency record.
 QByteArray fingerprint(OperationType type, const ClientEntryId &entryId, const EntryFields *fields);
 
 } // namespace daybook

@@ -13,18 +13,17 @@
 
 namespace daybook {
 
-/// The only payload version there is so far (`schemaVersion` of a request body).
+/// The `schemaVersion` of entry request bodies.
 constexpr int currentPayloadVersion = 1;
-/// Bounds of what an account is made of beside its password, in code points.
+/// Length limits in Unicode code points.
 constexpr int maximumUsernameCodePoints = 64;
 constexpr int maximumDisplayNameCodePoints = 64;
 constexpr int maximumDeviceNameCodePoints = 64;
 
-/// Body of `POST /v1/entries` (clientEntryId given) or `PUT /v1/entries/{id}` (in the path). Two calls with
-/// equal fields give equal bytes.
+/// The body of `POST /v1/entries` or `PUT /v1/entries/{id}`. The encoders are deterministic.
 struct EntryRequest
 {
-    ClientEntryId clientEntryId; ///< null in an update
+    ClientEntryId clientEntryId; ///< null for an update, which has the id in its path
     EntryFields fields;
 
     bool operator==(const EntryRequest &) const = default;
@@ -32,12 +31,12 @@ struct EntryRequest
 
 QByteArray encodeCreateEntry(const ClientEntryId &id, const EntryFields &fields);
 QByteArray encodeUpdateEntry(const EntryFields &fields);
-/// Strict: RFC 8259, no duplicate or unknown members, exact numbers, limits of the fields. Absent or null
-/// category and note are "".
+/// Decodes a request strictly: duplicate or unknown members and values out of range are errors. An absent or
+/// null category or note is empty.
 Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body);
 Decoded<EntryRequest> decodeUpdateEntry(const QByteArray &body);
 
-/// The entry in a reply.
+/// An entry in a response.
 struct EntryResource
 {
     QString entryId;
@@ -50,12 +49,11 @@ struct EntryResource
     bool operator==(const EntryResource &) const = default;
 };
 
-/// The decoders of replies are strict about JSON and types, and tolerant of members they do not know (a newer
-/// server). Empty: not such a message.
 QByteArray encodeEntry(const EntryResource &entry);
+/// Returns no value if \p body is invalid. Like all response decoders, it ignores unknown members.
 std::optional<EntryResource> decodeEntry(const QByteArray &body);
 
-/// What became of an operation: `GET /v1/receipts`.
+/// The outcome of an operation, as returned by `GET /v1/receipts`.
 struct Receipt
 {
     int status = 0;
@@ -71,7 +69,7 @@ struct Receipt
 QByteArray encodeReceipt(const Receipt &receipt);
 std::optional<Receipt> decodeReceipt(const QByteArray &body);
 
-/// An account as its owner sees it.
+/// An account in a response.
 struct AccountResource
 {
     QString accountId;
@@ -81,28 +79,28 @@ struct AccountResource
     bool operator==(const AccountResource &) const = default;
 };
 
-/// Body of `POST /v1/accounts`; held to the rules of checkUsername() and checkNewPassword().
+/// The body of `POST /v1/accounts`. The decoder applies checkUsername() and checkNewPassword().
 struct SignUpRequest
 {
     QString username;
     QString password;
-    QString displayName; ///< may be absent: ""
+    QString displayName; ///< optional
 
     bool operator==(const SignUpRequest &) const = default;
 };
 
-/// Body of `POST /v1/sessions`. Only the upper bounds hold here: a name or password that no account can have
-/// is answered like any other wrong one.
+/// The body of `POST /v1/sessions`. The decoder checks only the maximum lengths, so an invalid username or
+/// password gets the same response as a wrong password.
 struct SignInRequest
 {
     QString username;
     QString password;
-    QString deviceName; ///< for people who look through their sessions; may be absent: ""
+    QString deviceName; ///< optional; labels the session
 
     bool operator==(const SignInRequest &) const = default;
 };
 
-/// Body of `PUT /v1/accounts/me/password`; the new one is held to the rule of checkNewPassword().
+/// The body of `PUT /v1/accounts/me/password`. The decoder applies checkNewPassword() to the new password.
 struct PasswordChange
 {
     QString currentPassword;
@@ -111,12 +109,12 @@ struct PasswordChange
     bool operator==(const PasswordChange &) const = default;
 };
 
-/// 1 to 64 code points without white space and control characters. Compared case-insensitively.
+/// Requires 1 to 64 code points without whitespace or control characters.
 Result<void> checkUsername(const QString &username);
-/// 8 to 256 code points.
+/// Requires 8 to 256 code points.
 Result<void> checkNewPassword(const QString &password);
 
-/// The pair of tokens. Neither is ever logged.
+/// The response to a sign-in or token refresh. Never log the tokens.
 struct SessionResource
 {
     QString accessToken;
@@ -140,7 +138,7 @@ Decoded<QString> decodeRefresh(const QByteArray &body);
 QByteArray encodeSession(const SessionResource &session);
 std::optional<SessionResource> decodeSession(const QByteArray &body);
 
-/// `GET /v1/config`.
+/// The response to `GET /v1/config`.
 struct ServerConfig
 {
     std::chrono::seconds responseRetention{};
@@ -151,7 +149,7 @@ struct ServerConfig
     QList<int> schemaVersions;
     Instant serverTime;
     bool registrationOpen = false;
-    int maximumBatch = 0; ///< operations in one request; 0: the server takes them one by one
+    int maximumBatch = 0; ///< operations per batch; 0 if the server does not support batches
 
     bool operator==(const ServerConfig &) const = default;
 };

@@ -19,7 +19,7 @@ constexpr QLatin1StringView typePrefix("urn:daybook:problem:");
 
 using enum ProblemCode;
 
-/// In the order of ProblemCode.
+/// Indexed by ProblemCode.
 constexpr auto problems = std::to_array<ProblemInfo>({
     {IdempotencyKeyMissing, "IDEMPOTENCY_KEY_MISSING"_L1, 400, "Idempotency-Key is missing"_L1, false},
     {IdempotencyKeyInvalid, "IDEMPOTENCY_KEY_INVALID"_L1, 400, "Idempotency-Key is not valid"_L1, false},
@@ -29,36 +29,37 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {InvalidCursor, "INVALID_CURSOR"_L1, 400, "The cursor is not valid"_L1, false},
     {Unauthenticated, "UNAUTHENTICATED"_L1, 401, "Sign-in is required"_L1, false},
     {TokenExpired, "TOKEN_EXPIRED"_L1, 401, "The access token has expired"_L1, false},
-    {InvalidCredentials, "INVALID_CREDENTIALS"_L1, 401, "User name or password is wrong"_L1, false},
+    {InvalidCredentials, "INVALID_CREDENTIALS"_L1, 401, "The username or password is incorrect"_L1, false},
     {Forbidden, "FORBIDDEN"_L1, 403, "Not allowed"_L1, false},
     {AccountMismatch, "ACCOUNT_MISMATCH"_L1, 403, "The operation belongs to another account"_L1, false},
     {RegistrationClosed, "REGISTRATION_CLOSED"_L1, 403, "Registration is closed"_L1, false},
-    {EntryNotFound, "ENTRY_NOT_FOUND"_L1, 404, "There is no such entry"_L1, false},
-    {OperationUnknown, "OPERATION_UNKNOWN"_L1, 404, "The operation is not known"_L1, false},
-    {NotFound, "NOT_FOUND"_L1, 404, "There is nothing here"_L1, false},
-    {MethodNotAllowed, "METHOD_NOT_ALLOWED"_L1, 405, "The method is not allowed here"_L1, false},
-    {RequestTimeout, "REQUEST_TIMEOUT"_L1, 408, "The request did not arrive in time"_L1, true},
+    {EntryNotFound, "ENTRY_NOT_FOUND"_L1, 404, "The entry was not found"_L1, false},
+    {OperationUnknown, "OPERATION_UNKNOWN"_L1, 404, "The operation was not found"_L1, false},
+    {NotFound, "NOT_FOUND"_L1, 404, "The resource was not found"_L1, false},
+    {MethodNotAllowed, "METHOD_NOT_ALLOWED"_L1, 405, "The method is not allowed"_L1, false},
+    {RequestTimeout, "REQUEST_TIMEOUT"_L1, 408, "The request timed out"_L1, true},
     {IdempotencyKeyReused, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"_L1, 409,
      "The key was used for a different operation"_L1, false},
-    {UsernameTaken, "USERNAME_TAKEN"_L1, 409, "The user name is taken"_L1, false},
+    {UsernameTaken, "USERNAME_TAKEN"_L1, 409, "The username is already taken"_L1, false},
     {OperationInProgress, "OPERATION_IN_PROGRESS"_L1, 409, "The operation is still running"_L1, true},
-    {ClientEntryIdTaken, "CLIENT_ENTRY_ID_TAKEN"_L1, 409, "The entry exists with other content"_L1, false},
+    {ClientEntryIdTaken, "CLIENT_ENTRY_ID_TAKEN"_L1, 409,
+     "The entry already exists with different content"_L1, false},
     {EntryDeleted, "ENTRY_DELETED"_L1, 410, "The entry is deleted"_L1, false},
     {CursorExpired, "CURSOR_EXPIRED"_L1, 410, "The cursor has expired"_L1, false},
     {OperationResultExpired, "OPERATION_RESULT_EXPIRED"_L1, 410,
-     "The operation was done; its response is no longer kept"_L1, false},
-    {VersionConflict, "VERSION_CONFLICT"_L1, 412, "The entry has another version"_L1, false},
+     "The operation was executed, but its response has expired"_L1, false},
+    {VersionConflict, "VERSION_CONFLICT"_L1, 412, "The entry version does not match"_L1, false},
     {PayloadTooLarge, "PAYLOAD_TOO_LARGE"_L1, 413, "The body is too large"_L1, false},
     {UriTooLong, "URI_TOO_LONG"_L1, 414, "The URI is too long"_L1, false},
     {UnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE"_L1, 415, "The body must be application/json"_L1, false},
     {HeadersTooLarge, "HEADERS_TOO_LARGE"_L1, 431, "The headers are too large"_L1, false},
-    {ValidationFailed, "VALIDATION_FAILED"_L1, 422, "The content is not acceptable"_L1, false},
+    {ValidationFailed, "VALIDATION_FAILED"_L1, 422, "Validation failed"_L1, false},
     {SchemaVersionUnsupported, "SCHEMA_VERSION_UNSUPPORTED"_L1, 422, "The schema version is not supported"_L1,
      false},
     {DependencyFailed, "DEPENDENCY_FAILED"_L1, 424, "An earlier operation on the entry failed"_L1, true},
     {PreconditionRequired, "PRECONDITION_REQUIRED"_L1, 428, "If-Match is required"_L1, false},
     {RateLimited, "RATE_LIMITED"_L1, 429, "Too many requests"_L1, true},
-    {InternalError, "INTERNAL_ERROR"_L1, 500, "The server failed"_L1, true},
+    {InternalError, "INTERNAL_ERROR"_L1, 500, "Internal server error"_L1, true},
     {StorageUnavailable, "STORAGE_UNAVAILABLE"_L1, 503, "The server's storage is not available"_L1, true},
 });
 
@@ -98,7 +99,7 @@ CurrentEntry readCurrentEntry(ObjectReader &members)
     current.entryId = members.text("entryId"_L1);
     current.clientEntryId = members.entryId("clientEntryId"_L1);
     current.fields = readFields(members);
-    // A reply that was stored by an earlier version has none.
+    // Responses stored by earlier server versions lack the timestamps.
     if (members.has("createdAt"_L1))
         current.createdAt = members.time("createdAt"_L1).instant;
     if (members.has("updatedAt"_L1))
@@ -113,7 +114,7 @@ QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
         ObjectReader error(element);
         errors.append({error.text("pointer"_L1), error.text("detail"_L1)});
         if (!error.isValid())
-            members.reject(name, QStringLiteral("must hold pointers and details"));
+            members.reject(name, QStringLiteral("must contain pointers and details"));
     }
     return errors;
 }
@@ -124,10 +125,10 @@ Problem readProblem(ObjectReader &members, int status)
     const QString name = members.text("code"_L1);
     const auto code = problemCodeFromName(name);
     if (!code || members.text("type"_L1) != typePrefix + name)
-        members.reject("code"_L1, QStringLiteral("is not one of this protocol"));
+        members.reject("is not a Daybook error code"_L1, QStringLiteral("is not one of this protocol"));
     problem.code = code.value_or(InternalError);
     if (status != problem.status() || members.integer("status"_L1) != status)
-        members.reject("status"_L1, QStringLiteral("is not the status of this code"));
+        members.reject("does not match the error code"_L1, QStringLiteral("is not the status of this code"));
     problem.detail = members.optionalText("detail"_L1);
     if (members.has("errors"_L1))
         problem.errors = readErrors(members, "errors"_L1);
@@ -156,7 +157,7 @@ std::optional<ProblemCode> problemCodeFromName(QStringView name)
 Problem validationFailed(const QList<ValidationError> &errors)
 {
     return {.code = ValidationFailed,
-            .detail = QStringLiteral("The content cannot be accepted; errors says which members and why."),
+            .detail = QStringLiteral("The request body is invalid. See the errors member for details."),
             .errors = errors};
 }
 

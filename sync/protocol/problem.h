@@ -12,7 +12,7 @@
 
 namespace daybook {
 
-/// Every code of the protocol; info() has what is fixed about each.
+/// The error codes of the protocol. See problemInfo() for their names and HTTP statuses.
 enum class ProblemCode {
     IdempotencyKeyMissing,
     IdempotencyKeyInvalid,
@@ -52,20 +52,20 @@ enum class ProblemCode {
     StorageUnavailable,
 };
 
-/// What is fixed about a code.
+/// The constant properties of a ProblemCode.
 struct ProblemInfo
 {
     ProblemCode code;
-    QLatin1StringView name; ///< as on the wire: `VERSION_CONFLICT`
+    QLatin1StringView name; ///< the wire name, such as `VERSION_CONFLICT`
     int status;             ///< HTTP status
     QLatin1StringView title;
-    bool retryable; ///< the same request sent again later may be accepted
+    bool retryable; ///< the same request may succeed later
 };
 
 const ProblemInfo &problemInfo(ProblemCode code);
 std::optional<ProblemCode> problemCodeFromName(QStringView name);
 
-/// One member that is not acceptable (422).
+/// An invalid member of a request body.
 struct ValidationError
 {
     QString pointer; ///< JSON Pointer (RFC 6901), such as `/value`
@@ -74,44 +74,43 @@ struct ValidationError
     bool operator==(const ValidationError &) const = default;
 };
 
-/// The entry as it is on the server now: `current` of 409, 410 and 412.
+/// The current server state of an entry, sent as `current` in 409, 410 and 412 responses.
 struct CurrentEntry
 {
     QString entryId = {};
     ClientEntryId clientEntryId = {};
     qint64 version = 0;
     bool deleted = false;
-    EntryFields fields = {}; ///< meaningless where deleted, as what follows
+    EntryFields fields = {}; ///< the fields and timestamps are unset for a tombstone
     Instant createdAt = {};
     Instant updatedAt = {};
 
     bool operator==(const CurrentEntry &) const = default;
 };
 
-/// An error reply of the server: RFC 9457 `application/problem+json`. All but the code may be left out of an
-/// initialiser.
+/// An error response in the format of RFC 9457 (`application/problem+json`).
 struct Problem
 {
     ProblemCode code = ProblemCode::InternalError;
     QString detail = {};
-    QList<ValidationError> errors = {};       ///< 422 only
-    std::optional<CurrentEntry> current = {}; ///< same account only
-    QStringList differingFields = {};         ///< reused key: names only
+    QList<ValidationError> errors = {};       ///< only for status 422
+    std::optional<CurrentEntry> current = {}; ///< only for entries of the same account
+    QStringList differingFields = {};         ///< field names, for IdempotencyKeyReused
 
     int status() const { return problemInfo(code).status; }
     bool operator==(const Problem &) const = default;
 };
 
-/// What a strict reader makes of a body: the message, or the problem to answer with (400 or 422).
+/// A decoded request, or the Problem (400 or 422) to send in response.
 template<typename T>
 using Decoded = std::variant<T, Problem>;
 
-/// VALIDATION_FAILED with its members.
+/// Returns a VALIDATION_FAILED problem that lists \p errors.
 Problem validationFailed(const QList<ValidationError> &errors);
 
 QByteArray encodeProblem(const Problem &problem);
-/// Empty when the body is not a problem of this protocol (foreign JSON, unknown code, status that is not the
-/// code's).
+/// Decodes an error response with the HTTP status \p status.
+/// \returns no value if \p body is malformed, its code is unknown, or its code does not match \p status.
 std::optional<Problem> decodeProblem(const QByteArray &body, int status);
 
 /// An error response whose code is not in ProblemCode, typically from a newer server.

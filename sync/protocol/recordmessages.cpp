@@ -27,7 +27,7 @@ OperationType readOperationType(ObjectReader &members)
                                     [&text](OperationType candidate) { return name(candidate) == text; });
     if (type != types.end())
         return *type;
-    members.reject(operationType, QStringLiteral("is not known"));
+    members.reject(operationType, QStringLiteral("has an unknown value"));
     return types.front();
 }
 
@@ -101,7 +101,7 @@ std::optional<Receipt> decodeReceipt(const QByteArray &body)
 {
     return decodeResponse(body, [](ObjectReader &members) {
         if (members.text(state) != completed)
-            members.reject(state, QStringLiteral("is not known"));
+            members.reject(state, QStringLiteral("has an unknown value"));
         Receipt receipt;
         receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
         receipt.operationType = readOperationType(members);

@@ -23,7 +23,7 @@ constexpr QLatin1StringView expiresIn("expiresIn");
 constexpr QLatin1StringView refreshToken("refreshToken");
 constexpr QLatin1StringView account("account");
 
-/// Far longer than any token of a server; bounds what is hashed.
+/// Far longer than any valid token. Limits the amount of data that the server hashes.
 constexpr int maximumTokenCodePoints = 512;
 
 AccountResource readAccount(ObjectReader &members)
@@ -52,7 +52,7 @@ SessionResource readSession(ObjectReader &members)
 
 Result<void> checkUsername(const QString &name)
 {
-    if (auto checked = checkText(name, maximumUsernameCodePoints, QLatin1StringView("user name")); !checked)
+    if (auto checked = checkText(name, maximumUsernameCodePoints, QLatin1StringView("username")); !checked)
         return checked;
     const bool hasInvalidCharacter = std::any_of(name.begin(), name.end(), [](QChar c) {
         return c.isSpace() || c.category() == QChar::Other_Control;
@@ -60,7 +60,7 @@ Result<void> checkUsername(const QString &name)
     if (name.isEmpty() || hasInvalidCharacter)
         return Error{
             ErrorKind::InvalidText,
-            QStringLiteral("the user name must not be empty or hold white space or control characters")};
+            QStringLiteral("the username must not be empty or contain whitespace or control characters")};
     return {};
 }
 
@@ -69,7 +69,7 @@ Result<void> checkNewPassword(const QString &text)
     if (text.toUcs4().size() < minimumPasswordCodePoints)
         return Error{
             ErrorKind::InvalidText,
-            QStringLiteral("the password has fewer than %1 characters").arg(minimumPasswordCodePoints)};
+            QStringLiteral("the password must have at least %1 characters").arg(minimumPasswordCodePoints)};
     return checkText(text, maximumPasswordCodePoints, password);
 }
 

@@ -124,7 +124,8 @@ Result<qint64> AttemptLog::backoffAttemptCount(const OperationId &id) const
 
 Result<DeliveryStatus> AttemptLog::deliveryStatus(const OperationId &id) const
 {
-    // What a gateway says tells nothing about the server behind it, and a 500 may come after the commit.
+    // A gateway's response is no evidence about the server behind it, and a 500 may follow a successful
+    // commit.
     return selectOne(
         m_connection,
         QStringLiteral("SELECT max(result IN (?, ?)), max(attempt_no > ifnull((SELECT max(attempt_no) "

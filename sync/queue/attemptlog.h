@@ -15,34 +15,37 @@ struct AttemptOutcome;
 struct Acknowledgment;
 struct Operation;
 
-/// What the attempts of an operation tell about where it is.
+/// Describes whether an operation has reached the server, as derived from its attempts.
 struct DeliveryStatus
 {
-    bool hasFinalResponse = false; ///< the server said whether it has it: confirmed, or in conflict
-    bool mayHaveArrived = false; ///< an attempt without an answer of the server may have been executed there
+    bool hasFinalResponse = false; ///< the server acknowledged it or reported a conflict
+    bool mayHaveArrived = false;   ///< the server may have executed an inconclusive attempt
 };
 
-/// The badge of an entry by the first of its unfinished operations. One that still waits after a day and
-/// \p charged attempts, several of them, needs attention, though it goes on.
+/// Returns the sync status of the entry whose first unfinished operation is \p head.
+///
+/// An operation that has failed for 24 hours and at least 8 \p backoffAttempts is reported as needing
+/// attention, although it is still retried.
 SyncStatus syncStatusOf(const Operation &head, qint64 backoffAttempts);
 
-/// Every transmission of every operation of one account. **Thread:** that of its connection.
+/// Records each attempt to send an operation of one account. Use it only in the thread of its connection.
 class AttemptLog
 {
 public:
     AttemptLog(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
-    /// The attempt that each of \p operations was just leased for.
+    /// Inserts an unfinished attempt for each of \p operations, which must have just been leased.
     Result<void> begin(Transaction &, const QList<Operation> &operations, AttemptTrigger trigger,
                        Instant now);
-    /// Writes how it ended. What is written stays, except that a confirmation may come after the lease ran
-    /// out.
+    /// Records the outcome of attempt \p number. A recorded outcome is final, except that a late
+    /// acknowledgment replaces LeaseExpired.
     Result<void> finish(Transaction &, const OperationId &id, int number, const AttemptOutcome &outcome,
                         Instant now);
+    /// Marks the latest attempt of each acknowledged operation as successful.
     Result<void> finish(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
 
-    Result<QList<Attempt>> attemptsOf(const OperationId &id) const; ///< in their order
-    /// Of all operations, as the clock tells their order. Reads every attempt.
+    Result<QList<Attempt>> attemptsOf(const OperationId &id) const; ///< oldest first
+    /// Returns the account's \p limit most recently started attempts. Scans the whole table.
     Result<QList<Attempt>> latest(int limit) const;
     Result<qint64> backoffAttemptCount(const OperationId &id) const;
     Result<DeliveryStatus> deliveryStatus(const OperationId &id) const;

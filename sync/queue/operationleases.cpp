@@ -59,7 +59,7 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
         changed.insert(operation.entryId);
         if (!isReadable(operation)) {
             Operation quarantined = withState(operation, OperationState::Quarantined);
-            quarantined.lastErrorCode.clear(); // what went wrong before is not why
+            quarantined.lastErrorCode.clear(); // Earlier errors are not the reason for the quarantine.
             quarantined.lastErrorDetail.clear();
             if (const auto moved = transition(transaction, operation, quarantined); !moved)
                 return moved.error();
@@ -110,7 +110,7 @@ Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
     return std::optional(backoff->isBlocked(now) ? std::max(next, backoff->block->endsAt()) : next);
 }
 
-/// How far the attempts of those who did not come back got is not known.
+/// Makes operations with an expired lease pending again. The outcome of their last attempt is unknown.
 Result<QSet<ClientEntryId>> OperationLeases::recoverExpired(Transaction &transaction, Instant now)
 {
     if (isMutant(Mutant::LeaseWithoutExpiry))
@@ -207,10 +207,12 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
         return closed;
     Operation next = withState(operation, state);
     next.cancelRequested =
-        operation.cancelRequested && state != OperationState::PermanentFailed; // that is its answer
+        // A rejection completes the cancellation.
+        operation.cancelRequested && state != OperationState::PermanentFailed;
     if (isMutant(Mutant::MergeByAttemptCount) && !outcome.countsTowardBackoff)
         next.firstAttemptAt.reset();
-    // Ready again without an answer to go by: what was sent earlier may have arrived all the same.
+    // An attempt that never reached the server must not hide that an earlier attempt is still without a
+    // response.
     if (state != OperationState::Pending || !isAwaitingResponse(operation)) {
         next.lastErrorCode = outcome.errorCode;
         next.lastErrorDetail = outcome.errorDetail;
@@ -262,9 +264,10 @@ Result<void> OperationLeases::transition(Transaction &transaction, const Operati
     const auto moved = m_context.queue.transition(transaction, from, to);
     if (!moved)
         return moved.error();
-    if (!*moved) // read under the same write lock
-        return Error{ErrorKind::Internal, QStringLiteral("an operation changed under the write lock")};
-    return m_context.updateSyncStatus(transaction, to); // only a first one is leased, and it stays the first
+    if (!*moved) // Cannot happen: the row was read under the same write lock.
+        return Error{ErrorKind::Internal,
+                     QStringLiteral("an operation changed while the write lock was held")};
+    return m_context.updateSyncStatus(transaction, to); // Only a head is leased, and it remains the head.
 }
 
 } // namespace daybook

@@ -9,12 +9,13 @@
 
 namespace daybook {
 
-/// Who is sending which operation: gives leases, takes back those that ran out, and ends attempts.
-/// **Thread:** that of the tables.
+/// Grants leases on operations, reclaims expired leases and records the outcomes of attempts.
+///
+/// Use it only in the thread of its context.
 class OperationLeases
 {
 public:
-    /// \p owner stands in the leases it gives.
+    /// \p owner identifies this worker in the leases that it acquires.
     OperationLeases(StoreContext &context, const QString &owner, DeadOwnerCheck isOwnerDead = {})
         : m_context(context),
           m_owner(owner),
@@ -27,20 +28,21 @@ public:
         Batchable, ///< only operations that may be part of a batch
     };
 
-    /// Up to \p limit leases, none where the account is signed out or told to wait.
+    /// Leases up to \p limit ready operations. Returns no leases if the account is signed out or backing off.
     Result<LeaseResult> acquire(Transaction &transaction, int limit, AttemptTrigger trigger,
                                 Selection selection);
-    /// When the next operation may be leased; empty where none will be by itself.
+    /// Returns when the next operation can be leased, or an empty value if no operation will become ready.
     Result<std::optional<Instant>> nextReadyAt() const;
-    /// The leased operation, as long as the lease holds; nothing once somebody else took it over or it was
-    /// reconciled.
+    /// Returns the current state of the leased operation, or an empty value if the lease has been lost or the
+    /// operation has finished.
     Result<std::optional<Operation>> leasedOperation(const Lease &lease) const;
-    /// Ends the attempt of an operation that is being sent; \p wait counts for retry_waiting only.
+    /// Finishes the attempt of a leased operation and moves it to \p state. \p delay applies only to
+    /// RetryWaiting.
     Result<void> finishAttempt(Transaction &transaction, const Operation &operation,
                                const AttemptOutcome &outcome, OperationState state, Milliseconds delay = {});
-    /// Gives back all leases of this owner, their attempts aborted.
+    /// Releases all leases of this owner and records their attempts as aborted.
     Result<ChangedEntries> release(Transaction &transaction);
-    /// Makes up to \p limit waiting operations ready.
+    /// Makes up to \p limit backing-off operations due immediately.
     Result<ChangedEntries> expireBackoffs(Transaction &transaction, int limit);
 
 private:

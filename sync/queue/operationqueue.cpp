@@ -9,8 +9,9 @@ namespace daybook {
 
 namespace {
 
-// Partial indexes are used only where their condition stands literally in the statement; the numbers are
-// those of OperationState: up to 5 unfinished, 0 pending, 1 sending, 2 retry_waiting.
+// SQLite uses a partial index only if the statement repeats its condition literally, so states cannot be
+// bound as parameters. The numbers are OperationState values: 0 is pending, 1 sending, 2 retry_waiting, and
+// up to 5 unfinished.
 
 constexpr QLatin1StringView operationColumns(
     "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, payload_fingerprint, "
@@ -36,7 +37,7 @@ Result<Operation> readOperation(const Statement &row)
     if (operation.type == OperationType::CreateEntry)
         operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
     else if (!row.isNull(8) && isKnownPayload(operation))
-        if (const auto base = decodeBase(row.bytes(8))) // else isReadable() says so
+        if (const auto base = decodeBase(row.bytes(8))) // isReadable() detects a missing base.
             operation.base = *base;
     operation.state = static_cast<OperationState>(row.number(9));
     operation.attemptCount = static_cast<int>(row.number(10));
@@ -61,7 +62,7 @@ QString selectOperationsSql(QLatin1StringView condition)
         .arg(operationColumns, condition);
 }
 
-/// The states from which the table allows \p to, for a condition.
+/// Returns the unfinished states that may change to \p to, as an SQL list.
 QString sourceStatesSql(OperationState to)
 {
     QStringList numbers;
@@ -71,7 +72,7 @@ QString sourceStatesSql(OperationState to)
     return numbers.join(QLatin1String(", "));
 }
 
-/// Whose operations they are is not looked at.
+/// Disables the account condition in \p sql, for mutation testing.
 QString withoutAccountFilter(QString sql)
 {
     return sql.replace(QLatin1String("account_id = ?"), QLatin1String("account_id <> -?"));
@@ -188,8 +189,9 @@ Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operat
         OperationState::Sending, now, owner, now + leaseDuration, m_account, sequenceNumbers(operations));
     if (!leased)
         return leased.error();
-    if (*leased != operations.size()) // read under the same write lock
-        return Error{ErrorKind::Internal, QStringLiteral("an operation changed under the write lock")};
+    if (*leased != operations.size()) // Cannot happen: the rows were read under the same write lock.
+        return Error{ErrorKind::Internal,
+                     QStringLiteral("an operation changed while the write lock was held")};
     return {};
 }
 
@@ -265,7 +267,7 @@ Result<void> OperationQueue::setBaseVersion(Transaction &, const ClientEntryId &
 
 Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
 {
-    // Each branch is a short walk along an index of its own; only what they found is brought into order.
+    // Each branch is a short scan of its own index, so only the few results have to be sorted.
     const QString sql =
         QStringLiteral("SELECT %1 FROM offline_operations WHERE seq IN ("
                        "SELECT * FROM (SELECT seq FROM offline_operations "

@@ -12,15 +12,16 @@ namespace daybook {
 class Connection;
 class Transaction;
 
-/// \p operation in another state, without the lease and the wait that belong to the one it leaves.
+/// Returns a copy of \p operation in \p state, with its lease and backoff cleared.
 Operation withState(Operation operation, OperationState state);
 
-/// Which they are, for `seq IN (SELECT value FROM json_each(?))`: a statement for all of them costs a
-/// fraction of one for each.
+/// Returns the sequence numbers of \p operations for `seq IN (SELECT value FROM json_each(?))`, which is much
+/// faster than one statement per operation.
 QJsonArray sequenceNumbers(const QList<Operation> &operations);
 
-/// The operations of one account. Which state may follow which is decided by canTransition() alone.
-/// **Thread:** that of its connection.
+/// Stores the operations of one account. All state changes follow canTransition().
+///
+/// Use it only in the thread of its connection.
 class OperationQueue
 {
 public:
@@ -29,43 +30,45 @@ public:
     }
 
     Result<std::optional<Operation>> find(const OperationId &id) const;
-    Result<QList<Operation>> operationsOf(const ClientEntryId &id) const; ///< all, in the order of intents
-    Result<QList<Operation>>
-    unfinishedOperations(const ClientEntryId &id) const; ///< those of an entry, in that order
-    /// The first unfinished operation of an entry.
+    Result<QList<Operation>> operationsOf(const ClientEntryId &id) const;         ///< in queue order
+    Result<QList<Operation>> unfinishedOperations(const ClientEntryId &id) const; ///< in queue order
+    /// Returns the first unfinished operation of an entry.
     Result<std::optional<Operation>> head(const ClientEntryId &id) const;
 
-    /// Puts it behind all others; the sequence is given here.
+    /// Appends \p operation to the queue. The database assigns its sequence number.
     Result<void> append(Transaction &, const Operation &operation);
 
-    /// Writes what may change of an operation (state, attempts, wait, lease, error, end), provided it still
-    /// stands where \p from says: state, attempt count, lease owner, and whether it is wanted. False:
-    /// somebody was faster.
+    /// Writes the mutable fields of \p to as a compare-and-swap.
+    /// \returns false if the stored state, attempt count, lease owner or cancel flag differs from \p from.
     Result<bool> transition(Transaction &, const Operation &from, const Operation &to);
-    /// Lets \p owner send those which were found ready in this transaction, and counts the attempts.
+    /// Leases \p operations to \p owner and increments their attempt counts. They must come from ready() in
+    /// the same transaction.
     Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
-    /// The server has them; nobody leased them anew.
+    /// Marks the leased \p operations as done.
     Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
-    /// Ends all unfinished operations of the entry that may become \p state, superseded or discarded;
-    /// \p successor is null where nothing takes over.
+    /// Moves all unfinished operations of the entry to \p state, Superseded or Discarded, if the state table
+    /// allows it. \p successor may be a null id.
     Result<void> closeAll(Transaction &, const ClientEntryId &id, OperationState state,
                           const OperationId &successor, Instant now);
-    /// Supersedes an operation that never left. False where it was leased meanwhile.
+    /// Supersedes an unsent operation. Returns false if it has been leased.
     Result<bool> supersedeUnsent(Transaction &, const OperationId &id, const OperationId &successor,
                                  Instant now);
-    Result<void> discardUnsent(Transaction &, const ClientEntryId &id, Instant now); ///< what never left
-    /// Remembers that an operation which may have arrived is not wanted any more.
+    /// skips sent operations
+    Result<void> discardUnsent(Transaction &, const ClientEntryId &id, Instant now);
+    /// Marks an operation that may have reached the server for cancellation.
     Result<void> setCancelRequested(Transaction &, const OperationId &id);
-    /// Marks the entry's first unfinished operation as the one whose turn it is.
+    /// Sets `is_head` on the entry's first unfinished operation, which makes it eligible for leasing.
     Result<void> promoteHead(Transaction &, const ClientEntryId &id);
-    /// Gives the entry's first unfinished operation the version it starts from, where it has none yet.
+    /// Sets the base version of the entry's first unfinished operation if it has none.
     Result<void> setBaseVersion(Transaction &, const ClientEntryId &id, qint64 version);
 
-    /// Those that may be sent now: in the order of intents, and behind them what failed before, so that
-    /// whatever fails for ever stands in nobody's way. Costs the same however many wait, stand behind others,
-    /// are parked or finished.
+    /// Returns up to \p limit operations that can be sent now. Pending operations come first, in queue order,
+    /// so that an operation that keeps failing cannot block them. Due retries follow.
+    ///
+    /// The cost does not depend on the size of the queue.
     Result<QList<Operation>> ready(Instant now, int limit) const;
-    /// Those whose lease ended, or reaches further ahead than a lease can (the clock was set back).
+    /// Returns the operations whose lease has expired, or ends more than leaseDuration from now because the
+    /// clock was set back.
     Result<QList<Operation>> withExpiredLease(Instant now) const;
     Result<QList<Operation>> leasedBy(const QString &owner) const;
     /// Returns the distinct owners of all leases, without \p owner.

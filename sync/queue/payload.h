@@ -6,24 +6,25 @@
 
 namespace daybook {
 
-/// A new operation with its id, request body and fingerprint, as it is queued. \p fields is null for a
-/// delete; \p base stays empty for a create.
+/// Creates an operation with a new id, request body and fingerprint. \p fields is null for a deletion, and \p
+/// base is empty for a create.
 Operation makeOperation(OperationType type, const ClientEntryId &entryId, const EntryFields *fields,
                         const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base,
                         Random &random, Instant now);
-/// The same, to let the server have an entry as it is shown, from what it is known to have.
+/// Creates the operation that changes the known server state of \p entry into its local state.
 Operation makeOperation(const Entry &entry, Random &random, Instant now);
 
-/// Whether this program can read and send the payload. If not, it was queued by a newer one.
+/// Returns true if this client supports the payload version. Other versions were queued by a newer client.
 bool isKnownPayload(const Operation &operation);
 
-/// Whether all of it can be read back. If not, sending it could end in nothing that can be reconciled.
+/// Returns true if the payload and the merge base can be decoded. Otherwise the response could not be
+/// reconciled.
 bool isReadable(const Operation &operation);
 
-/// The values a create or an update sends.
+/// Returns the fields that a create or an update sends.
 Result<EntryFields> payloadFields(const Operation &operation);
 
-// The values an editor started from, as a column.
+// Convert a merge base to and from the `base_json` column.
 QByteArray encodeBase(const EntryFields &base);
 Result<EntryFields> decodeBase(const QByteArray &json);
 

@@ -11,18 +11,18 @@ namespace daybook {
 
 namespace {
 
-/// The earlier of two, where an empty one is never.
+/// Returns the earlier instant. An empty value means never.
 std::optional<Instant> earlier(const std::optional<Instant> &a, const std::optional<Instant> &b)
 {
     return a && b ? std::min(a, b) : (a ? a : b);
 }
 
-/// What waits and what is on its way, as far as times go.
+/// The times at which backing-off or leased operations become ready.
 struct QueueDeadlines
 {
     bool ready = false;
-    std::optional<Instant> firstBackoffEnd; ///< of a wait
-    std::optional<Instant> firstLeaseEnd;   ///< of a lease
+    std::optional<Instant> firstBackoffEnd;
+    std::optional<Instant> firstLeaseEnd;
 };
 
 Result<QueueDeadlines> readQueueDeadlines(const Statement &row)
@@ -67,7 +67,7 @@ Result<QueueSummary> readSummary(const Statement &row)
     return summary;
 }
 
-/// A number and how often it occurs.
+/// Runs \p sql, which selects a key and a count, and returns the rows as a map.
 template<typename Key, typename Read>
 Result<QMap<Key, qint64>> countBy(Connection &connection, const QString &sql, AccountId account,
                                   const Read &readKey)
@@ -106,13 +106,13 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
             "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 1), "
             "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 2), "
             "refused, contested, quarantined, "
-            // The oldest is the first in sequence of each kind.
+            // Among pending operations, the lowest sequence number is the oldest.
             "(SELECT created_at FROM offline_operations WHERE account_id = @account AND state = 0 "
             "AND is_head = 1 ORDER BY seq LIMIT 1), "
             "(SELECT created_at FROM offline_operations WHERE account_id = @account AND state = 0 "
             "AND is_head = 0 ORDER BY seq LIMIT 1), "
             "(SELECT min(created_at) FROM offline_operations WHERE account_id = @account AND state = 1), "
-            // By the index that holds created_at too; the planner may prefer one that does not.
+            // Force the covering index; the planner may choose one without created_at.
             "(SELECT min(created_at) FROM offline_operations INDEXED BY operations_by_wait_end "
             "WHERE account_id = @account AND state = 2), "
             "(SELECT max(completed_at) FROM offline_operations WHERE account_id = @account AND state = 6 "
@@ -136,7 +136,7 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
 
 Result<qint64> awaitingResponseCount(Connection &connection, AccountId account)
 {
-    // The condition word for word as the partial index has it.
+    // The condition repeats that of the partial index operations_unanswered literally.
     return selectOne(
         connection,
         QStringLiteral(

@@ -11,27 +11,27 @@ namespace daybook {
 
 class Connection;
 
-/// Everything there is to count in the queue of one account, for diagnostics. What was purged is gone from
-/// it.
+/// Diagnostic counters for the queue of one account. Purged operations are not included.
 struct QueueMetrics
 {
     QMap<OperationState, qint64> operations; ///< only states that occur
-    QMap<AttemptResult, qint64> attempts;    ///< by how they ended; those under way are left out
-    QMap<QString, qint64> permanentFailures; ///< refused operations by the code of the refusal
-    qint64 replays = 0;                      ///< attempts answered with a stored response
-    qint64 leaseRecoveries = 0;              ///< attempts whose lease ran out, so that another one took over
-    qint64 databaseBytes = 0;                ///< of all accounts: the store's file and its write-ahead log
+    QMap<AttemptResult, qint64> attempts;    ///< finished attempts by result
+    QMap<QString, qint64> permanentFailures; ///< rejected operations by error code
+    qint64 replays = 0;                      ///< attempts that received a stored response
+    qint64 leaseRecoveries = 0;              ///< attempts whose lease expired
+    qint64 databaseBytes = 0;                ///< size of the database and its WAL, for all accounts
     std::optional<Instant> oldestWaitingAt;
 };
 
-/// Counts along the indexes of unfinished operations only.
+/// Counts the unfinished operations by state. The cost does not depend on the number of finished operations.
 Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Instant now);
-/// How many of those that wait were sent, or are being sent, without an answer so far. Looks at each one.
+/// Returns the number of operations that are in flight, or that await a retry after an attempt without a
+/// response.
 Result<qint64> awaitingResponseCount(Connection &connection, AccountId account);
-/// When the next operation may be sent, not looking at the account's own block: now where one is ready,
-/// nothing where none has to be sent.
+/// Returns when the next operation can be sent, ignoring the account's backoff. Returns \p now if an
+/// operation is ready, or an empty value if there is nothing to send.
 Result<std::optional<Instant>> nextReadyAt(Connection &connection, AccountId account, Instant now);
-/// Reads all operations and attempts.
+/// Computes the metrics by scanning all operations and attempts.
 Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Instant now);
 
 } // namespace daybook

@@ -11,10 +11,10 @@ namespace daybook {
 
 namespace {
 
-/// Free pages that stay in the file for what is written next: 1 MiB.
+/// Free pages that stay in the file for future writes: 1 MiB.
 constexpr qint64 reservedFreePages = 256;
 
-/// Moving a page costs two writes; so few that a Save in between never waits long.
+/// Moving a page costs two writes, so a step is kept small enough not to delay a save.
 const QString incrementalVacuumSql = QStringLiteral("PRAGMA incremental_vacuum(32)");
 
 Result<qint64> freePages(Connection &connection)
@@ -52,8 +52,7 @@ Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
     return Candidate{row.number(0), row.id<ClientEntryId>(1), static_cast<int>(row.number(2))};
 }
 
-/// How many are too many is told by their order, which no clock can mix up; how old they are by the clock
-/// only.
+/// The count limit uses sequence numbers, so that only the age limit depends on the clock.
 Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 {
     return selectAll(
@@ -69,10 +68,11 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
         maxFinishedOperations, limit);
 }
 
-/// An entry is forgotten from its beginning, and only while nothing about it is unfinished: what a later
-/// operation of it was superseded by, or what answered the question whether it arrived, never goes before it.
-/// The latest confirmation stays, since it tells when the account was last in touch with its server.
-/// If its entry is deleted, it expires with the entry's history, because it contains the entry's content.
+/// Purges the operations of an entry oldest first, and only if none of them is unfinished. A successor is
+/// therefore never purged before its predecessor.
+///
+/// The latest acknowledged operation is kept, because it records the time of the last sync. If its entry is
+/// deleted, it expires with the entry's revisions, because it contains the entry's content.
 Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
 {
     const QString deletion = QStringLiteral(
@@ -128,13 +128,14 @@ Result<bool> Retention::purgeHistory(int rows)
     });
 }
 
-/// A file made by a version 2 program keeps its free pages; they are used again.
+/// Returns true if the file has shrunk. Databases created with schema version 2 or earlier lack auto-vacuum
+/// and only reuse their free pages.
 Result<bool> Retention::reclaimSpace()
 {
     const auto before = freePages(*m_context.connection);
     if (!before || *before <= reservedFreePages)
         return before ? Result<bool>(false) : Result<bool>(before.error());
-    // Each page that is given back is a row of the answer.
+    // The pragma returns one row per freed page and runs only as far as it is stepped.
     if (const auto vacuumed = selectAll(*m_context.connection, incrementalVacuumSql, readNumber); !vacuumed)
         return vacuumed.error();
     const auto after = freePages(*m_context.connection);

@@ -12,18 +12,19 @@ constexpr int maxFinishedOperations = 10'000;
 /// How long the history of a deleted entry is kept, counted from its latest revision.
 constexpr Milliseconds deletedEntryRetention = std::chrono::days(30);
 
-/// Forgets the operations of one account that are over, with their attempts, once they are old or too many:
-/// in passes from the oldest intent to the newest, a short transaction at a time. What is unfinished stays,
-/// with all that came before it in its entry. Gives the space back at the end of a pass.
-/// A pass also purges the expired history of deleted entries.
-/// **Thread:** that of the tables.
+/// Purges the finished operations of one account, with their attempts, when they are too old or too many.
+///
+/// A pass runs from the oldest operation to the newest in short transactions. It skips entries that have an
+/// unfinished operation. It then purges the expired revisions of deleted entries and shrinks the file.
+///
+/// Use it only in the thread of its context.
 class Retention
 {
 public:
     explicit Retention(StoreContext &context) : m_context(context) {}
 
-    /// One step of a pass, over about \p rows operations and attempts. False at its end: the next step begins
-    /// another pass. Where a pass has come to is kept nowhere else.
+    /// Performs one step of a pass, which covers about \p rows operations and attempts.
+    /// \returns false at the end of the pass; the next call starts a new pass. Progress is not persisted.
     Result<bool> step(int rows);
 
 private:
@@ -41,7 +42,7 @@ private:
     Result<bool> reclaimSpace();
 
     StoreContext &m_context;
-    qint64 m_position = 0; ///< of the pass: the last operation it looked at
+    qint64 m_position = 0; ///< sequence number of the last operation visited
     /// The id after which the pass continues in the history; empty when the history is done.
     std::optional<ClientEntryId> m_historyPosition = ClientEntryId();
 };

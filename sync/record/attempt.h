@@ -10,67 +10,68 @@
 
 namespace daybook {
 
-/// What started an attempt. The numbers are stored: never renumber.
+/// The event that started an attempt. The values are stored in the database and must not change.
 enum class AttemptTrigger {
     NewOperation = 0,
-    Scheduled = 1, ///< a wait or a probe came due
-    Manual = 2,    ///< Sync now or Retry now
+    Scheduled = 1, ///< a backoff expired
+    Manual = 2,    ///< the user chose Sync Now or Retry
     SignIn = 3,
-    Reconnected = 4,    ///< the network came back, or the computer woke up
-    LeaseRecovered = 5, ///< the lease of an earlier attempt ran out
-    Start = 6,          ///< the program started
-    ExternalChange = 7, ///< another process added work
+    Reconnected = 4,    ///< the network came back or the system resumed from sleep
+    LeaseRecovered = 5, ///< the lease of an earlier attempt expired
+    Start = 6,          ///< the application started
+    ExternalChange = 7, ///< another process queued an operation
 };
 
-/// How an attempt ended. The numbers are stored: never renumber.
+/// The result of an attempt. The values are stored in the database and must not change.
 enum class AttemptResult {
-    Acknowledged = 0, ///< the server has it
-    NotReachable = 1, ///< nothing was sent: no connection, DNS, TLS or proxy
-    Unknown = 2,      ///< sent, no complete answer of this server
-    Unexpected = 3,   ///< an answer that is not this server's (sign-in page, cut reply): just as unknown
-    Deferred = 4,     ///< 408, 425, 429, 502, 503, 504, 424, Retry-After: later
-    ServerError = 5,  ///< 500 and other 5xx
+    Acknowledged = 0,         ///< the server applied the operation
+    NotReachable = 1,         ///< nothing was sent because of a connection, DNS, TLS or proxy error
+    Unknown = 2,              ///< the request may have been sent, but no response arrived
+    Unexpected = 3,           ///< the response was truncated or came from a proxy; the outcome is unknown
+    Deferred = 4,             ///< retry later: 408, 424, 425, 429, 502, 503, 504 or Retry-After
+    ServerError = 5,          ///< any other 5xx status
     AuthenticationFailed = 6, ///< 401
-    Rejected = 7,             ///< permanent
+    Rejected = 7,             ///< rejected permanently
     Conflict = 8,             ///< 409 CLIENT_ENTRY_ID_TAKEN, 410, 412
-    Aborted = 9,              ///< the program quit, the account changed or the person works offline: unknown
-    LeaseExpired = 10,        ///< closed by whoever took the lease over
-    NotExecuted = 11,         ///< asked for its receipt, the server says that it has done no such thing
+    Aborted = 9,       ///< aborted by quitting, switching accounts or going offline; the outcome is unknown
+    LeaseExpired = 10, ///< closed by the worker that reclaimed the lease
+    NotExecuted = 11,  ///< the receipt shows that the server never applied the operation
 };
 
-/// The client's own words for what went wrong, beside the codes of the protocol.
+/// Error codes that the client generates. They are stored in the same columns as protocol error codes.
 namespace clientcode {
-inline constexpr QLatin1StringView noReply{"NO_REPLY"}; ///< sent, no complete answer in time
-inline constexpr QLatin1StringView unexpectedReply{
-    "UNEXPECTED_REPLY"};                                          ///< an answer that is not this server's
-inline constexpr QLatin1StringView notReachable{"NOT_REACHABLE"}; ///< nothing was sent
-inline constexpr QLatin1StringView certificateUntrusted{"CERTIFICATE_UNTRUSTED"}; ///< so nothing was sent
-inline constexpr QLatin1StringView certificateChanged{"CERTIFICATE_CHANGED"};     ///< since it was trusted
-inline constexpr QLatin1StringView aborted{"ABORTED"}; ///< ended by this program while under way
+inline constexpr QLatin1StringView noReply{"NO_REPLY"};                 ///< no response before the timeout
+inline constexpr QLatin1StringView unexpectedReply{"UNEXPECTED_REPLY"}; ///< not a valid Daybook response
+inline constexpr QLatin1StringView notReachable{"NOT_REACHABLE"};       ///< nothing was sent
+inline constexpr QLatin1StringView certificateUntrusted{"CERTIFICATE_UNTRUSTED"}; ///< nothing was sent
+inline constexpr QLatin1StringView certificateChanged{"CERTIFICATE_CHANGED"};     ///< differs from the pin
+inline constexpr QLatin1StringView aborted{"ABORTED"}; ///< the client aborted the request
 inline constexpr QLatin1StringView cancelRequested{
-    "GIVEN_UP"}; ///< the person does not want it; its receipt is asked for
+    "GIVEN_UP"}; ///< canceled by the user; the server has not confirmed that yet
 inline constexpr QLatin1StringView lostByServer{
-    "LOST_BY_SERVER"}; ///< the server had it, and has it no more since its database was restored
+    "LOST_BY_SERVER"}; ///< missing on the server after its database was restored from a backup
 } // namespace clientcode
 
-/// One transmission of an operation.
+/// One attempt to send an operation.
 struct Attempt
 {
     OperationId operationId;
-    int number = 0; ///< from 1
+    int number = 0; ///< starts at 1
     AttemptTrigger trigger = AttemptTrigger::NewOperation;
     Instant startedAt;
-    std::optional<Instant> finishedAt; ///< empty while under way
+    std::optional<Instant> finishedAt; ///< empty while the request is in flight
     std::optional<AttemptResult> result;
-    int httpStatus = 0;               ///< 0 where no status line came
-    QString errorCode;                ///< a protocol code, or the transport's word for it
-    bool replayed = false;            ///< the server answered with a stored response
-    bool countsTowardBackoff = false; ///< counts for the backoff
+    int httpStatus = 0;               ///< 0 if no status line was received
+    QString errorCode;                ///< a protocol error code or a clientcode constant
+    bool replayed = false;            ///< the server returned a stored response
+    bool countsTowardBackoff = false; ///< the attempt lengthens the operation's next backoff
 
     bool operator==(const Attempt &) const = default;
 };
 
+/// Returns the identifier of \p trigger for machine-readable output, such as `new_operation`.
 QLatin1StringView name(AttemptTrigger trigger);
+/// Returns the identifier of \p result for machine-readable output, such as `not_reachable`.
 QLatin1StringView name(AttemptResult result);
 
 } // namespace daybook

@@ -4,28 +4,28 @@
 
 namespace daybook {
 
-/// What an entry became here and on the server, where the two cannot be brought together by themselves.
+/// The local and server states of an entry whose concurrent changes cannot be merged automatically.
 struct EntryConflict
 {
     ClientEntryId id;
-    std::optional<EntryFields> base;     ///< before both changes; empty where that is not known
-    std::optional<EntryFields> local;    ///< empty: deleted here
-    std::optional<EntryFields> remote;   ///< empty: not there any more
-    std::optional<qint64> serverVersion; ///< the server's, of theirs; empty where it has none
+    std::optional<EntryFields> base;     ///< the merge base; empty if unknown
+    std::optional<EntryFields> local;    ///< empty if the entry was deleted locally
+    std::optional<EntryFields> remote;   ///< empty if the entry no longer exists on the server
+    std::optional<qint64> serverVersion; ///< empty if the server has no version of the entry
 
     bool operator==(const EntryConflict &) const = default;
 };
 
-/// Nothing where the entry is not in conflict.
+/// Returns the conflict of the entry in \p details, or no value if the entry has no conflict.
 std::optional<EntryConflict> findConflict(const EntryDetails &details);
 
-/// What a person makes of a conflict.
+/// The user's resolution of an EntryConflict.
 struct ConflictResolution
 {
     ClientEntryId id;
-    std::optional<qint64> serverVersion;  ///< the server's version that was decided about
-    std::optional<EntryFields> fields;    ///< what the entry becomes; empty: it shall be gone
-    std::optional<EntryFields> duplicate; ///< what is kept as an entry of its own beside it
+    std::optional<qint64> serverVersion;  ///< the server version that the user compared with
+    std::optional<EntryFields> fields;    ///< the resolved fields; empty to delete the entry
+    std::optional<EntryFields> duplicate; ///< if set, saved as an additional new entry
 
     bool operator==(const ConflictResolution &) const = default;
 };

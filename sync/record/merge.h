@@ -8,21 +8,23 @@ namespace daybook {
 
 enum class EntryField { Value, RecordedAt, Category, Note };
 
-/// What became of a three-way merge. `fields` holds the merged values, with *mine* where a field is in
-/// conflict.
+/// The result of a three-way merge. Conflicting fields keep their local value.
 struct MergeResult
 {
     EntryFields fields;
-    QList<EntryField> conflicts; ///< fields that both sides changed, to different values
+    QList<EntryField> conflicts; ///< fields that both sides changed to different values
 
     bool isConflictFree() const { return conflicts.isEmpty(); }
 };
 
-/// Field by field: what only one side changed is taken from it; changed on both sides to the same value is no
-/// conflict. Two spellings of one instant (other offset) count as the same time, with mine kept.
+/// Merges \p local and \p remote field by field against their common ancestor \p base.
+///
+/// A field that only one side changed takes that side's value. Identical changes do not conflict. Times that
+/// differ only in their UTC offset count as equal, and the local offset is kept.
 MergeResult mergeFields(const EntryFields &base, const EntryFields &local, const EntryFields &remote);
-/// The fields in which the two differ; two spellings of one instant do not.
+/// Returns the fields in which \p a and \p b differ, ignoring UTC offsets.
 QList<EntryField> differingFields(const EntryFields &a, const EntryFields &b);
+/// Copies \p field from \p source to \p fields.
 void copyField(EntryFields &fields, EntryField field, const EntryFields &source);
 
 } // namespace daybook

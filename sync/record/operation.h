@@ -11,20 +11,21 @@
 
 namespace daybook {
 
-/// What an operation does to its entry. The numbers are stored and part of the fingerprint: never renumber.
+/// The kind of change that an operation makes. The values are stored and hashed into fingerprints, and must
+/// not change.
 enum class OperationType { CreateEntry = 1, UpdateEntry = 2, DeleteEntry = 3 };
 
-/// Where an operation stands. The numbers are stored: never renumber.
+/// The state of an operation in the queue. The values are stored in the database and must not change.
 enum class OperationState {
-    Pending = 0,         ///< ready as soon as its turn comes
-    Sending = 1,         ///< leased by a sender
-    RetryWaiting = 2,    ///< waits out its time after a temporary or unknown result
-    PermanentFailed = 3, ///< refused for good
-    Conflict = 4,        ///< the server's state is not what the edit started from
-    Quarantined = 5,     ///< its payload version is unknown here; kept as it is
-    Done = 6,            ///< the server has it
-    Superseded = 7,      ///< one newer operation took over
-    Discarded = 8,       ///< given up by the person
+    Pending = 0,         ///< ready to be sent after the entry's earlier operations
+    Sending = 1,         ///< leased by a sync worker
+    RetryWaiting = 2,    ///< backing off after a temporary failure or an unknown outcome
+    PermanentFailed = 3, ///< rejected by the server
+    Conflict = 4,        ///< the server state differs from the merge base
+    Quarantined = 5,     ///< the payload cannot be read, for example because its version is unknown
+    Done = 6,            ///< acknowledged by the server
+    Superseded = 7,      ///< replaced by a newer operation
+    Discarded = 8,       ///< discarded by the user
 };
 
 inline constexpr std::array allOperationStates = {
@@ -37,69 +38,47 @@ inline constexpr std::array allOperationStates = {
 
 constexpr bool isUnfinished(OperationState state) { return state <= OperationState::Quarantined; }
 
-/// The state table: whether an operation may go from \p from to \p to. `sending` to itself is another lease.
+/// Returns true if an operation may change from state \p from to state \p to.
 ///
-///     from              to                when
-///
-///     pending           sending           leased
-///                       superseded        a newer operation took over, or none was needed
-///                       discarded         given up by the person
-///                       quarantined       cannot be read here
-///     sending           done              the server has it
-///                       retry_waiting     temporary or unknown result
-///                       pending           nobody's fault: not reachable, session refreshed, quit
-///                       permanent_failed  refused for good
-///                       conflict          the server's state is not what the edit started from
-///                       sending           its lease ran out
-///     retry_waiting     sending           due
-///                       pending           Retry now, Sync now
-///                       done              late proof that the server has it
-///                       superseded, discarded, quarantined: as from pending
-///     permanent_failed  pending           Retry now
-///                       superseded        edited, or sent as new
-///                       discarded         given up by the person
-///     conflict          superseded        decided, or merged
-///                       discarded         given up by the person
-///     superseded        done              late proof that the server has it
-///     discarded         done              late proof that the server has it
-///     quarantined       pending           readable again at startup
-///                       discarded         discarded by the user
-///     done              nothing
+/// Sending to Sending reclaims an expired lease. RetryWaiting, Superseded and Discarded change to Done if a
+/// late response proves that the server applied the operation. See resources/docs/queue.md for the cause of
+/// each transition.
 bool canTransition(OperationState from, OperationState to);
 
-/// The stored and printed name: `pending`, `retry_waiting`, ...
+/// Returns the identifier of \p state for machine-readable output, such as `retry_waiting`.
 QLatin1StringView name(OperationState state);
-/// `CREATE_ENTRY`, ...
+/// Returns the wire name of \p type, such as `CREATE_ENTRY`.
 QLatin1StringView name(OperationType type);
 
-/// One intent of the user, as the queue keeps it.
+/// A queued mutation of one entry.
 struct Operation
 {
     OperationId id;
-    qint64 sequence = 0; ///< the order of intents; never a clock
+    qint64 sequence = 0; ///< orders the operations independently of the clock
     OperationType type = OperationType::CreateEntry;
     ClientEntryId entryId;
     int payloadVersion = 0;
-    QByteArray payload;     ///< the request body, sent byte for byte on each attempt; empty for a delete
+    QByteArray payload;     ///< the request body, identical on every attempt; empty for a deletion
     QByteArray fingerprint; ///< 32 bytes, SHA-256
-    std::optional<qint64> baseVersion; ///< If-Match; empty for a create, and while an earlier operation is
-                                       ///< unfinished whose reply tells it
-    std::optional<EntryFields> base;   ///< the values the editor started from; empty for a create
+    /// sent as If-Match; empty for a create, or until an earlier operation's response provides it
+    std::optional<qint64> baseVersion;
+    std::optional<EntryFields> base; ///< the merge base; empty for a create
     OperationState state = OperationState::Pending;
     int attemptCount = 0;
     std::optional<Instant> firstAttemptAt;
     std::optional<Instant> backoffStartedAt;
     Milliseconds backoffDuration{};
-    QString leaseOwner; ///< empty unless sending
+    QString leaseOwner; ///< empty unless the state is Sending
     std::optional<Instant> leaseExpiresAt;
     QString lastErrorCode;
     QString lastErrorDetail;
     std::optional<OperationId> supersededBy;
-    /// Given up while the server may have it: it is not sent any more, its receipt is asked for instead.
+    /// True if the user discarded the operation when the server may already have applied it. The worker then
+    /// sends a cancellation request instead of the operation.
     bool cancelRequested = false;
     Instant createdAt;
     std::optional<Instant> completedAt;
-    /// True for the create of an imported or adopted entry, whose id the server may already have.
+    /// True for the create of an imported or transferred entry, whose id may already exist on the server.
     bool mayExistOnServer = false;
 
     bool operator==(const Operation &) const = default;

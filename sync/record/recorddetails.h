@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-/// An operation with every attempt of it, in their order.
+/// An operation and its attempts, oldest first.
 struct OperationDetails
 {
     Operation operation;
@@ -17,47 +17,47 @@ struct OperationDetails
     bool operator==(const OperationDetails &) const = default;
 };
 
-/// Why values went out of sight. The numbers are stored: never renumber.
+/// The reason why a revision was replaced. The values are stored in the database and must not change.
 enum class RevisionReason {
     Edited = 0,
     Deleted = 1,
-    Merged = 2,           ///< a three-way merge put the server's values in
-    ChangedRemotely = 3,  ///< another device wrote it
-    Discarded = 4,        ///< the person gave the change up
-    ConflictResolved = 5, ///< a side of a conflict that did not stay
+    Merged = 2,           ///< a three-way merge applied changes from the server
+    ChangedRemotely = 3,  ///< another device changed the entry
+    Discarded = 4,        ///< the user discarded the change
+    ConflictResolved = 5, ///< the revision is the losing side of a conflict
 };
 
-/// What an entry was before a change took it away.
+/// An earlier state of an entry.
 struct Revision
 {
     RevisionReason reason = RevisionReason::Edited;
     Instant replacedAt;
-    std::optional<qint64> version; ///< the server's at that time
+    std::optional<qint64> version; ///< the server version at that time
     EntryFields fields;
 
     bool operator==(const Revision &) const = default;
 };
 
-/// All there is to tell about why an entry is, or is not, synced, and what it was before.
+/// An entry with its sync history and its earlier revisions.
 struct EntryDetails
 {
     Entry entry;
-    QList<OperationDetails> operations; ///< in the order of intents
-    QList<Revision> revisions{};        ///< the latest first; of a long past only so much as people look at
+    QList<OperationDetails> operations; ///< oldest first
+    QList<Revision> revisions{};        ///< the most recent revisions, newest first
 
     bool operator==(const EntryDetails &) const = default;
 };
 
-/// Entries that need the person for the same cause.
+/// The number of entries that failed to sync with the same error code.
 struct FailureGroup
 {
-    QString errorCode; ///< empty: made by a newer version of the program
+    QString errorCode; ///< empty if a newer version of Daybook created the operations
     qint64 entryCount = 0;
 
     bool operator==(const FailureGroup &) const = default;
 };
 
-/// How many entries the chips announce.
+/// The number of entries that match each sync filter.
 struct EntryCounts
 {
     qint64 notSynced = 0;
@@ -67,25 +67,25 @@ struct EntryCounts
     bool operator==(const EntryCounts &) const = default;
 };
 
-/// What one intent made of an entry.
+/// The effect of one mutation on an entry.
 struct EntryChange
 {
     ClientEntryId id;
-    std::optional<EntryFields> before; ///< empty: there was no such entry
-    std::optional<EntryFields> after;  ///< empty: it is gone
+    std::optional<EntryFields> before; ///< empty if the entry was created
+    std::optional<EntryFields> after;  ///< empty if the entry was deleted
 
     bool operator==(const EntryChange &) const = default;
 };
 
-/// An intent that can be taken back, or done again.
+/// The kind of a mutation that can be undone or redone.
 enum class MutationKind { Add, Edit, Delete, Import };
 
-/// What undo and redo would do next; empty where they would do nothing.
+/// Describes the next undo step and the next redo step. A kind is empty if there is no such step.
 struct UndoState
 {
     std::optional<MutationKind> undo;
     std::optional<MutationKind> redo;
-    qsizetype undoEntryCount = 1; ///< how many that is about
+    qsizetype undoEntryCount = 1; ///< entries that the step affects
     qsizetype redoEntryCount = 1;
 
     bool operator==(const UndoState &) const = default;

@@ -6,14 +6,13 @@
 
 namespace daybook {
 
-/// What came out of a damaged store.
+/// The result of recovering a damaged database.
 struct RecoveryReport
 {
-    QString damagedFilePath;  ///< the damaged file
-    qint64 entryCount = 0;    ///< that are there now
-    qint64 unsyncedCount = 0; ///< entries of which the server does not have everything
-    std::optional<qint64>
-        lostCount; ///< entries that were in the file and cannot be read; empty: nobody can tell
+    QString damagedFilePath;         ///< the location of the preserved damaged file
+    qint64 entryCount = 0;           ///< entries in the recovered database
+    qint64 unsyncedCount = 0;        ///< recovered entries with unsynced changes
+    std::optional<qint64> lostCount; ///< entries that could not be read; empty if unknown
 };
 
 } // namespace daybook

@@ -12,36 +12,39 @@ namespace daybook {
 
 struct Operation;
 
-/// What the badge of an entry says. Derived from the entry's unfinished operations; stored beside the entry
-/// only so that lists and counts are one query (`verify` checks that the two agree). The numbers are stored:
-/// never renumber.
+/// The sync state that an entry's badge shows.
+///
+/// It is derived from the entry's unfinished operations and cached in the entry's row, so that filters and
+/// counts need only one query. The integrity check verifies the cache. The values are stored and must not
+/// change.
 enum class SyncState {
-    Synced = 0,         ///< the server has what is shown
-    Pending = 1,        ///< queued, has not left yet or ended without a charge
-    Sending = 2,        ///< an attempt is on its way
-    AwaitingReply = 3,  ///< sent without a complete answer: the server may have it, waiting for confirmation
-    RetryWaiting = 4,   ///< the server answered "not now"; the next try has a time
-    NeedsAttention = 5, ///< refused for good, or unreadable here; the person has to act
-    Conflict = 6,       ///< somebody else changed it meanwhile; the person has to decide
-    LocalOnly = 7,      ///< belongs to no account: on this computer only
+    Synced = 0,         ///< the local state matches the server state
+    Pending = 1,        ///< queued and ready to be sent
+    Sending = 2,        ///< a request is in flight
+    AwaitingReply = 3,  ///< sent without a valid response; the server may have applied it
+    RetryWaiting = 4,   ///< backing off after a temporary error
+    NeedsAttention = 5, ///< rejected or quarantined; the user must retry or discard it
+    Conflict = 6,       ///< changed concurrently on another device; the user must resolve it
+    LocalOnly = 7,      ///< belongs to the local-only account and is never synced
 };
 
-/// The badge with what its sentence needs.
+/// The sync state of an entry, with the details that the UI needs to explain it.
 struct SyncStatus
 {
     SyncState state = SyncState::LocalOnly;
-    QString errorCode; ///< a code of the protocol or of the client's own; empty where nothing failed
-    std::optional<Instant> nextAttemptAt; ///< when a wait ends; empty where nothing waits for a time
+    QString errorCode;                    ///< a protocol or client error code; empty if nothing failed
+    std::optional<Instant> nextAttemptAt; ///< set while the operation is backing off
 
     bool operator==(const SyncStatus &) const = default;
 };
 
-/// The badge of an entry with these unfinished operations, in the order of intents. \p localOnly: the entry's
-/// account is the local-only one. The first operation decides, since the others wait for it.
+/// Returns the status of an entry with the operations \p unfinished, oldest first.
+///
+/// The first operation determines the status, because it blocks the others. Set \p localOnly if the entry
+/// belongs to the local-only account.
 SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
 
-/// The last attempt that tells was sent without a complete answer of the server, which may have the
-/// operation.
+/// Returns true if the outcome of \p operation is unknown, so the server may have applied it.
 bool isAwaitingResponse(const Operation &operation);
 
 constexpr bool isUnsynced(SyncState state)

@@ -31,7 +31,7 @@ ServerResponse openApiResponse()
     return file.open(QIODevice::ReadOnly) ? jsonResponse(200, file.readAll()) : problemResponse({});
 }
 
-/// The first member that is at fault, or the problem as a whole.
+/// Returns the detail of the first invalid member, or the detail of \p problem if it has no members.
 QString firstErrorDetail(const Problem &problem)
 {
     return problem.errors.isEmpty() ? problem.detail : problem.errors.first().detail;
@@ -42,14 +42,15 @@ Result<void> toResult(const ServerResponse &response)
     if (response.status < 300)
         return {};
     const auto problem = decodeProblem(response.body, response.status);
-    return Error{ErrorKind::Rejected, problem ? problem->detail : QStringLiteral("The server refused it.")};
+    return Error{ErrorKind::Rejected,
+                 problem ? problem->detail : QStringLiteral("The request was rejected.")};
 }
 
 Result<void> toResult(TransactionExecutor::Outcome outcome)
 {
     if (outcome == TransactionExecutor::Outcome::Committed)
         return {};
-    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is not available.")};
+    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is unavailable.")};
 }
 
 } // namespace
@@ -95,7 +96,8 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
     retentionJob.emplace(*executor, clock, options.purgeInterval);
 }
 
-/// First those who use the storage by themselves, then the storage, whose last answers the others pass on.
+// The order matters: stop everything that submits tasks, then the executor. Its remaining callbacks still use
+// the controllers.
 Service::Private::~Private()
 {
     webhookDispatcher.reset();
@@ -110,19 +112,21 @@ void Service::Private::signUp(const ServerRequest &request, ResponseCallback res
 {
     if (options.registrationOpen)
         return accountController.signUp(request, std::move(respond));
-    respond(problemResponse({ProblemCode::RegistrationClosed,
-                             QStringLiteral("The operator of this server makes the accounts.")}));
+    respond(problemResponse(
+        {ProblemCode::RegistrationClosed,
+         QStringLiteral("Registration is closed. Ask the server administrator for an account.")}));
 }
 
-/// Through the writer: ready means that it lives and that the database lets it write.
+/// Performs a test write, which proves that a writer thread is running and the database is writable.
 void Service::Private::handleReadiness(ResponseCallback respond)
 {
     if (draining)
         return respond(shuttingDownResponse());
-    // Where the last writes failed, as much as the largest of them: a disk may have room for little.
+    // After a failed commit, write as much as the largest request. A nearly full disk may still accept small
+    // writes.
     const QString content(executor->lastCommitFailed() ? 64 * 1024 : 0, QLatin1Char('x'));
     const auto probe = [content](Transaction &transaction) {
-        // A row of its own: one that all processes write would make them wait for one that hangs.
+        // Use a unique row, so that a stalled process cannot block the probes of other processes.
         const QString name = QUuid::createUuid().toString();
         transaction.execute("INSERT INTO meta VALUES (?, ?)", {name, content});
         transaction.execute("DELETE FROM meta WHERE name = ?", {name});
@@ -155,7 +159,7 @@ ServerResponse Service::Private::configResponse() const
 Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, const Clock &clock)
 {
     if (!initCrypto())
-        return Error{ErrorKind::Internal, QStringLiteral("libsodium cannot be started.")};
+        return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
     auto executor = TransactionExecutor::open(options.databaseLocation);
     if (!executor)
         return executor.error();
@@ -203,7 +207,7 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
 
 Result<void> Service::addAccount(const QString &username, const QString &password, const QString &displayName)
 {
-    // Through the decoder: an operator's account keeps to the same rules as any other.
+    // Use the protocol decoder, so that the same validation applies as for a sign-up request.
     const Decoded<SignUpRequest> decoded = decodeSignUp(encodeSignUp({username, password, displayName}));
     if (const auto *problem = std::get_if<Problem>(&decoded))
         return Error{ErrorKind::InvalidArgument, firstErrorDetail(*problem)};
@@ -232,7 +236,7 @@ Result<void> Service::beginEpoch()
     return toResult(d->executor->writeBlocking([this](Transaction &transaction) {
         transaction.execute("UPDATE meta SET value = ? WHERE name = 'epoch'",
                             {QString::fromLatin1(QUuid::createUuid().toRfc4122().toHex())});
-        // The time, since the same backup may be restored again, and knows nothing of what was given before.
+        // Use the current time, because a counter would repeat if the same backup were restored twice.
         transaction.execute("UPDATE accounts SET lowest_version = ?",
                             {toEpochMilliseconds(d->clock.now()) / 1000});
     }));
@@ -250,7 +254,7 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
     if (!written)
         return written.error();
     return added ? Result<QString>(secret)
-                 : Error{ErrorKind::NotFound, QStringLiteral("There is no account with this user name.")};
+                 : Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
 }
 
 Result<QStringList> Service::webhooks()
@@ -269,7 +273,7 @@ Result<void> Service::removeWebhook(qint64 number)
     if (!written || removed)
         return written;
     return Error{ErrorKind::NotFound,
-                 QStringLiteral("There is no webhook of this number; see webhook list.")};
+                 QStringLiteral("No webhook with this number exists. See \"webhook list\".")};
 }
 
 void Service::startWebhookDelivery()

@@ -11,60 +11,63 @@
 
 namespace daybook::server {
 
-/// What an operator can set about the service itself (sockets are `http`'s matter).
+/// The configuration of a Service. See HttpOptions for the network settings.
 struct ServiceOptions
 {
-    QString databaseLocation; ///< SQLite file, made when missing; or a `postgresql://` address
+    QString databaseLocation; ///< SQLite file path or `postgresql://` URL
     bool registrationOpen = false;
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
-    int requestsPerMinute = 0; ///< of one account, operations of a batch one by one; 0: as many as it likes
+    int requestsPerMinute = 0; ///< per account, counting each operation of a batch; 0 for no limit
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
     HttpClient::Options webhooks;
 };
 
-/// The sync server without sockets: router, handlers, storage and its threads.
-/// **Thread:** handle() from any; replies come from any. **Ends:** the destructor answers all that was
-/// accepted first, with 503 where a password would still have to be checked.
+/// The sync server without its HTTP transport. Owns the controllers, the database threads and the background
+/// jobs.
+///
+/// handle() is thread-safe, and responses arrive on any thread. The destructor completes all accepted
+/// requests; queued password checks fail with 503.
 class Service
 {
 public:
-    /// Opens or makes the database. \p clock must outlive the service.
+    /// Opens the database, creating or upgrading it if necessary. \p clock must outlive the service.
     static Result<std::unique_ptr<Service>> open(const ServiceOptions &options, const Clock &clock);
     ~Service();
 
-    /// Answers each request exactly once, after its transaction is durable.
+    /// Handles \p request and calls \p respond exactly once, after any transaction has ended.
     void handle(const ServerRequest &request, ResponseCallback respond);
 
-    /// For `account add` and `account passwd` on the command line. The password policy is that of the
-    /// protocol.
+    /// Creates an account, even if registration is closed. The protocol's rules for user names and passwords
+    /// apply.
     Result<void> addAccount(const QString &username, const QString &password, const QString &displayName);
+    /// Sets the password of \p username and revokes all of the account's sessions.
     Result<void> changePassword(const QString &username, const QString &newPassword);
-    /// For `account remove`: with all its entries.
+    /// Deletes the account \p username and all of its data.
     Result<void> removeAccount(const QString &username);
 
-    /// For `purge`: forgets what need not be known any more. It happens by itself too, now and then.
+    /// Runs the retention job now and blocks until it finishes. The job also runs periodically.
     Result<void> purge();
     /// Runs checkIntegrity() on the database of this service.
     Result<QStringList> check();
-    /// For `restored`: clients must not go on from where they were with a database that has gone back.
+    /// Records that the database was restored from a backup. Expires all cursors and raises the lowest
+    /// version of every account.
     Result<void> beginEpoch();
 
-    /// For `webhook add`: gives the secret with which the events are signed. \p username may be empty:
-    /// everybody's.
+    /// Adds a webhook for the account \p username, or for all accounts if it is empty. Returns the signing
+    /// secret.
     Result<QString> addWebhook(const QString &url, const QString &username);
-    /// For `webhook list`: a line for each.
+    /// Returns one line of text per webhook.
     Result<QStringList> webhooks();
-    /// For `webhook remove`.
+    /// Removes the webhook with the \p number that webhooks() shows.
     Result<void> removeWebhook(qint64 number);
-    /// From now on, until the end.
+    /// Starts delivering webhook events. Delivery continues until the service is destroyed.
     void startWebhookDelivery();
 
-    /// For whatever else the operator shall see.
     Metrics &metrics();
 
-    /// Makes /readyz answer 503 from now on, and ends all waiting for changes: before draining.
+    /// Makes `/readyz` return 503 and completes all long polls. Call before draining the HTTP server.
     void beginShutdown();
 
 private:

@@ -20,21 +20,23 @@ constexpr QLatin1StringView temporaryFileSuffix(".new-");
 constexpr QFileDevice::Permissions ownerOnlyFile = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr QFileDevice::Permissions ownerOnlyFolder = ownerOnlyFile | QFileDevice::ExeOwner;
 
-/// Makes the folder of \p path, private to the user. One that exists is left as it is: it may be shared.
+/// Creates the folder of \p path with owner-only permissions. An existing folder is not changed, because it
+/// may be shared.
 Result<void> createParentFolder(const QString &path)
 {
     const QFileInfo folder(QFileInfo(path).absolutePath());
     if (folder.isDir())
         return {};
-    // Another process may make it at the same moment.
+    // Another process may be creating the folder concurrently.
     if (QDir().mkpath(folder.absolutePath() + QLatin1String("/..")) &&
         (QDir().mkdir(folder.absoluteFilePath(), ownerOnlyFolder) || folder.isDir()))
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("the folder %1 cannot be made").arg(folder.absoluteFilePath())};
+                 QStringLiteral("cannot create the folder %1").arg(folder.absoluteFilePath())};
 }
 
-/// SQLite gives its side files the mode of the main file; this is for files that came from elsewhere.
+/// Restricts a database that was copied from elsewhere to its owner. SQLite gives new WAL files the mode of
+/// the main file.
 void restrictPermissions(const QString &path)
 {
     for (const auto *suffix : {"", "-wal", "-shm"}) {
@@ -44,8 +46,8 @@ void restrictPermissions(const QString &path)
     }
 }
 
-/// Whoever has the store open knows that nobody needs them any more: neither who makes the same one at this
-/// moment, nor a rescue, which would have it locked.
+/// Removes temporary files of killed processes. This is safe once the database is open: a concurrent creation
+/// has already lost the race, and a running recovery would hold an exclusive lock.
 void removeStaleTemporaryFiles(const QString &path)
 {
     const QFileInfo store(path);
@@ -60,8 +62,8 @@ void removeStaleTemporaryFiles(const QString &path)
     }
 }
 
-/// SQLite makes the journal before the index to it, and removes it after that; unseen, since another program
-/// may do so at this moment.
+/// Returns true if the WAL index exists without its WAL. SQLite creates the WAL first and removes it last, so
+/// the index is checked twice to rule out a race with another process.
 bool isWalMissing(const QString &path)
 {
     const auto exists = [&path](const char *suffix) {
@@ -72,7 +74,7 @@ bool isWalMissing(const QString &path)
 
 Error invalidDatabaseError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("%1 is left untouched: %2").arg(path, reason)};
+    return {ErrorKind::StoreCorrupt, QStringLiteral("cannot open %1: %2").arg(path, reason)};
 }
 
 Result<qint64> readPragma(Connection &connection, const QString &name)
@@ -85,7 +87,7 @@ Result<qint64> readPragma(Connection &connection, const QString &name)
 Connection::Connection(const QString &path)
     : m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString()))
 {
-    // mode=rw: never make an empty file where there is none.
+    // mode=rw prevents SQLite from creating an empty file.
     m_database.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) +
                                QLatin1String("?mode=rw"));
     m_database.setConnectOptions(
@@ -119,7 +121,7 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int 
     std::unique_ptr<Connection> connection(new Connection(path));
     if (!connection->m_database.open())
         return fromSqlError(connection->m_database.lastError());
-    // For good: what is purged can be given back to the file system, a few pages at a time.
+    // Lets Retention shrink the file. The mode must be set before the first table is created.
     if (const auto set = execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")); !set)
         return set.error();
     if (const auto prepared = connection->configure(); !prepared)
@@ -129,8 +131,8 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int 
     return connection;
 }
 
-/// Builds the store under another name and moves it into place, so that no process ever meets a half-made
-/// one, and an emptied file cannot be mistaken for a new one.
+/// Builds the database under a temporary name and then renames it. No process can therefore see a partial
+/// database, and an empty file always indicates damage.
 Result<void> Connection::createDatabaseFile(const QString &path)
 {
     if (const auto created = createParentFolder(path); !created)
@@ -139,17 +141,17 @@ Result<void> Connection::createDatabaseFile(const QString &path)
     if (!file.open()) {
         const bool readOnly = !QFileInfo(QFileInfo(path).absolutePath()).isWritable();
         return Error{readOnly ? ErrorKind::StoreReadOnly : ErrorKind::StoreUnavailable,
-                     QStringLiteral("%1 cannot be made: %2").arg(path, file.errorString())};
+                     QStringLiteral("cannot create %1: %2").arg(path, file.errorString())};
     }
     file.close();
     auto created = create(file.fileName(), latestSchemaVersion());
     if (created)
-        created->reset(); // its journal would keep the other name
-    // Refuses to replace: then another process was faster, and its store is as good.
+        created->reset(); // Close before renaming, or the WAL would keep the temporary name.
+    // rename() does not overwrite. If another process created the database first, that file is used.
     if (created && file.rename(path))
         file.setAutoRemove(false);
     else if (!QFileInfo::exists(path))
-        return created ? Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be made").arg(path)}
+        return created ? Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(path)}
                        : created.error();
     return {};
 }
@@ -158,16 +160,15 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
 {
     const QFileInfo file(path);
     if (!file.isFile())
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 is no file").arg(path)};
-    // SQLite writes beside the file, too.
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 is not a file").arg(path)};
+    // SQLite also creates the WAL and its index in the folder.
     if (!file.isWritable() || !QFileInfo(file.absolutePath()).isWritable())
-        return Error{ErrorKind::StoreReadOnly,
-                     QStringLiteral("%1 or its folder cannot be written to").arg(path)};
+        return Error{ErrorKind::StoreReadOnly, QStringLiteral("%1 or its folder is not writable").arg(path)};
     if (file.size() == 0)
-        return invalidDatabaseError(path, QStringLiteral("it is empty, so it was damaged"));
+        return invalidDatabaseError(path, QStringLiteral("the file is empty, which indicates damage"));
     if (isWalMissing(path))
-        return invalidDatabaseError(path,
-                                    QStringLiteral("its journal is gone, and with it what was written last"));
+        return invalidDatabaseError(
+            path, QStringLiteral("its write-ahead log is missing, so the latest changes are lost"));
     std::unique_ptr<Connection> connection(new Connection(path));
     if (!connection->m_database.open())
         return fromSqlError(connection->m_database.lastError());
@@ -176,15 +177,17 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
     if (!applicationId)
         return applicationId.error();
     if (*applicationId != storeApplicationId)
-        return invalidDatabaseError(path, QStringLiteral("it belongs to another program"));
+        return invalidDatabaseError(path, QStringLiteral("the file is not a Daybook database"));
     const auto version = readPragma(*connection, QStringLiteral("user_version"));
     if (!version)
         return version.error();
     if (*version > latestSchemaVersion())
-        return Error{ErrorKind::StoreTooNew, QStringLiteral("%1 has schema %2; this program knows up to %3")
-                                                 .arg(path)
-                                                 .arg(*version)
-                                                 .arg(latestSchemaVersion())};
+        return Error{
+            ErrorKind::StoreTooNew,
+            QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
+                .arg(path)
+                .arg(*version)
+                .arg(latestSchemaVersion())};
 
     restrictPermissions(path);
     if (const auto prepared = connection->configure(); !prepared)
@@ -203,13 +206,13 @@ Result<void> Connection::configure()
         return mode.error();
     if (mode->value_or(QString()) != QLatin1String("wal"))
         return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("the file system cannot share a store between processes (no WAL)")};
-    // SQLite itself would sleep longer and longer for a lock, and come too late again and again while a queue
-    // drains: from now on it only sleeps a millisecond, and Statement asks again.
+                     QStringLiteral("the file system does not support SQLite's WAL mode")};
+    // SQLite's busy handler backs off and would keep missing the short gaps between the transactions of a
+    // draining queue. With a 1 ms timeout, Statement::execute() polls for the lock instead.
     for (const auto &setting :
          {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
           QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
-          QStringLiteral("PRAGMA secure_delete = ON"), // what was given up must not stay in free pages
+          QStringLiteral("PRAGMA secure_delete = ON"), // Overwrites discarded data in free pages.
           QStringLiteral("PRAGMA busy_timeout = 1")})
         if (const auto set = execute(*this, setting); !set)
             return set.error();
@@ -230,13 +233,13 @@ QSqlQuery Connection::takePrepared(const QString &sql)
         return std::move(cached.mapped());
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
-    query.prepare(sql); // an error shows when it is executed
+    query.prepare(sql); // Errors are reported on execution.
     return query;
 }
 
 void Connection::cachePrepared(const QString &sql, QSqlQuery query)
 {
-    if (!query.lastError().isValid()) // one that failed may never have been prepared at all
+    if (!query.lastError().isValid()) // A failed query may not be prepared.
         m_prepared.insert_or_assign(sql, std::move(query));
 }
 

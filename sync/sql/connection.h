@@ -11,32 +11,35 @@
 
 namespace daybook {
 
-/// One SQLite connection to a store file: WAL, synchronous=FULL, foreign keys on, file mode 0600, folder
-/// 0700.
-/// **Thread:** the one that opened it; closed when it ends.
+/// Owns an SQLite connection to a Daybook database.
+///
+/// The connection uses WAL mode, `synchronous = FULL` and foreign keys. New files have mode 0600, and new
+/// folders 0700. Use and destroy it only in the thread that opened it.
 class Connection
 {
 public:
-    /// Opens \p path, making file and folder where they are missing, and brings the schema up to date. A
-    /// newer schema is refused (StoreTooNew), a file that is no database or was emptied too (StoreCorrupt);
-    /// neither is touched.
+    /// Opens the database at \p path, creating the file and its folder if necessary, and migrates it to the
+    /// latest schema.
+    ///
+    /// Fails with StoreTooNew if the schema is newer, or with StoreCorrupt if the file is empty or not a
+    /// Daybook database. The file is not modified in these cases.
     static Result<std::unique_ptr<Connection>> open(const QString &path);
-    /// Makes a store of an older schema (0: without any table) in the empty file \p path. Nobody else may
-    /// know of it.
+    /// Creates schema \p version in the existing empty file \p path; version 0 has no tables. No other
+    /// connection may use the file.
     static Result<std::unique_ptr<Connection>> create(const QString &path, int version);
-    /// The template of a temporary name for what is made beside the store \p path until it is whole. What a
-    /// killed process left under such a name goes when the store is opened.
+    /// Returns a QTemporaryFile template for files next to the database \p path. open() removes leftover
+    /// files that match the template.
     static QString temporaryNameTemplate(const QString &path);
     ~Connection();
     Q_DISABLE_COPY_MOVE(Connection)
 
     const QSqlDatabase &database() const { return m_database; }
 
-    /// How long a statement waits for another writer before it fails with StoreBusy.
+    /// Returns how long a statement waits for another writer before it fails with StoreBusy.
     Milliseconds busyTimeout() const { return m_busyTimeout; }
     void setBusyTimeout(Milliseconds timeout) { m_busyTimeout = timeout; }
 
-    /// The statements it keeps prepared: all that were used so far.
+    /// Returns the SQL of all cached prepared statements. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
 private:
@@ -47,11 +50,11 @@ private:
     static Result<void> createDatabaseFile(const QString &path);
     Result<void> configure();
 
-    /// Prepared once, used many times; a statement in use is taken out.
+    /// Removes the prepared statement for \p sql from the cache, or prepares a new statement.
     QSqlQuery takePrepared(const QString &sql);
     void cachePrepared(const QString &sql, QSqlQuery query);
 
-    /// Statements are long texts, and hardly two have the same length.
+    /// Hashes SQL by length, which is cheaper than hashing the long text and rarely collides.
     struct LengthHash
     {
         std::size_t operator()(const QString &sql) const { return static_cast<std::size_t>(sql.size()); }

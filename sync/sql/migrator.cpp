@@ -27,17 +27,17 @@ Result<void> createSchema(Connection &connection, Transaction &transaction, int 
 
 Result<void> applyWithLargeCache(Connection &connection, Transaction &transaction, int version)
 {
-    // A long list goes through memory once: half as long as with the few pages that are kept otherwise.
+    // A 64 MiB cache halves the time to rewrite a large table.
     if (const auto enlarged = execute(connection, QStringLiteral("PRAGMA cache_size = -65536")); !enlarged)
         return enlarged;
     const auto applied = applySchemaChanges(connection, transaction, version);
-    const auto restored = execute(connection, QStringLiteral("PRAGMA cache_size = -2000")); // SQLite's own
+    const auto restored = execute(connection, QStringLiteral("PRAGMA cache_size = -2000")); // the default
     return applied ? restored : applied;
 }
 
 using Migration = Result<void> (*)(Connection &, Transaction &, int version);
 
-/// The N-th leads to user_version N. Released ones never change; new ones are appended.
+/// The nth migration produces user_version n. Never change a released migration; append a new one.
 constexpr std::array<Migration, 8> migrations = {createSchema,       applyWithLargeCache, applySchemaChanges,
                                                  applySchemaChanges, applyWithLargeCache, applySchemaChanges,
                                                  applySchemaChanges, applySchemaChanges};
@@ -52,7 +52,7 @@ Result<void> migrate(Connection &connection, int targetVersion)
         auto transaction = Transaction::begin(connection);
         if (!transaction)
             return transaction.error();
-        // Read inside: another process may have been faster.
+        // Read under the write lock, because another process may have migrated the file.
         const auto current = selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber);
         if (!current)
             return current.error();

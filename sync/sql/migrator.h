@@ -6,14 +6,14 @@ namespace daybook {
 
 class Connection;
 
-/// `PRAGMA application_id` of a store file, "Dayb": tells it from any other SQLite database.
+/// The `PRAGMA application_id` of a Daybook database: "Dayb" in ASCII.
 constexpr int storeApplicationId = 0x44617962;
 
-/// `PRAGMA user_version` once all migrations ran.
+/// Returns the `PRAGMA user_version` of a fully migrated database.
 int latestSchemaVersion();
 
-/// Runs the migrations that \p connection's file lacks up to version \p last, in their order, one transaction
-/// each. Several processes may do so at once.
+/// Applies the missing migrations up to \p targetVersion, each in its own transaction. Several processes may
+/// migrate the same file concurrently.
 Result<void> migrate(Connection &connection, int targetVersion = latestSchemaVersion());
 
 } // namespace daybook

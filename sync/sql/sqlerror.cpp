@@ -4,7 +4,8 @@ namespace daybook {
 
 namespace {
 
-/// Primary result codes, https://www.sqlite.org/rescode.html. Extended ones carry them in their low byte.
+/// Primary result codes from https://www.sqlite.org/rescode.html. An extended code has its primary code in
+/// the low byte.
 enum SqliteCode {
     Permission = 3,
     Busy = 5,
@@ -15,7 +16,7 @@ enum SqliteCode {
     Full = 13,
     CannotOpen = 14,
     NotADatabase = 26,
-    // Extended ones that say more: a full disk shows itself so where SQLite writes beside the database file.
+    // A full disk causes these extended codes when SQLite writes the WAL or its index.
     WriteFailed = InputOutput | (3 << 8),
     SharedMemorySizeFailed = InputOutput | (19 << 8),
 };
@@ -42,11 +43,13 @@ QLatin1StringView sqlErrorMessage(ErrorKind kind)
 {
     switch (kind) {
     case ErrorKind::DiskFull: return QLatin1StringView("the disk is full; free some space and try again");
-    case ErrorKind::StoreBusy: return QLatin1StringView("another program is writing; try again in a moment");
-    case ErrorKind::StoreReadOnly: return QLatin1StringView("the data folder cannot be written to");
+    case ErrorKind::StoreBusy:
+        return QLatin1StringView("another process is writing to the database; try again in a moment");
+    case ErrorKind::StoreReadOnly: return QLatin1StringView("the data folder is not writable");
     case ErrorKind::StoreCorrupt:
-        return QLatin1StringView("the store is damaged; daybook-cli rescue saves what can be read");
-    default: return QLatin1StringView("the store cannot be used");
+        return QLatin1StringView(
+            "the database is damaged; run daybook-cli rescue to recover the readable data");
+    default: return QLatin1StringView("the database cannot be used");
     }
 }
 
@@ -62,7 +65,7 @@ Error staleError(const QString &detail) { return {ErrorKind::Stale, detail}; }
 
 Error corruptRowError(const QString &detail)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("the store holds something unreadable: %1").arg(detail)};
+    return {ErrorKind::StoreCorrupt, QStringLiteral("the database contains invalid data: %1").arg(detail)};
 }
 
 } // namespace daybook

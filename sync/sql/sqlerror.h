@@ -6,13 +6,13 @@
 
 namespace daybook {
 
-/// What an error of SQLite means to the program. The only place that knows SQLite's numbers.
+/// Maps an SQLite error to an ErrorKind and a message. No other code interprets SQLite result codes.
 Error fromSqlError(const QSqlError &error);
 
-/// Things are not as they were when the caller decided.
+/// Returns a Stale error: the data has changed since the caller read it.
 Error staleError(const QString &detail);
 
-/// A row that holds what this program never writes.
+/// Returns a StoreCorrupt error for a row with invalid content.
 Error corruptRowError(const QString &detail);
 
 } // namespace daybook

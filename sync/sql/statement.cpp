@@ -12,7 +12,8 @@
 
 namespace daybook {
 
-/// SQLite takes one byte order mark off the UTF-16 it is given: text that begins like one gets it to lose.
+/// SQLite strips a leading byte order mark from UTF-16 text, so text that starts with one needs an extra
+/// mark.
 QVariant toColumn(const QString &text)
 {
     if (text.isNull())
@@ -33,7 +34,8 @@ Statement::~Statement()
     m_connection.cachePrepared(m_sql, std::move(m_query));
 }
 
-/// Again while another connection writes, as long as there is patience. Whoever ends the thread has little.
+/// Retries on SQLITE_BUSY until the busy timeout expires. The timeout drops to 1 s once thread interruption
+/// is requested.
 bool Statement::execute()
 {
     const auto timeout = [this] {
@@ -46,7 +48,7 @@ bool Statement::execute()
     timer.start();
     while (!m_query.exec()) {
         if (m_query.lastError().nativeErrorCode().isEmpty())
-            m_query.prepare(m_sql); // it never was, and this says why
+            m_query.prepare(m_sql); // Preparation failed earlier; repeat it to get its error.
         if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
             timer.hasExpired(timeout().count()))
             return false;

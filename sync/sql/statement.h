@@ -18,8 +18,8 @@ namespace daybook {
 
 class Connection;
 
-// How values of the domain stand in a column: ids as 16 bytes, instants and lengths as milliseconds, decimal
-// values as thousandths, enums as their number. Text is never NULL: a null QString is an empty text.
+/// Converts \p value for binding. Ids are stored as 16 bytes, instants and durations as milliseconds,
+/// decimals as thousandths, and enums as integers. A null QString is stored as empty text.
 template<typename T>
 QVariant toColumn(const T &value)
 {
@@ -42,7 +42,7 @@ QVariant toColumn(const UuidId<Tag> &id)
 {
     return id.uuid().toRfc4122();
 }
-/// For json_each(): one statement writes many rows, and binds few values.
+/// Binds a JSON array for json_each(), so that one statement can write many rows.
 inline QVariant toColumn(const QJsonArray &rows)
 {
     return QString::fromUtf8(QJsonDocument(rows).toJson(QJsonDocument::Compact));
@@ -53,8 +53,9 @@ QVariant toColumn(const std::optional<T> &value)
     return value ? toColumn(*value) : QVariant();
 }
 
-/// One use of a prepared statement, which the connection keeps for the next use. Ends what it reads when it
-/// goes, so that no read transaction stays open.
+/// Executes a prepared statement from the connection's cache.
+///
+/// The destructor resets the statement, so that no read transaction stays open, and returns it to the cache.
 class Statement
 {
 public:
@@ -75,9 +76,9 @@ public:
             m_query.bindValue(position, values[position]);
     }
 
-    /// Executes a statement that returns no rows; how many rows it changed.
+    /// Executes a statement that returns no rows, and returns the number of changed rows.
     Result<int> run();
-    /// Executes on the first call; whether there is another row.
+    /// Advances to the next row and returns false at the end. The first call executes the statement.
     Result<bool> next();
 
     bool isNull(int column) const { return m_query.isNull(column); }
@@ -109,7 +110,7 @@ private:
     bool m_executed = false;
 };
 
-/// Executes one statement; how many rows it changed.
+/// Executes \p sql and returns the number of changed rows.
 template<typename... Values>
 Result<int> executeUpdate(Connection &connection, const QString &sql, const Values &...values)
 {
@@ -118,7 +119,7 @@ Result<int> executeUpdate(Connection &connection, const QString &sql, const Valu
     return statement.run();
 }
 
-/// change() of one row at most; whether there was one.
+/// Executes \p sql and returns true if it changed exactly one row.
 template<typename... Values>
 Result<bool> updateOne(Connection &connection, const QString &sql, const Values &...values)
 {
@@ -126,7 +127,7 @@ Result<bool> updateOne(Connection &connection, const QString &sql, const Values 
     return changed ? Result<bool>(*changed == 1) : Result<bool>(changed.error());
 }
 
-/// change() where the number of rows does not matter.
+/// Executes \p sql and ignores the number of changed rows.
 template<typename... Values>
 Result<void> execute(Connection &connection, const QString &sql, const Values &...values)
 {
@@ -134,7 +135,7 @@ Result<void> execute(Connection &connection, const QString &sql, const Values &.
     return changed ? Result<void>() : Result<void>(changed.error());
 }
 
-/// All rows, each as \p read makes it of the statement: `Result<T> read(const Statement &)`.
+/// Returns all rows, each converted by \p read, which has the signature `Result<T>(const Statement &)`.
 template<typename Read, typename... Values>
 auto selectAll(Connection &connection, const QString &sql, const Read &read, const Values &...values)
 {
@@ -155,7 +156,7 @@ auto selectAll(Connection &connection, const QString &sql, const Read &read, con
     }
 }
 
-/// The first row, or nothing where there is none.
+/// Returns the first row, or an empty value if there is none.
 template<typename Read, typename... Values>
 auto selectFirst(Connection &connection, const QString &sql, const Read &read, const Values &...values)
 {
@@ -172,7 +173,7 @@ auto selectFirst(Connection &connection, const QString &sql, const Read &read, c
     return row ? FirstRow(std::optional<Row>(*std::move(row))) : FirstRow(row.error());
 }
 
-/// selectFirst() where there always is a row, as of a count.
+/// Returns the first row of a query that always has one, such as a count.
 template<typename Read, typename... Values>
 auto selectOne(Connection &connection, const QString &sql, const Read &read, const Values &...values)
 {
@@ -181,7 +182,7 @@ auto selectOne(Connection &connection, const QString &sql, const Read &read, con
     return first ? Result<Row>(first->value_or(Row())) : Result<Row>(first.error());
 }
 
-// Readers of one column.
+// Row converters for a single column.
 inline Result<qint64> readNumber(const Statement &row) { return row.number(0); }
 inline Result<QString> readText(const Statement &row) { return row.text(0); }
 

@@ -11,7 +11,7 @@ namespace {
 
 void rollBack(Connection &connection)
 {
-    // A full disk may have made SQLite roll back by itself; then there is nothing left to undo.
+    // ROLLBACK fails harmlessly if SQLite has already rolled back, for example because the disk is full.
     if (const auto undone = execute(connection, QStringLiteral("ROLLBACK")); !undone)
         qCDebug(lcStore, "rollback: %ls", qUtf16Printable(undone.error().detail));
 }

@@ -11,13 +11,15 @@ namespace daybook {
 
 class Connection;
 
-/// A write transaction. Passed to whatever writes, it says "you are inside one". Undone at the end of its
-/// scope unless commit() succeeded. **Thread:** that of its connection.
+/// A write transaction that is rolled back on destruction unless commit() has succeeded.
+///
+/// Functions that write take a Transaction argument as proof that a transaction is active. Use it only in the
+/// thread of its connection.
 class Transaction
 {
 public:
-    /// Takes the write lock at once, so that what is read inside is what is decided upon. Waits for another
-    /// writer as long as the connection's busy timeout, then StoreBusy.
+    /// Acquires the write lock immediately, so that data read inside the transaction cannot change. Fails
+    /// with StoreBusy if the lock is not available within the connection's busy timeout.
     static Result<Transaction> begin(Connection &connection);
     ~Transaction();
     Transaction(Transaction &&other) noexcept;
@@ -25,7 +27,7 @@ public:
     Transaction &operator=(const Transaction &) = delete;
     Transaction &operator=(Transaction &&) = delete;
 
-    /// On success everything is on the disk; on failure nothing is.
+    /// Commits durably. On failure, none of the changes are stored.
     Result<void> commit();
 
 private:
@@ -34,8 +36,8 @@ private:
     Connection *m_connection; ///< null once committed or moved from
 };
 
-/// One view of the whole file for several reads, which agree with each other. Blocks nobody. **Thread:** that
-/// of its connection.
+/// Provides a consistent snapshot for several reads without blocking writers. Use it only in the thread of
+/// its connection.
 class ReadTransaction
 {
 public:
@@ -52,8 +54,8 @@ private:
     Connection *m_connection; ///< null once moved from
 };
 
-/// What `Result<T> work(Transaction &)` makes of a transaction, committed where it succeeds and undone where
-/// it fails.
+/// Calls `Result<T> work(Transaction &)` in a transaction and returns its result. Commits on success and
+/// rolls back on failure.
 template<typename Work>
 auto runInTransaction(Connection &connection, const Work &work)
 {
@@ -68,19 +70,20 @@ auto runInTransaction(Connection &connection, const Work &work)
     return committed ? outcome : Outcome(committed.error());
 }
 
-/// So many entries take a few milliseconds, for which another writer has to wait.
+/// A batch of this size holds the write lock for a few milliseconds.
 inline constexpr qsizetype entriesPerTransaction = 50;
 
-/// Hands \p all to `work(transaction, some)` piece by piece, each in a transaction of its own, and what came
-/// of a piece to `keep(some, outcome)` once it is committed; up to the first error, or until \p goesOn, asked
-/// before each, says no.
+/// Processes \p items in batches, each in its own transaction.
+///
+/// Calls `work(transaction, batch)` and, after the commit, `onCommitted(batch, result)`. Stops at the first
+/// error. Fails with Stale if \p shouldContinue returns false before a batch.
 template<typename Item, typename Work, typename Keep>
 Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
                        const Keep &onCommitted, const std::function<bool()> &shouldContinue = {})
 {
     for (qsizetype offset = 0; offset < items.size(); offset += entriesPerTransaction) {
         if (shouldContinue && !shouldContinue())
-            return Error{ErrorKind::Stale, QStringLiteral("somebody stopped it")};
+            return Error{ErrorKind::Stale, QStringLiteral("the operation was canceled")};
         const QList<Item> batch = items.mid(offset, entriesPerTransaction);
         const auto outcome =
             runInTransaction(connection, [&](Transaction &transaction) { return work(transaction, batch); });

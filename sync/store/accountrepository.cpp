@@ -15,10 +15,11 @@ Result<Account> readAccount(const Statement &row)
     return Account{AccountId(row.number(0)), row.text(1), row.text(2), row.text(3), row.text(4), row.flag(5)};
 }
 
-/// Stands in `meta`, one a session.
+/// Followed by an account id, forms the `meta` key that marks a session for revocation.
 constexpr QLatin1StringView pendingRevocationKeyPrefix("session_to_end_");
 
-/// Stands in `meta`, one an account that is no more: its server has another one of that name.
+/// Followed by an account id, forms the `meta` key that marks an account as replaced on its server by a new
+/// account with the same username.
 constexpr QLatin1StringView replacedAccountKeyPrefix("replaced_");
 
 Result<BackoffState> readBackoffState(const Statement &row)
@@ -31,7 +32,7 @@ Result<BackoffState> readBackoffState(const Statement &row)
 
 Error accountNotFoundError()
 {
-    return {ErrorKind::NotFound, QStringLiteral("there is no such account in this store")};
+    return {ErrorKind::NotFound, QStringLiteral("the account does not exist in this database")};
 }
 
 template<typename... Values>
@@ -60,7 +61,7 @@ Result<Account> AccountRepository::localOnly() const
 
 Result<Account> AccountRepository::current() const
 {
-    // The local-only account is never signed in, so it comes last.
+    // The local-only account is never signed in, so it sorts last.
     return selectAccount(m_connection,
                          QLatin1StringView("WHERE signed_in = 1 OR server_origin = '' "
                                            "ORDER BY signed_in DESC, sign_in_number DESC LIMIT 1"));
@@ -82,8 +83,10 @@ Result<QList<Account>> AccountRepository::serverAccounts() const
 Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
 {
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("an account to sign in needs a server")};
-    // Who is signed in sees these entries, and may take them along; who only has the name may not.
+        return Error{ErrorKind::InvalidArgument,
+                     QStringLiteral("cannot sign in to an account without a server")};
+    // A user who is still signed in can already see the old account's entries and may transfer them. A
+    // matching username alone does not grant access.
     const auto marked =
         execute(m_connection,
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
@@ -110,9 +113,9 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
                       account.serverOrigin, account.serverAccountId);
     if (!stored)
         return stored;
-    const auto cleared = execute(
-        m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
-        pendingRevocationKeyPrefix, stored->id, replacedAccountKeyPrefix, stored->id); // what was before
+    const auto cleared =
+        execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
+                pendingRevocationKeyPrefix, stored->id, replacedAccountKeyPrefix, stored->id);
     return cleared ? stored : Result<Account>(cleared.error());
 }
 

@@ -12,44 +12,54 @@ class Connection;
 class Transaction;
 struct BackoffState;
 
-/// The accounts of one store file. **Thread:** that of its connection.
+/// Reads and writes the accounts of one database file. Use it only in the thread of its connection.
 class AccountRepository
 {
 public:
     explicit AccountRepository(Connection &connection) : m_connection(connection) {}
 
+    /// Fails with NotFound if the account does not exist.
     Result<Account> byId(AccountId id) const;
-    Result<Account> localOnly() const; ///< exists in every store
-    /// The account that is signed in, or the local-only one.
+    Result<Account> localOnly() const; ///< exists in every database
+    /// Returns the signed-in account, or the local-only account if no account is signed in.
     Result<Account> current() const;
-    /// The one that signed in last, whether it still is or not; the local-only one where none ever did.
+    /// Returns the account that signed in last, even if it has since signed out. Returns the local-only
+    /// account if no account has ever signed in.
     Result<Account> lastSignedIn() const;
 
-    /// All that ever signed in, the last one first.
+    /// Returns all accounts except the local-only account, ordered by their last sign-in, most recent first.
     Result<QList<Account>> serverAccounts() const;
 
-    /// Adds the account, or brings name and state of the known one (same origin and server id) up to date.
-    /// All others are signed out, so that nobody else's comes back when this one is.
+    /// Signs in \p account and signs out all other accounts.
+    ///
+    /// If an account with the same server origin and server account id exists, its names are updated;
+    /// otherwise the account is added.
+    /// \returns the stored account.
     Result<Account> signIn(Transaction &transaction, const Account &account);
-    /// Keeps everything; only nothing is sent any more.
+    /// Signs out the account. Its entries and operations are kept, but no operation is sent until it signs in
+    /// again.
     Result<void> signOut(Transaction &transaction, AccountId id);
-    /// Accounts that were left, by signing out or because another one signed in, and whose session nobody has
-    /// ended yet: whoever was to do it may have been killed.
+    /// Returns the signed-out accounts whose session has not been revoked yet, for example because the
+    /// process was killed during sign-out.
     Result<QList<Account>> pendingRevocations() const;
+    /// Records that the session of account \p id has been revoked.
     Result<void> clearPendingRevocation(Transaction &transaction, AccountId id);
 
-    /// What waits here for accounts to sign in again, the one that did so last first; without commands.
+    /// Returns the number of unsynced entries of each signed-out account that has any, most recent sign-in
+    /// first. The caller fills in the CLI commands.
     Result<QList<UnsyncedAccountSummary>> unsyncedSummaries() const;
-    /// Whose entries may go into this account: the local-only one's, and those of accounts that were signed
-    /// in when it took their name over, since they were removed or lost on the server.
+    /// Returns the accounts whose entries may be transferred to \p target.
+    ///
+    /// These are the local-only account and every account that was still signed in when \p target signed in
+    /// with the same username. Such an account no longer exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
-    /// How many entries these have for the current account.
+    /// Returns the number of entries that can be transferred to the current account.
     Result<qint64> localEntryCount() const;
 
     Result<BackoffState> backoffState(AccountId id) const;
     Result<void> setBackoffState(Transaction &transaction, AccountId id, const BackoffState &state);
 
-    /// Made with the file; tells this copy of the program from all others.
+    /// Returns the random id that was generated with the database file and identifies this installation.
     Result<QString> installId() const;
 
 private:

@@ -19,19 +19,19 @@ namespace daybook {
 
 namespace {
 
-/// Stands in `meta` until the search index has forgotten what was discarded.
+/// This `meta` key exists while the search index may contain discarded words.
 constexpr QLatin1StringView searchPurgeKey("words_to_forget");
-/// So few that a Save in between never waits long.
+/// Small enough that a merge step does not delay a save.
 constexpr int pagesPerMerge = 16;
 
-/// Until then what was deleted stands in the journal, too. False while somebody reads: that has to wait.
+/// Truncates the WAL, which still contains deleted data. Returns false if a reader prevents it.
 Result<bool> truncateWal(Connection &connection)
 {
     const auto busy = selectOne(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber);
     return busy ? Result<bool>(*busy == 0) : Result<bool>(busy.error());
 }
 
-/// Makes fewer parts of the search index, of about so many pages; whether there was anything to do.
+/// Merges about \p pages pages of FTS5 segments. Returns false if there was nothing to merge.
 Result<bool> mergeSearchIndex(Connection &connection, int pages)
 {
     const QString changes = QStringLiteral("SELECT total_changes()");
@@ -45,7 +45,7 @@ Result<bool> mergeSearchIndex(Connection &connection, int pages)
     const auto after = selectOne(connection, changes, readNumber);
     if (!after)
         return after.error();
-    return *after - *before > 1; // the command itself is one
+    return *after - *before > 1; // The merge command itself counts as one change.
 }
 
 } // namespace
@@ -66,12 +66,13 @@ AccountTransfer::~AccountTransfer() = default;
 Result<qint64> AccountTransfer::transferBatch()
 {
     if (m_context->account.isLocalOnly())
-        return Error{ErrorKind::Credentials, QStringLiteral("nobody is signed in who could take them")};
+        return Error{ErrorKind::Credentials,
+                     QStringLiteral("entries can only be transferred to a signed-in account")};
     Connection &connection = *m_context->connection;
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<qint64> {
         const AccountRepository repository(connection);
         const auto target = repository.byId(m_context->account.id);
-        if (!target || !target->signedIn) // they may have left meanwhile, and somebody else be recording
+        if (!target || !target->signedIn) // After a sign-out, new local entries may belong to another user.
             return target ? Result<qint64>(0) : target.error();
         const auto accounts = repository.transferSources(target->id);
         if (!accounts)
@@ -103,11 +104,11 @@ Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId 
     const auto duplicate = m_context->entries.find(entry.id);
     if (!duplicate)
         return duplicate.error();
-    // What it went through in an account that is no more: nobody answers for that.
+    // Operations of a replaced account can never be sent.
     const auto deleted =
         execute(*m_context->connection,
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ? "
-                               "AND (state <= 5 OR state > 5)"), // each has its index
+                               "AND (state <= 5 OR state > 5)"), // Lets SQLite use both partial indexes.
                 source, entry.id);
     if (!deleted)
         return deleted;
@@ -200,7 +201,7 @@ Result<qint64> AccountTransfer::discard(const QList<Entry> &entries, InFlightPol
             const bool isUnchanged =
                 *entry && (*entry)->fields == listed.fields && (*entry)->deleted == listed.deleted;
             if (!isUnchanged && !isMutant(Mutant::UnexportedChangesDiscarded))
-                continue; // nobody has seen what it is now
+                continue; // The user has not seen the newer change.
             const auto shouldKeep = policy == InFlightPolicy::Keep
                                         ? failedOperations.mayHaveArrived(listed.id)
                                         : Result<bool>(false);
@@ -230,7 +231,7 @@ Result<qint64> AccountTransfer::discard(const QList<Entry> &entries, InFlightPol
     return truncated ? Result<qint64>(discarded) : Result<qint64>(truncated.error());
 }
 
-/// The index only notes that a word is gone, and forgets it when all its parts become one.
+/// FTS5 only marks words as deleted. They are removed when all segments are merged into one.
 Result<bool> AccountTransfer::purgeSearchIndex()
 {
     Connection &connection = *m_context->connection;
@@ -238,14 +239,15 @@ Result<bool> AccountTransfer::purgeSearchIndex()
                                        readText, searchPurgeKey);
     if (!requestId || !*requestId)
         return requestId ? Result<bool>(false) : Result<bool>(requestId.error());
-    // A negative number begins with all parts, whatever their size; the others go on with these.
+    // A negative page count starts a merge of all segments, and a positive count continues it.
     const bool isFirstStep = std::exchange(m_purgeRequestId, **requestId) != **requestId;
     const auto merged = runInTransaction(connection, [&](Transaction &) {
         return mergeSearchIndex(connection, isFirstStep ? -pagesPerMerge : pagesPerMerge);
     });
     if (!merged || *merged)
         return merged;
-    // Only now: whoever ends before finds the wish again, and so does who gave up something else meanwhile.
+    // Delete the request last, so that an interrupted purge is resumed. The id comparison keeps a newer
+    // request.
     const auto truncated = truncateWal(connection);
     if (!truncated || !*truncated)
         return truncated ? Result<bool>(true) : truncated;
@@ -259,7 +261,8 @@ QStringList AccountTransfer::preparedStatements() const
     return m_context->connection->preparedStatements();
 }
 
-/// While the server had the version it has, all but its own values were only here.
+/// Deletes the discarded operations of the entry and the revisions that never reached the server. These are
+/// the revisions of the current server version that differ from the server state.
 Result<void> AccountTransfer::eraseUnsentData(Transaction &, const ClientEntryId &id)
 {
     const auto head = m_context->queue.head(id);

@@ -13,40 +13,46 @@ namespace daybook {
 class Transaction;
 struct StoreContext;
 
-/// What happens to many entries at once when people come and go: those that were recorded without an account
-/// are taken into one, and what is not synced is given up. Piece by piece, so that no Save waits.
-/// **Thread:** the one that made it.
+/// Moves entries into an account after sign-in, and discards unsynced changes at sign-out.
+///
+/// Both work in short transactions that do not delay saves. Use it only in the thread that created it.
 class AccountTransfer
 {
 public:
-    /// As EntryStore::open().
+    /// Opens the database like EntryStore::open().
     static Result<std::unique_ptr<AccountTransfer>> open(const QString &databasePath, AccountId account,
                                                          Clock &clock, Random &random);
     ~AccountTransfer();
 
-    /// Takes the oldest of the entries that were recorded without an account, or with one that is no more
-    /// (see AccountRepository::adoptable()), into this one: the entry, its past and a new operation in one
-    /// transaction. See queue.md for ids that the account already has.
-    /// \returns the number of adopted entries; 0 if none is left.
+    /// Moves a batch of the oldest entries from AccountRepository::transferSources() into this account.
+    ///
+    /// The entries, their revisions and their new create operations are written in one transaction. See
+    /// queue.md for ids that the account already has.
+    /// \returns the number of transferred entries; 0 if none is left or the account is signed out.
     Result<qint64> transferBatch();
 
-    /// Entries that the server does not have as they are shown, also deleted ones, the oldest first. What was
-    /// given up is not among them. The server's version is the one that the change was made to.
+    /// Returns the entries that have unsynced changes, including deletions, oldest first. Canceled changes
+    /// are excluded.
+    ///
+    /// The server version of each entry is set to the base version of its change.
     Result<QList<Entry>> unsyncedEntries() const;
-    /// What becomes of a change that got no answer, so that the server may have it.
+    /// Selects how discard() treats an operation that may have reached the server.
     enum class InFlightPolicy {
-        Cancel, ///< as with EntryStore::discardChange()
-        Keep    ///< it waits for its account: whoever has it in a file does not want it gone from the server
+        Cancel, ///< cancels it like EntryStore::discardChange()
+        Keep    ///< keeps it queued, so that an exported change is not reverted on the server
     };
-    /// EntryStore::discardChange() for each that still is as it stands in \p entries, of which nothing
-    /// stays in the file then but words in the search index, unless the server may have it; gives how many.
+    /// Discards the unsynced changes of \p entries and erases their data from the database file. Entries that
+    /// have changed since they were listed are skipped.
+    ///
+    /// Their words remain in the search index until purgeSearchIndex() has finished.
+    /// \returns the number of discarded entries.
     Result<qint64> discard(const QList<Entry> &entries, InFlightPolicy policy = InFlightPolicy::Cancel);
-    /// Takes the words of all that was discarded out of the search index, too: a piece of a few milliseconds,
-    /// and the more of them the larger the index is. False where nothing is left to do; while
-    /// somebody reads, there is.
+    /// Performs one step of removing discarded words from the search index. A step takes a few milliseconds.
+    /// \returns true if more steps are needed, which includes the case that a reader prevents truncating the
+    /// WAL.
     Result<bool> purgeSearchIndex();
 
-    /// What it asked of SQLite so far, to see how that is run.
+    /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
 private:
@@ -56,7 +62,7 @@ private:
     Result<void> eraseUnsentData(Transaction &transaction, const ClientEntryId &id);
 
     std::unique_ptr<StoreContext> m_context;
-    QString m_purgeRequestId; ///< the wish that purgeSearchIndex() is busy with
+    QString m_purgeRequestId; ///< the request that purgeSearchIndex() is working on
 };
 
 } // namespace daybook

@@ -10,18 +10,18 @@ namespace daybook {
 
 namespace {
 
-/// What the schema puts in front of an account's number, so that no word can be taken for it.
+/// The schema prefixes the account id with this private-use character to distinguish it from words.
 constexpr char16_t accountMark = 0xE000;
-/// A letter to SQLite, but not to whoever pastes one.
+/// The tokenizer treats this as a letter, but in pasted text it is invisible.
 constexpr char16_t byteOrderMark = 0xFEFF;
 
-/// Of so many characters the index has all beginnings of words.
+/// Must match the `prefix` option of `entries_search`.
 constexpr qsizetype indexedPrefixLengths[] = {2, 4, 7};
-/// With more of them it is faster to let SQLite put together what they find.
+/// With more alternatives, a plain prefix query is faster.
 constexpr qsizetype maxPrefixAlternatives = 200;
 
 constexpr const char *tokenizerTablesSql[] = {
-    // Divides and folds a search just as the schema's index does its texts.
+    // Tokenizes the search text with the same rules as the index.
     R"(CREATE VIRTUAL TABLE IF NOT EXISTS temp.searched USING fts5 (words,
     tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
     "CREATE VIRTUAL TABLE IF NOT EXISTS temp.searched_words USING fts5vocab (temp, searched, row)",
@@ -30,7 +30,7 @@ constexpr const char *tokenizerTablesSql[] = {
 
 QString quoted(const QString &word) { return QLatin1Char('"') + word + QLatin1Char('"'); }
 
-/// The words of \p text, each once, as the index would have them.
+/// Returns the distinct tokens of \p text.
 Result<QStringList> tokenizeSearch(Connection &connection, QString text)
 {
     if (text.isEmpty())
@@ -50,9 +50,10 @@ Result<QStringList> tokenizeSearch(Connection &connection, QString text)
     return words ? Result<QStringList>(QStringList(*words)) : Result<QStringList>(words.error());
 }
 
-/// SQLite puts together all that a beginning finds before it gives the first entry, but walks along what
-/// single words and indexed beginnings find: \p beginning as the next longer ones of these, where they are
-/// not too many.
+/// Rewrites \p prefix as an OR of whole terms and indexed prefixes, unless there are too many.
+///
+/// FTS5 reads these incrementally, whereas it collects all matches of an unindexed prefix before it returns
+/// the first row.
 Result<QString> expandPrefix(Connection &connection, const QString &prefix)
 {
     const QString prefixQuery = quoted(prefix) + QLatin1Char('*');
@@ -61,7 +62,8 @@ Result<QString> expandPrefix(Connection &connection, const QString &prefix)
     const qsizetype length = next == std::end(indexedPrefixLengths) ? std::numeric_limits<int>::max() : *next;
     if (length == prefix.toUcs4().size())
         return prefixQuery;
-    // From each straight to the next one. No word has characters as low or as high as those behind it.
+    // Skips from one distinct prefix to the next. No term contains U+0001 or U+10FFFF, so these serve as
+    // bounds.
     const auto terms = selectAll(
         connection,
         QStringLiteral(

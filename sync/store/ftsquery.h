@@ -8,16 +8,17 @@ namespace daybook {
 
 class Connection;
 
-/// No more words than this are looked at in one search.
+/// Further words of a search are ignored.
 constexpr int maxSearchWords = 32;
 
-/// What `entries_search MATCH` takes for all entries of \p account.
+/// Returns the FTS5 query that matches all entries of \p account.
 QString accountExpression(AccountId account);
 
-/// What `entries_search MATCH` takes now for the entries of \p account in which each word of the filter's
-/// search begins a word; with a category, only those that hold its words too. Another entry may have another
-/// word, so it is good for one statement. Empty where nothing is searched for, also where the search has no
-/// word in it. No text makes it anything but words.
+/// Returns the FTS5 query for the entries of \p account that match every search word of \p filter as a prefix
+/// and contain the words of its category.
+///
+/// The query lists terms that are currently in the index, so it must not be cached. It is empty if the search
+/// has no words. User input is never interpreted as FTS5 syntax.
 Result<QString> searchExpression(Connection &connection, AccountId account, const EntryFilter &filter);
 
 } // namespace daybook

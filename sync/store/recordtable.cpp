@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// The highest position that is taken in a millisecond.
+/// Returns SQL for the highest position in use in the millisecond \p at.
 QString highestPositionSql(const QString &at)
 {
     return QStringLiteral("(SELECT max(position) FROM entries "
@@ -21,9 +21,10 @@ QString highestPositionSql(const QString &at)
         .arg(at);
 }
 
-/// A free position for an entry of the instant `@at`: above those of the same millisecond. Of more than 32768
-/// the rest stand among those of the next ones; only then there is something to recurse, for which SQLite
-/// makes room each time.
+/// Returns SQL for the next free position in the millisecond `@at`.
+///
+/// A millisecond has 32768 positions; further entries overflow into the following milliseconds. The CASE
+/// skips the recursion in the common case, because SQLite allocates a temporary table for it.
 QString freePositionSql()
 {
     return QStringLiteral("(SELECT CASE highest WHEN @at * 32768 + 32767 THEN "
@@ -35,12 +36,13 @@ QString freePositionSql()
              highestPositionSql(QStringLiteral("at + 1")));
 }
 
-/// Versions of another database of the server do not compare.
+/// The epoch increases when the server's database is restored. Versions from different epochs are not
+/// comparable.
 constexpr QLatin1StringView
     currentEpochSql("(SELECT a.server_epoch FROM accounts a WHERE a.account_id = entries.account_id)");
 
-/// A value of the server's state is NULL where it is the one shown, as it nearly always is. This keeps the
-/// state while the parameters become what is shown.
+/// Returns the assignments that preserve the server state while the local state changes. To save space, a
+/// server_* column is NULL if it equals the local value.
 QString preserveServerStateSql()
 {
     constexpr std::pair<const char *, const char *> localColumns[] = {

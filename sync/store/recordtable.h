@@ -14,33 +14,36 @@ class Transaction;
 struct Acknowledgment;
 struct Operation;
 
-/// The entries of one account, one by one. **Thread:** that of its connection.
+/// Reads and writes individual entries of one account. Use it only in the thread of its connection.
 class RecordTable
 {
 public:
     RecordTable(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
-    /// Nothing where there is no such entry; also one that is shown as deleted.
+    /// Returns the entry, even if its deletion is pending, or an empty value if it does not exist.
     Result<std::optional<Entry>> find(const ClientEntryId &id) const;
-    /// Those that need the person because of this code.
+    /// Returns the entries that need attention because of \p errorCode.
     Result<QList<ClientEntryId>> rejectedWith(const QString &errorCode) const;
 
     Result<void> insert(Transaction &, const Entry &entry);
-    /// An entry that is new here and shown as the server has it. False where there is one with that id.
+    /// Inserts a synced entry with the state \p server. Returns false if the id already exists.
     Result<bool> insertSynced(Transaction &, const ClientEntryId &id, const ServerState &server);
     Result<void> remove(Transaction &, const ClientEntryId &id);
-    /// Changes what the person sees.
+    /// Sets the state that the user sees and preserves the server state.
     Result<void> updateLocalState(Transaction &, const ClientEntryId &id, const EntryFields &fields,
                                   bool deleted);
-    /// Takes what the server has, if it is newer than what is known; whether it was.
+    /// Stores \p server if it is newer than the known server state, and returns true if it was stored.
     Result<bool> updateServerState(Transaction &, const ClientEntryId &id, const ServerState &server);
-    /// The same and shows the entry as synced, where the operation still is as it was leased, and the only
-    /// unfinished one: then the server has what is shown. The entries of which that is true.
+    /// Marks entries as synced and adopts their local state as the server state.
+    ///
+    /// An entry qualifies if the acknowledged operation still holds its lease and is the entry's only
+    /// unfinished operation.
+    /// \returns the ids of the entries that qualified.
     Result<QSet<ClientEntryId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments);
-    /// The server has no such entry, whatever it had before.
+    /// Records that the entry does not exist on the server.
     Result<void> clearServerState(Transaction &, const ClientEntryId &id);
     Result<void> setStatus(Transaction &, const ClientEntryId &id, const SyncStatus &status);
-    /// What an earlier attempt failed with stays in the status.
+    /// Marks the entries of \p operations as being sent. Keeps the error code of the previous attempt.
     Result<void> setSending(Transaction &, const QList<Operation> &operations);
 
 private:
@@ -48,10 +51,10 @@ private:
     AccountId m_account;
 };
 
-/// The columns readEntry() reads, in its order.
+/// Returns the comma-separated columns that readEntry() expects.
 QString entryColumns();
 Result<Entry> readEntry(const Statement &row);
-/// Value, time, offset, category and note from \p column on.
+/// Reads the value, timestamp, UTC offset, category and note, starting at \p column.
 Result<EntryFields> readFields(const Statement &row, int column);
 
 } // namespace daybook

@@ -9,22 +9,23 @@ namespace daybook {
 class Connection;
 class Transaction;
 
-/// The past of the entries of one account; never sent, kept longer than operations. **Thread:** that of its
-/// connection.
+/// Stores the earlier states of the entries of one account. Revisions are never sent to the server.
+///
+/// Use it only in the thread of its connection.
 class RevisionLog
 {
 public:
     RevisionLog(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
-    /// Keeps what \p entry shows now.
+    /// Saves the current local state of \p entry as a revision.
     Result<void> append(Transaction &, const Entry &entry, RevisionReason reason, Instant now);
-    /// The latest first, at most \p limit.
+    /// Returns up to \p limit revisions of the entry, newest first.
     Result<QList<Revision>> revisionsOf(const ClientEntryId &id, int limit) const;
 
     /// Returns up to \p limit entries that no longer exist and have no revision later than \p expiry.
     /// The ids are greater than \p after, in ascending order.
     Result<QList<ClientEntryId>> expiredEntries(Instant expiry, const ClientEntryId &after, int limit) const;
-    /// Deletes all revisions of the entry if it is still expired(), and returns their number.
+    /// Deletes all revisions of the entry if it is still expired, and returns their number.
     Result<int> purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry);
 
 private:

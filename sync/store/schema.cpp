@@ -6,10 +6,8 @@ namespace daybook {
 
 namespace {
 
-// Numbers in the conditions of partial indexes are those of OperationState and SyncState, which never change:
-//   operations: 0 pending, 1 sending, 2 retry_waiting, 3 permanent_failed, 4 conflict, 5 quarantined (up to
-//   here unfinished), 6 done, 7 superseded, 8 discarded
-//   entries: 0 synced, 1 to 4 on their way, 5 needs attention, 6 conflict, 7 local only
+// The partial indexes use the stored values of OperationState and SyncState. queue.md lists these values and
+// documents the columns.
 
 const char *const v1Tables[] = {
     R"(CREATE TABLE meta (
@@ -35,8 +33,8 @@ const char *const v1Tables[] = {
     R"(INSERT INTO accounts (account_id, server_origin, server_account_id, username, display_name, signed_in)
 VALUES (1, '', '', '', '', 0))",
 
-    // What the person sees, the server's last known state (all NULL until it confirmed the entry once), and
-    // the badge.
+    // Holds the local state, the last known server state and the sync status. The server columns are NULL
+    // until the first acknowledgment.
     R"(CREATE TABLE entries (
     account_id INTEGER NOT NULL REFERENCES accounts,
     local_id BLOB NOT NULL, -- clientEntryId, 16 bytes
@@ -64,13 +62,13 @@ VALUES (1, '', '', '', '', 0))",
 WHERE deleted = 0)",
     R"(CREATE INDEX entries_not_synced ON entries (account_id, recorded_at DESC, local_id)
 WHERE deleted = 0 AND sync_state BETWEEN 1 AND 6)",
-    // Also deleted ones: a refused or contested deletion needs the person too.
+    // Includes deleted entries, because a rejected or conflicting deletion also needs attention.
     R"(CREATE INDEX entries_needing_attention ON entries (account_id, recorded_at DESC, local_id)
 WHERE sync_state = 5)",
     R"(CREATE INDEX entries_in_conflict ON entries (account_id, recorded_at DESC, local_id)
 WHERE sync_state = 6)",
 
-    // What an entry was before each change that took a value away. Never sent.
+    // Holds the state of an entry before each change that overwrote a value. Never sent to the server.
     R"(CREATE TABLE entry_history (
     history_id INTEGER PRIMARY KEY,
     account_id INTEGER NOT NULL REFERENCES accounts,
@@ -86,8 +84,8 @@ WHERE sync_state = 6)",
 ) STRICT)",
     R"(CREATE INDEX history_of_entry ON entry_history (account_id, local_id))",
 
-    // is_head: no earlier unfinished operation of the same entry. Kept so that "the next ready one" never
-    // walks over operations that wait behind another.
+    // is_head is 1 if the entry has no earlier unfinished operation. It is stored so that the search for
+    // ready operations does not scan blocked operations.
     R"(CREATE TABLE offline_operations (
     seq INTEGER PRIMARY KEY, -- the order of intents
     operation_id BLOB NOT NULL UNIQUE, -- 16 bytes
@@ -114,8 +112,7 @@ WHERE sync_state = 6)",
     created_at INTEGER NOT NULL,
     completed_at INTEGER
 ) STRICT)",
-    // Together these two hold every operation once, so that the way from an entry to its unfinished ones is
-    // short however many are finished.
+    // Separate indexes keep the lookup of an entry's unfinished operations fast, however many are finished.
     R"(CREATE INDEX operations_unfinished_of_entry ON offline_operations (account_id, local_entity_id)
 WHERE state <= 5)",
     R"(CREATE INDEX operations_finished_of_entry ON offline_operations (account_id, local_entity_id)
@@ -147,8 +144,8 @@ WHERE completed_at IS NOT NULL)",
 ) STRICT, WITHOUT ROWID)",
 };
 
-/// The list of entries is ordered by one number, which is also the row's: a page of it is a walk over
-/// neighbours, and full-text search finds in the same order, as far as it is asked for.
+/// Makes the list order the row id of `entries`. A page of the list is then a range of adjacent rows, and the
+/// search index returns its matches in the same order.
 const char *const v2PositionsAndSearch[] = {
     R"(CREATE TABLE placed_entries (
     position INTEGER PRIMARY KEY, -- recorded_at * 32768 and what tells entries of one millisecond apart
@@ -172,29 +169,28 @@ const char *const v2PositionsAndSearch[] = {
     sync_error TEXT NOT NULL,
     next_attempt_at INTEGER
 ) STRICT)",
-    // Each as low as its time and the one below it allow: of more than 32768 in one millisecond the rest
-    // stand among those of the next ones.
+    // Assigns each entry the lowest free position for its timestamp. More than 32768 entries in one
+    // millisecond overflow into the following milliseconds.
     R"(INSERT INTO placed_entries SELECT
     number + max(recorded_at * 32768 - number) OVER (ORDER BY number),
     account_id, local_id, value, recorded_at, recorded_offset, category, note, deleted,
     server_id, version, server_value, server_recorded_at, server_recorded_offset, server_category, server_note,
     server_deleted, sync_state, sync_error, next_attempt_at
 FROM (SELECT *, row_number() OVER (ORDER BY recorded_at, local_id DESC, account_id) AS number FROM entries))",
-    R"(DROP TABLE entries)", // with its indexes
+    R"(DROP TABLE entries)", // Also drops its indexes.
     R"(ALTER TABLE placed_entries RENAME TO entries)",
     R"(CREATE UNIQUE INDEX entries_by_id ON entries (account_id, local_id))",
-    // Each ends with the position, as every index of a table does with the row's number.
+    // Every index implicitly ends with the row id, which is the position.
     R"(CREATE INDEX entries_shown ON entries (account_id) WHERE deleted = 0)",
     R"(CREATE INDEX entries_by_category ON entries (account_id, category) WHERE deleted = 0)",
     R"(CREATE INDEX entries_not_synced ON entries (account_id) WHERE deleted = 0 AND sync_state BETWEEN 1 AND 6)",
-    // Also deleted ones: a refused or contested deletion needs the person too.
+    // Includes deleted entries, because a rejected or conflicting deletion also needs attention.
     R"(CREATE INDEX entries_needing_attention ON entries (account_id) WHERE sync_state = 5)",
     R"(CREATE INDEX entries_by_cause ON entries (account_id, sync_error) WHERE sync_state = 5)",
     R"(CREATE INDEX entries_in_conflict ON entries (account_id) WHERE sync_state = 6)",
 
-    // What is searched: words, no matter where they stand. U+E000 tells an account's number from them. Every
-    // beginning of a word is in the index: otherwise one that begins words of most entries would be put
-    // together anew for each page.
+    // The indexed text is the category and the note, plus the account id prefixed with U+E000. The prefix
+    // indexes prevent FTS5 from collecting all matches of a common prefix for each page.
     R"(CREATE VIEW entry_words AS
 SELECT position, char(57344) || account_id || ' ' || category || ' ' || note AS words FROM entries)",
     R"(CREATE VIRTUAL TABLE entries_search USING fts5 (words,
@@ -222,22 +218,23 @@ END)",
 
 const char *const v3CancelFlag[] = {
     R"(ALTER TABLE offline_operations ADD COLUMN discard_wanted INTEGER NOT NULL DEFAULT 0)",
-    // What is over, in the order of intents, with its age.
+    // Finished operations in queue order, with their completion time.
     R"(CREATE INDEX operations_to_purge ON offline_operations (account_id, seq, completed_at) WHERE state > 5)",
 };
 
 const char *const v4ServerEpochs[] = {
-    // Rises when the server turns out to have another database, whose versions say nothing about the former
-    // ones; up to which epoch all entries were compared with it.
+    // server_epoch increases when the server's database has been restored, which invalidates all known
+    // versions. compared_epoch is the last epoch for which the full resync is complete.
     R"(ALTER TABLE accounts ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)",
     R"(ALTER TABLE accounts ADD COLUMN compared_epoch INTEGER NOT NULL DEFAULT 0)",
-    // How often an answer said that an entry is gone: a page of changes asked for before may still have it.
+    // Counts the responses that reported a deletion. A page of changes requested earlier may still contain
+    // the deleted entry.
     R"(ALTER TABLE accounts ADD COLUMN removals INTEGER NOT NULL DEFAULT 0)",
-    R"(ALTER TABLE entries ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)", // of the version
+    R"(ALTER TABLE entries ADD COLUMN server_epoch INTEGER NOT NULL DEFAULT 0)", // The epoch of `version`.
 };
 
-/// All beginnings of words took three quarters of the index. Those of a few lengths are enough: others are
-/// found by way of the next longer ones (see searchExpression()).
+/// Indexing all prefix lengths took three quarters of the index size. Other lengths are now expanded to the
+/// next indexed length; see searchExpression().
 const char *const v5FtsPrefixes[] = {
     R"(DROP TABLE entries_search)",
     R"(CREATE VIRTUAL TABLE entries_search USING fts5 (words,
@@ -246,15 +243,15 @@ const char *const v5FtsPrefixes[] = {
     R"(INSERT INTO entries_search (entries_search) VALUES ('rebuild'))",
 };
 
-/// So that a clock that is set back ends a block as it ends any wait.
+/// With a start time, setting the clock back ends the account's backoff like any other backoff.
 const char *const v6BlockStartTime[] = {R"(ALTER TABLE accounts ADD COLUMN blocked_at INTEGER)"};
 
 const char *const v7CountIndexes[] = {
-    // Again and again while somebody signs out, however many were never sent.
+    // Polled during sign-out; the cost must not depend on the number of unsent operations.
     R"(CREATE INDEX operations_unanswered
 ON offline_operations (account_id, state) WHERE state <= 5
 AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')))",
-    // For each row of a file that may have come before.
+    // Used to detect duplicates during an import.
     R"(CREATE INDEX history_by_time ON entry_history (account_id, recorded_at))"};
 
 /// Extends the index of the "Not synced" filter to entries whose deletion is pending.

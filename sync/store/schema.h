@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// The statements that lead from the version of the schema before \p version (1 and up) to it. Released ones
+/// Returns the statements that migrate the schema from \p version - 1 to \p version. Released statements must
 /// never change.
 std::span<const char *const> schemaChanges(int version);
 

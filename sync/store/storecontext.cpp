@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// Nobody looks back farther, and details are read anew with each change.
+/// Limits the cost of details(), which the UI calls after every change.
 constexpr int maxRevisionsInDetails = 100;
 
 } // namespace
@@ -63,7 +63,6 @@ Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Clie
     return *entry ? applyServerState(transaction, **entry, reason) : Result<void>();
 }
 
-/// It decides the badge, since the others wait for it.
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Operation &head)
 {
     failpoint(Failpoint::OperationsMoved);
@@ -127,7 +126,7 @@ Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
     if (!entry)
         return entry.error();
     if (!*entry)
-        return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
+        return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
     const auto operations = queue.operationsOf(id);
     if (!operations)
         return operations.error();

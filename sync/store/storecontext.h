@@ -14,38 +14,41 @@ namespace daybook {
 
 class Connection;
 
-/// The tables of one account on one connection, with what both facades do to several of them at once.
-/// **Thread:** that of its connection. **Owner:** EntryStore or SyncStore.
+/// Bundles the connection and the tables of one account, and implements the updates that span several tables.
+///
+/// Owned by a facade such as EntryStore or SyncStore. Use it only in the thread that opened it.
 struct StoreContext
 {
-    /// NotFound where the store has no such account.
+    /// Opens the database at \p databasePath. Fails with NotFound if \p account does not exist.
     static Result<std::unique_ptr<StoreContext>> open(const QString &databasePath, AccountId account,
                                                       Clock &clock, Random &random);
     ~StoreContext();
     Q_DISABLE_COPY_MOVE(StoreContext)
 
-    /// After any change of an entry's operations: gives the turn to its first unfinished one and writes the
-    /// badge. Where none is unfinished, the server's state becomes what is shown; what that takes away is
-    /// kept for \p reason.
+    /// Promotes the entry's first unfinished operation to head and updates the sync status. Call this after
+    /// every change to the operations of an entry.
+    ///
+    /// If no operation is unfinished, calls applyServerState() with \p reason.
     Result<void> updateSyncStatus(Transaction &transaction, const ClientEntryId &id, RevisionReason reason);
-    /// The same where \p head is known to be the first unfinished one: writes the badge.
+    /// Updates the sync status of the entry whose first unfinished operation is \p head.
     Result<void> updateSyncStatus(Transaction &transaction, const Operation &head);
-    /// Shows an entry as the server has it, since nothing about it is unfinished; where that has none, it
-    /// goes. What that takes away is kept for \p reason.
+    /// Replaces the local state of \p entry with its server state and marks it as synced. Removes the entry
+    /// if it does not exist on the server. Overwritten values are saved as a revision with \p reason.
     Result<void> applyServerState(Transaction &transaction, const Entry &entry, RevisionReason reason);
-    /// Shows \p fields of an entry, or nothing; what that takes away is kept for \p reason. The badge stays.
+    /// Sets the local state of \p entry to \p fields, or to deleted if \p fields is empty. Overwritten values
+    /// are saved as a revision with \p reason. The sync status does not change.
     Result<void> updateLocalState(Transaction &transaction, const Entry &entry,
                                   const std::optional<EntryFields> &fields, RevisionReason reason);
-    /// Shows what would be there without a change that was given up, until it is known whether the server has
-    /// it. The entry and its badge stay.
+    /// Removes the effect of the \p canceled operation from the local state while its outcome on the server
+    /// is unknown. The sync status does not change.
     Result<void> revertLocalState(Transaction &transaction, const Operation &canceled, const Entry &entry,
                                   RevisionReason reason);
-    /// Queues an operation of an entry, in place of all its unfinished ones; none takes over where it is
-    /// null.
+    /// Supersedes all unfinished operations of the entry and queues \p successor, which may be null.
     Result<void> replaceOperations(Transaction &transaction, const ClientEntryId &id,
                                    const Operation *successor);
 
-    /// An entry with its operations and their attempts as they were at one moment. NotFound where it is gone.
+    /// Returns a consistent snapshot of an entry with its operations, attempts and revisions. Fails with
+    /// NotFound if the entry does not exist.
     Result<EntryDetails> details(const ClientEntryId &id) const;
 
     std::unique_ptr<Connection> connection;

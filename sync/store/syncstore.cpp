@@ -22,7 +22,7 @@ namespace daybook {
 
 namespace {
 
-/// How many waits one transaction ends, so that a Save in between never waits long.
+/// Limits the length of a transaction, so that it does not delay a save.
 constexpr int backoffsPerTransaction = 200;
 
 } // namespace
@@ -43,7 +43,7 @@ struct SyncStore::Private
         return activeTransaction ? work(*activeTransaction) : runInTransaction(*context->connection, work);
     }
 
-    /// Writes what came of an attempt.
+    /// Writes the outcome of an attempt. The failpoint is reached only after a real commit.
     template<typename Work>
     Result<ChangedEntries> writeOutcome(const Work &work)
     {
@@ -66,7 +66,7 @@ struct SyncStore::Private
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger, OperationLeases::Selection selection);
 
     std::unique_ptr<StoreContext> context;
-    Transaction *activeTransaction = nullptr; ///< what everything is written in at the moment
+    Transaction *activeTransaction = nullptr; ///< set during inTransaction()
     OperationLeases leases;
     Retention retention;
     ChangeApplier changeApplier;
@@ -121,9 +121,9 @@ Result<ChangedEntries> SyncStore::inTransaction(const std::function<Result<Chang
     });
 }
 
-// --- Ends of attempts ------------------------------------------------------------------------------------
+// --- Attempt outcomes ------------------------------------------------------------------------------------
 
-/// Whoever holds the leases by now: the server has it.
+/// An acknowledgment is valid even if the lease has been lost.
 Result<ChangedEntries> SyncStore::recordAcknowledged(const QList<Acknowledgment> &acknowledgments)
 {
     ChangedEntries changed;
@@ -190,8 +190,8 @@ Result<ChangedEntries> SyncStore::Private::finishAttempt(const Lease &lease, con
     });
 }
 
-/// Nobody wants what the server did not do. Where an earlier attempt may have arrived, it is still to be
-/// asked.
+/// Finishes a canceled operation that the server did not execute. If an earlier attempt may still have
+/// arrived, the cancellation is requested again.
 Result<ChangedEntries> SyncStore::Private::finishCanceled(Transaction &transaction,
                                                           const Operation &operation,
                                                           const AttemptOutcome &outcome)
@@ -232,7 +232,7 @@ Result<ChangedEntries> SyncStore::Private::unblockDeletion(Transaction &transact
     return ChangedEntries{id};
 }
 
-// --- Waits and counts ------------------------------------------------------------------------------------
+// --- Backoff and status ----------------------------------------------------------------------------------
 
 Result<ChangedEntries> SyncStore::clearBackoff()
 {
@@ -254,7 +254,7 @@ Result<ChangedEntries> SyncStore::clearBackoff()
     }
 }
 
-/// Who quits does not wait long for another program: leases end by themselves, too.
+/// Uses a short busy timeout so as not to delay shutdown. Leases that cannot be released expire later.
 Result<ChangedEntries> SyncStore::releaseLeases()
 {
     Connection &connection = *d->context->connection;
@@ -298,7 +298,7 @@ Result<QueueSummary> SyncStore::summary() const
     return queueSummary(*d->context->connection, account().id, d->context->clock.now());
 }
 
-// --- Changes on the server -------------------------------------------------------------------------------
+// --- Pulling changes -------------------------------------------------------------------------------------
 
 Result<PullCheckpoint> SyncStore::pullCheckpoint() const { return d->changeApplier.checkpoint(); }
 

@@ -19,69 +19,69 @@ constexpr Milliseconds leaseDuration = std::chrono::seconds(90);
 /// Returns true if the given lease owner has provably ended.
 using DeadOwnerCheck = std::function<bool(const QString &owner)>;
 
-/// The right to send one operation until the lease ends.
+/// The exclusive right to send one operation for a limited time.
 struct Lease
 {
-    Operation operation; ///< as it stands once leased: state sending, attempt counted
+    Operation operation; ///< in state Sending, with this attempt counted
     int attemptNumber = 0;
 };
 
-/// What the transport and the classifier found out about an attempt; written to the attempt's row.
+/// The classified result of an attempt, as stored in the attempt log.
 struct AttemptOutcome
 {
     AttemptResult result = AttemptResult::Unknown;
     int httpStatus = 0;
-    QString errorCode;   ///< becomes last_error_code of the operation where the attempt did not succeed
-    QString errorDetail; ///< what a person can be told (never a value or a note)
+    QString errorCode;   ///< also stored as the operation's last error if the attempt failed
+    QString errorDetail; ///< may be displayed; never contains user data
     bool replayed = false;
     bool countsTowardBackoff = true;
     std::optional<int> receiptStatus{}; ///< the operation's original HTTP status, if a receipt confirmed it
 };
 
-/// The server has an operation.
+/// Reports that the server has executed an operation.
 struct Acknowledgment
 {
     Lease lease;
     AttemptOutcome outcome;
-    ServerState server; ///< what the server has now
+    ServerState server; ///< the resulting server state
 };
 
-/// What a write changed: the entries to read again. Empty where the lease was lost and the result did not
-/// count.
+/// The entries that a write has changed and that views must reload. Empty if an outcome was ignored because
+/// its lease was lost.
 using ChangedEntries = QList<ClientEntryId>;
 
-/// What taking leases did.
+/// The result of acquiring leases.
 struct LeaseResult
 {
     QList<Lease> leases;
-    ChangedEntries changed; ///< also those that were taken back or cannot be sent
+    ChangedEntries changed; ///< includes entries with reclaimed or quarantined operations
 };
 
-/// An entry as the server says it has become.
+/// An item of the server's change feed.
 struct RemoteEntry
 {
     ClientEntryId id;
     ServerState server;
 };
 
-/// From where on changes are asked for.
+/// The position from which the next page of changes is requested.
 struct PullCheckpoint
 {
-    QString cursor;           ///< the server's; empty: from the beginning
-    qint64 deletionCount = 0; ///< answers that said until then that an entry is gone
+    QString cursor;           ///< opaque; empty for the start of the feed
+    qint64 deletionCount = 0; ///< number of responses so far that reported a deletion
 
     bool operator==(const PullCheckpoint &) const = default;
 };
 
-/// What taking a page of changes did.
+/// The result of applying a page of changes.
 struct PullResult
 {
     ChangedEntries changed;
-    bool isApplied = true;   ///< false: nothing is written, since the account is not at that place any more
-    bool isUpToDate = false; ///< nothing is left to be done about what the server has
+    bool isApplied = true;   ///< false if the page was ignored because the checkpoint had changed
+    bool isUpToDate = false; ///< true if no further page or scan step is needed
 };
 
-/// Over when its time has passed, and also when the clock was set back to before its start.
+/// A waiting period. It also expires if the clock is set back to before its start.
 struct BackoffPeriod
 {
     Instant startedAt;
@@ -92,25 +92,29 @@ struct BackoffPeriod
     bool operator==(const BackoffPeriod &) const = default;
 };
 
-/// Where the account's waits stand, kept over restarts.
+/// The persistent backoff state of an account.
 struct BackoffState
 {
-    std::optional<BackoffPeriod> block; ///< set by the server for the whole account
+    std::optional<BackoffPeriod> block; ///< imposed by the server on the whole account
     QString blockedReason;              ///< a protocol code, or empty
-    int probeStep = 0;                  ///< how many probes in a row found the server unreachable
+    int probeStep = 0;                  ///< number of consecutive probes that could not reach the server
 
     bool isBlocked(Instant now) const { return block && !block->hasExpired(now); }
 
     bool operator==(const BackoffState &) const = default;
 };
 
-/// The queue of one account as the sync worker uses it. Each method is one transaction; results of a lost
-/// lease are ignored unless they say that the server has the operation.
-/// **Thread:** the worker's (one SQLite connection of its own).
+/// Provides the sync worker with access to the operation queue and the change cursor of one account.
+///
+/// Unless noted otherwise, each function is one transaction. The outcome of a lost lease is ignored, except
+/// for an acknowledgment. See queue.md for the rules.
+///
+/// The store owns an SQLite connection and must be used only in the thread that created it.
 class SyncStore
 {
 public:
-    /// \p leaseOwner identifies this process and connection, unique among all that are alive.
+    /// Opens the database at \p databasePath. \p leaseOwner must be unique among all running workers.
+    ///
     /// Without \p isOwnerDead, the leases of other owners are reclaimed only after they expire.
     static Result<std::unique_ptr<SyncStore>> open(const QString &databasePath, AccountId account,
                                                    const QString &leaseOwner, Clock &clock, Random &random,
@@ -119,62 +123,68 @@ public:
 
     const Account &account() const;
 
-    /// Leases up to \p limit ready operations, oldest first, counts the attempts and opens their rows.
-    /// Expired leases are taken over (their attempts closed as lease_expired). Empty when nothing is ready or
-    /// the account is blocked. What cannot be read is quarantined.
+    /// Leases up to \p limit ready operations, oldest first, and records one attempt for each.
+    ///
+    /// Expired leases are reclaimed, and unreadable operations are quarantined. Returns no leases if nothing
+    /// is ready or the account is signed out or backing off.
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger);
-    /// The same for one request with all of them: without those that were given up, since each of these is
-    /// asked for alone. Operations whose last response was unexpected are also left out.
+    /// Works like lease(), but skips operations that need their own request: cancellations, and operations
+    /// whose last response was unexpected.
     Result<LeaseResult> leaseBatch(int limit, AttemptTrigger trigger);
 
-    /// Commits everything that \p work records and leases at once, or nothing of it.
+    /// Runs \p work in one transaction. All outcomes that it records and all leases that it acquires are
+    /// committed atomically.
     Result<ChangedEntries> inTransaction(const std::function<Result<ChangedEntries>()> &work);
 
-    /// The server has it (2xx or replay): server state by version, operation done, next operation of the
-    /// entry gets its base_version; shown = server state where nothing is unfinished. Doing it twice changes
-    /// nothing.
+    /// Marks the operations as done and stores the server state if it is newer.
+    ///
+    /// The entry's next operation gets its base version. If there is none, the entry becomes synced. The
+    /// function is idempotent.
     Result<ChangedEntries> recordAcknowledged(const QList<Acknowledgment> &acknowledgments);
-    /// -> retry_waiting from now for \p wait.
-    /// After a repeated unexpected response, an operation with a successor is withdrawn instead.
+    /// Schedules a retry after \p delay.
+    ///
+    /// After a repeated unexpected response, an operation with a successor is canceled instead.
     Result<ChangedEntries> recordRetry(const Lease &lease, const AttemptOutcome &outcome, Milliseconds delay);
-    /// -> pending, ready at once; for ends that are nobody's fault (not reachable, session refresh, quit).
+    /// Makes the operation pending again without increasing its backoff. Use this if the operation did not
+    /// cause the failure: the server was unreachable, the token expired, or the request was aborted.
     Result<ChangedEntries> recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome);
-    /// -> permanent_failed; what was given up meanwhile is discarded, or what the person wants by now takes
-    /// over from it. A deletion that is queued behind the rejected operation supersedes it.
+    /// Marks the operation as permanently failed. A deletion that is queued behind it supersedes it.
+    ///
+    /// A canceled operation is instead discarded, or superseded by the entry's later changes.
     Result<ChangedEntries> recordRejected(const Lease &lease, const AttemptOutcome &outcome);
-    /// The server's state is not what the edit started from: server state taken by version; fields changed on
-    /// one side only merge into one new operation, else -> conflict. \p server is empty where the server has
-    /// no such entry.
+    /// Stores \p server if it is newer and attempts a three-way merge. If the merge fails, the operation
+    /// stays in conflict. \p server is empty if the entry does not exist on the server.
     Result<ChangedEntries> recordConflict(const Lease &lease, const AttemptOutcome &outcome,
                                           const std::optional<ServerState> &server);
 
-    /// Ends every wait of the account (Sync now): all retries become due, block and probe step cleared.
+    /// Clears the account's backoff and makes all retries due, for Sync Now. Uses several short transactions.
     Result<ChangedEntries> clearBackoff();
-    /// Gives the leases of this owner back as pending, attempts closed as aborted: for quitting.
+    /// Releases this owner's leases at shutdown. The operations become pending, and their attempts are
+    /// recorded as aborted.
     Result<ChangedEntries> releaseLeases();
-    /// False where the waits are not \p known any more: another process was told something meanwhile.
+    /// Stores \p state. Returns false if another process has changed the stored state from \p expected.
     Result<bool> setBackoffState(const BackoffState &expected, const BackoffState &state);
     Result<BackoffState> backoffState() const;
 
-    /// Charged attempts of an operation in a row without a success: the step of its backoff.
+    /// Returns the number of attempts that count toward the operation's backoff.
     Result<int> backoffAttemptCount(const OperationId &id) const;
-    /// When the next operation becomes ready: now or earlier when one is, empty when nothing is unfinished
-    /// and sendable. If another process holds a lease, the result is no later than the expiry of that lease
-    /// or the next check of whether that process is still running, unless the account is blocked for longer.
+    /// Returns when the next operation becomes ready, or an empty value if there is nothing to send.
+    ///
+    /// If another process holds a lease, the result is no later than the expiry of that lease or the next
+    /// check of whether that process is still running, unless the account is backing off for longer.
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 
     Result<PullCheckpoint> pullCheckpoint() const;
-    /// Takes a page of changes that was asked for from \p place, and moves on to \p cursor. What the person
-    /// has changed and the server does not have yet stays as it is shown. \p isLast: there were no more.
+    /// Applies a \p page that was requested at \p checkpoint and advances to \p cursor. Unsynced local
+    /// changes are kept. \p isLast is true if the server has no further changes.
     Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
                                     const QString &cursor, bool isLast);
-    /// The server does not know the cursor of \p place, since its database was restored: all is read again,
-    /// and versions are compared anew.
+    /// Resets the cursor and starts a new server epoch. Call this if the server rejects the cursor of \p
+    /// checkpoint because its database was restored.
     Result<void> beginFullResync(const PullCheckpoint &checkpoint);
 
-    /// Forgets some of what is over and old, about \p rows operations and attempts, as `Retention` says; a
-    /// transaction so short that no Save waits for it. Whether there is more to do.
+    /// Runs one Retention step over about \p rows operations and attempts. Returns true if more work remains.
     Result<bool> purge(int rows);
 
 private:

@@ -61,7 +61,7 @@ FailpointTrigger failpointTriggerFromEnvironment()
     return {std::string(text, colon), std::atoi(colon + 1)};
 }
 
-/// Only in builds that exist to be killed.
+/// Global state is acceptable here because only test builds contain it.
 std::function<void(Failpoint)> failpointHandler;
 
 } // namespace

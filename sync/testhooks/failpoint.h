@@ -4,48 +4,53 @@
 
 namespace daybook {
 
-/// The named places between two effects at which a test can end the process (`_exit`, nothing is flushed or
-/// undone): `DAYBOOK_CRASH_AT=NAME` or `NAME:N` for the N-th passage. Built in only with the CMake option
-/// DAYBOOK_CRASH_POINTS; otherwise a call is nothing.
+/// A named point between two side effects at which a test can simulate a crash.
+///
+/// Set `DAYBOOK_CRASH_AT=NAME`, or `NAME:N` for the Nth hit, to make the process exit there without flushing
+/// or unwinding. Failpoints are compiled in only with the CMake option DAYBOOK_CRASH_POINTS.
 enum class Failpoint {
-    EntryInserted,        ///< client, Save: the entry is written, its operation is not
-    OperationInserted,    ///< client, Save: both are written, not committed
-    SaveCommitted,        ///< client, Save: committed, nobody told
-    OperationsSuperseded, ///< client: operations are superseded, what takes over from them is not queued
-    OperationsMoved,      ///< client: operations are where they belong, what is shown does not follow yet
-    LeaseCommitted,       ///< client: leased, nothing sent
-    ReplyReceived,        ///< client: the reply is here, nothing of it is written
-    AttemptClosed,        ///< client: the attempt has its end, its operation has not moved
-    ReconcileHalfDone,    ///< client: either the operation or the server state written, not committed
-    ReconcileCommitted,   ///< client: what came of the attempt is committed, nobody told
-    PullHalfDone,         ///< client: some of a page of changes is written, not committed
-    PullCommitted,        ///< client: a page of changes is committed, nobody told
-    PurgeHalfDone,        ///< client: something of what is over and old is gone, not committed
-    AccountCreated,       ///< client, sign-up: the server has the account, there is no session
-    SessionStarted,       ///< client, sign-in: the server has a session, nobody keeps it
-    SessionStored,        ///< client, sign-in: its tokens are kept, its account is not the current one
-    SignedOutLocally,     ///< client, sign-out: nobody is signed in, the session lives
-    TokensRefreshed,      ///< client: the server has given other tokens, the former ones are kept
-    TokensStored,         ///< client: the new tokens are kept, not used
-    ServerClaimed,        ///< server: idempotency record claimed, entry not written
-    ServerEntryWritten,   ///< server: entry written, response not stored
-    ServerBeforeCommit,   ///< server: all written, not committed
-    ServerCommitted,      ///< server: committed, reply not sent
-    ServerHalfPurged,     ///< server: old operations are gone, up to when they may be missing is not written
+    EntryInserted,        ///< save: the entry is written, but its operation is not
+    OperationInserted,    ///< save: the entry and its operation are written, but not committed
+    SaveCommitted,        ///< save: committed, but no signal is emitted yet
+    OperationsSuperseded, ///< operations are superseded, but their replacement is not queued
+    OperationsMoved,      ///< operation states are updated, but the entry's local state is not
+    LeaseCommitted,       ///< push: the lease is committed, but the request is not sent
+    ReplyReceived,        ///< push: the response arrived, but is not recorded
+    AttemptClosed,        ///< push: the attempt result is written, but the operation state is not
+    ReconcileHalfDone,    ///< push: only one of operation state and server state is written
+    ReconcileCommitted,   ///< push: the result is committed, but no signal is emitted yet
+    PullHalfDone,         ///< pull: part of a page is written, but not committed
+    PullCommitted,        ///< pull: a page is committed, but no signal is emitted yet
+    PurgeHalfDone,        ///< purge: some expired rows are deleted, but not committed
+    AccountCreated,       ///< sign-up: the server created the account, but no session exists
+    SessionStarted,       ///< sign-in: the server created a session, but its tokens are not stored
+    SessionStored,        ///< sign-in: the tokens are stored, but the account is not current yet
+    SignedOutLocally,     ///< sign-out: signed out locally, but the session is not revoked
+    TokensRefreshed,      ///< refresh: the server issued new tokens, but they are not stored
+    TokensStored,         ///< refresh: the new tokens are stored, but not used yet
+    ServerClaimed,        ///< server: the idempotency key is claimed, but the entry is not written
+    ServerEntryWritten,   ///< server: the entry is written, but the response is not stored
+    ServerBeforeCommit,   ///< server: everything is written, but not committed
+    ServerCommitted,      ///< server: committed, but the response is not sent
+    ServerHalfPurged,     ///< server: old operations are purged, but the purge horizon is not written
 };
 
+/// The exit code of a process that a failpoint terminates.
 constexpr int failpointExitCode = 42;
 
 #ifdef DAYBOOK_CRASH_POINTS
+/// Terminates the process if DAYBOOK_CRASH_AT selects \p point.
 void failpoint(Failpoint point);
-/// For whole systems in one process: \p handler is called at each point (in the thread that passes it) and
-/// may throw what ends the simulated program. Set before any thread is started.
+/// Installs \p handler, which is called at every failpoint in the thread that reaches it.
+///
+/// In-process simulations throw from the handler to simulate a crash. Call this before starting any thread.
 void setFailpointHandler(std::function<void(Failpoint)> handler);
 #else
 inline void failpoint(Failpoint) {}
 #endif
 
-/// The point's name as DAYBOOK_CRASH_AT takes it, such as `entry-inserted`; null behind the last one.
+/// Returns the name of \p point in DAYBOOK_CRASH_AT, such as `entry-inserted`, or null if \p point is out of
+/// range.
 const char *failpointName(Failpoint point);
 
 } // namespace daybook

@@ -5,7 +5,7 @@ namespace daybook {
 #ifdef DAYBOOK_MUTANTS
 namespace {
 
-/// Only in builds that exist to be tested for what they notice.
+/// Global state is acceptable here because only test builds contain it.
 Mutant activeMutant = Mutant::None;
 
 } // namespace

@@ -4,26 +4,27 @@
 
 namespace daybook {
 
-/// Named mistakes that the program can be made to make, to see whether its tests notice. Built in only with
-/// the CMake option DAYBOOK_MUTANTS; otherwise asking is nothing.
+/// A deliberate bug that the mutation tests enable to verify that the simulation detects it.
+///
+/// Mutants are compiled in only with the CMake option DAYBOOK_MUTANTS.
 enum class Mutant {
     None,
-    NewIdPerAttempt,            ///< every attempt sends another Idempotency-Key
-    MergeByAttemptCount,        ///< what was leased and ended uncharged counts as never sent
-    NoFencing,                  ///< a result counts whoever holds the lease by now
-    OlderReplyOverwrites,       ///< an older version replaces a newer one
-    BaseVersionFromPull,        ///< an edit starts from whatever version is known when it is saved
-    ReconcileInTwoTransactions, ///< the server's state and the end of the operation are two transactions
-    LeaseWithoutExpiry,         ///< a lease is never taken over
-    ProxyRejectionTrusted,      ///< a 403 of a proxy counts
-    DiscardWithoutReceipt,      ///< what may have arrived is given up without asking
-    WrongAccountSent,           ///< the account of an operation is not looked at
-    CursorBeforePage,           ///< the cursor moves on before its page is taken
-    PullOverwritesUnsynced,     ///< what another device wrote is shown over a change that was not sent yet
-    TransferKeepsSource,        ///< what moves into an account is still without one, too
-    UnexportedChangesDiscarded, ///< what changed since it was exported is given up with the rest
-    TransferredTwice,      ///< what a restored data folder has beside what had moved into an account is new
-    RestoredServerTrusted, ///< versions of a restored server are compared with the former ones
+    NewIdPerAttempt,            ///< every attempt uses a new Idempotency-Key
+    MergeByAttemptCount,        ///< an operation counts as unsent if no attempt counted toward its backoff
+    NoFencing,                  ///< a result is accepted from a worker that has lost the lease
+    OlderReplyOverwrites,       ///< an older server version replaces a newer version
+    BaseVersionFromPull,        ///< an edit uses the latest pulled version as its merge base
+    ReconcileInTwoTransactions, ///< the server state and the operation state are committed separately
+    LeaseWithoutExpiry,         ///< an expired lease is never reclaimed
+    ProxyRejectionTrusted,      ///< a 403 from a proxy counts as a rejection by the server
+    DiscardWithoutReceipt,      ///< an operation that may have been applied is discarded without a receipt
+    WrongAccountSent,           ///< operations of other accounts are sent
+    CursorBeforePage,           ///< the cursor is saved before its page is applied
+    PullOverwritesUnsynced,     ///< a pulled change overwrites an unsynced local change
+    TransferKeepsSource,        ///< entries that move to an account also remain in the local-only account
+    UnexportedChangesDiscarded, ///< changes made after an export are discarded with the exported changes
+    TransferredTwice,           ///< entries from a restored data folder are moved to an account again
+    RestoredServerTrusted,      ///< versions from a restored server are compared with earlier versions
 };
 
 inline constexpr std::array allMutants = {
@@ -36,14 +37,15 @@ inline constexpr std::array allMutants = {
 };
 
 #ifdef DAYBOOK_MUTANTS
+/// Returns true if \p mutant is enabled.
 bool isMutant(Mutant mutant);
-/// For the whole process; before any thread is started.
+/// Enables \p mutant for the whole process. Call this before starting any thread.
 void setMutant(Mutant mutant);
 #else
 constexpr bool isMutant(Mutant) { return false; }
 #endif
 
-/// As the simulation takes it, such as `new-id-per-attempt`.
+/// Returns the command-line name of \p mutant, such as `new-id-per-attempt`.
 const char *name(Mutant mutant);
 
 } // namespace daybook

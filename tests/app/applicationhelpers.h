@@ -5,13 +5,13 @@
 
 namespace daybook {
 
-/// What somebody types and saves just now.
+/// Saves an entry with \p note through the quick entry bar.
 inline void addEntry(Application &application, const QString &note)
 {
     WindowDriver(application).addEntry(QStringLiteral("0"), {}, note);
 }
 
-/// Those of the account that is current, the newest first.
+/// Returns the notes of the current account's entries, newest first.
 inline QStringList storedNotes(Application &application)
 {
     const auto entries = application.sessions().session()->store().entriesAfter({}, {}, 1000);

@@ -33,7 +33,7 @@
 
 namespace daybook::tst_application {
 
-/// The window with all that is behind it, against a real server, in the test's own process.
+/// Tests the whole application in the test process, against a real server.
 class TestApplication : public QObject
 {
     Q_OBJECT
@@ -107,7 +107,7 @@ void TestApplication::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
     m_server = std::make_unique<ServerProcess>(m_folder->filePath(QStringLiteral("server.sqlite")));
     for (const char *name : {"ana", "bob"})
         QVERIFY(m_server->addAccount(QString::fromLatin1(name), m_password));
@@ -139,8 +139,8 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
 
     driver().signOut();
     for (QLineEdit *line : window().findChildren<QLineEdit *>())
-        line->undo();                            // whoever comes next may press Ctrl+Z
-    const QString screenText = allVisibleText(); // before anything else happens
+        line->undo();                            // The next user could press Ctrl+Z.
+    const QString screenText = allVisibleText(); // Read before any event is processed.
     for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
         QVERIFY2(!screenText.contains(text), qPrintable(screenText));
     QVERIFY(!driver().action("undoAction").isEnabled());
@@ -150,12 +150,12 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     m_server->resume();
 }
 
-/// Else the next start would send what somebody has just given up.
+/// Otherwise the next start would send the discarded changes.
 void TestApplication::discardCompletesBeforeExit()
 {
     signIn(QStringLiteral("ana"));
     driver().setWorkingOffline(true);
-    constexpr qint64 count = 120; // more than one piece
+    constexpr qint64 count = 120; // More than one batch.
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     QCOMPARE(store().queueSummary().value().unfinished(), count);
@@ -172,12 +172,12 @@ void TestApplication::lateResponseAffectsOnlyItsAccount()
     add(QStringLiteral("of ana"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     driver().signOut();
-    m_server->resume(); // now it acts on what it got
+    m_server->resume(); // The server now processes the request that it received.
     signIn(QStringLiteral("bob"));
     add(QStringLiteral("of bob"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     QCOMPARE(notes(), QStringList{QStringLiteral("of bob")});
-    signIn(QStringLiteral("ana")); // straight from the other one
+    signIn(QStringLiteral("ana")); // Switches accounts without signing out first.
     QCOMPARE(notes(), QStringList{QStringLiteral("of ana")});
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
 }
@@ -194,10 +194,10 @@ void TestApplication::adoptsLocalEntriesInBackground()
     {
         const auto other = Connection::open(paths().databasePath());
         const auto writeLock = Transaction::begin(**other);
-        driver().clickMessageBoxButton(QMessageBox::AcceptRole); // does not wait until they have moved
+        driver().clickMessageBoxButton(QMessageBox::AcceptRole); // Must not block on the write lock.
         QCOMPARE(entries(), 0);
     }
-    QSet<qint64> observedCounts; // by a window that is alive meanwhile
+    QSet<qint64> observedCounts; // Intermediate counts show that the event loop keeps running.
     QTimer pollTimer;
     connect(&pollTimer, &QTimer::timeout, this, [&] { observedCounts.insert(entries()); });
     pollTimer.start(1);
@@ -212,7 +212,7 @@ void TestApplication::adoptsLocalEntriesInBackground()
 
 void TestApplication::laterAdoptionSupersedesEarlierOne()
 {
-    constexpr int count = 200; // several pieces
+    constexpr int count = 200; // Several batches.
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     signIn(QStringLiteral("ana"));
@@ -301,9 +301,10 @@ void TestApplication::pendingSignOutIgnoresNewAccount()
     m_server->kill();
     add(QStringLiteral("of ana"));
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
-    QVERIFY(setCurrentAccount(paths(), bob)); // by another program, before the window hears that it is done
+    QVERIFY(
+        setCurrentAccount(paths(), bob)); // Another process switches accounts before the export is reported.
     QVERIFY(m_application->sessions().reloadCurrent());
-    driver().adoptLocalEntries(); // done after it
+    driver().adoptLocalEntries(); // Queued behind the export.
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
     QCoreApplication::processEvents();
     QCOMPARE(current().username, QStringLiteral("bob"));
@@ -322,7 +323,7 @@ void TestApplication::promptsAfterSignInByOtherProcess()
     QVERIFY(messageBox && messageBox->text().contains(u'1'));
     messageBox->reject();
     WAIT_VERIFY(!messageBox);
-    Q_EMIT m_application->singleInstance().dataChanged(); // by all that it does from now on
+    Q_EMIT m_application->singleInstance().dataChanged(); // Later notifications must not prompt again.
     QVERIFY(!window().findChild<QMessageBox *>());
 }
 
@@ -362,18 +363,16 @@ void TestApplication::importsInBackground()
     WAIT_COMPARE(notes().size(), count + 1);
     WAIT_VERIFY(!dialog->isImporting());
     QVERIFY(summary->text() != preview && summary->text().contains(QLocale().toString(count)));
-    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0,
-                              syncTimeoutMs); // the server has them, too
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
     const auto imported = store().entriesAfter({}, {}, count);
     for (const Entry &entry : *imported) {
         const auto details = store().details(entry.id);
         for (const OperationDetails &operation : details->operations)
             for (const Attempt &attempt : operation.attempts)
-                QVERIFY(attempt.trigger !=
-                        AttemptTrigger::ExternalChange); // no other program had to do with it
+                QVERIFY(attempt.trigger != AttemptTrigger::ExternalChange); // No other process was involved.
     }
 
-    window().importExport().importFile(QString()); // one after the other
+    window().importExport().importFile(QString()); // Switching accounts must close an open import dialog.
     signIn(QStringLiteral("bob"));
     WAIT_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
 }
@@ -408,7 +407,7 @@ void TestApplication::copyAndPastePreservesFields()
                  qPrintable(entry.fields.note));
 }
 
-/// Neither to be read nor to be written.
+/// The settings file can be neither read nor written.
 void TestApplication::startsWithInaccessibleSettings()
 {
     m_application.reset();
@@ -422,17 +421,18 @@ void TestApplication::startsWithInaccessibleSettings()
     QCOMPARE(notes().size(), 1);
 }
 
-/// The window would wait for the disk.
+/// A write would delay startup by an fsync.
 void TestApplication::startupWritesNoSettings()
 {
-    QCoreApplication::processEvents(); // which is when they are written
+    QCoreApplication::processEvents(); // QSettings writes from the event loop.
     QVERIFY(!QFile::exists(paths().path() + QStringLiteral("/settings.ini")));
 }
 
 void TestApplication::chartUpdatesAndSurvivesRestart()
 {
     const auto summary = [this] { return window().findChild<TrendChart *>()->summary(); };
-    constexpr int chartTimeoutMs = 60'000 + syncTimeoutMs; // of the chart, where it was slow once
+    constexpr int chartTimeoutMs =
+        60'000 + syncTimeoutMs; // Covers the chart's maximum cooldown after a slow query.
     window().setChart(true, TrendSpan::Week);
     driver().addEntry(QStringLiteral("7.5"));
     QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), chartTimeoutMs);

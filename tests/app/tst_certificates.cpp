@@ -19,7 +19,7 @@
 
 namespace daybook::tst_certificates {
 
-/// a server whose certificate nobody vouches for gets nothing before the person trusts it.
+/// no data is sent to a server with an unverified certificate until the user trusts it.
 class TestCertificates : public QObject
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         qputenv("XDG_CONFIG_HOME", m_folder.path().toUtf8());
-        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
     }
     void sendsNothingUntilCertificateIsTrusted_data();
     void sendsNothingUntilCertificateIsTrusted();
@@ -47,7 +47,7 @@ private:
     {
         return {.tlsCertificate = certificate.certificatePath(), .tlsKey = certificate.keyPath()};
     }
-    /// The end of one request with a credential in it.
+    /// Sends a request that carries a credential and waits for the result.
     static TransportReply sendRequest(const QUrl &url, const TrustedCertificates &trusted)
     {
         NetworkTransport transport(trusted);
@@ -91,7 +91,7 @@ void TestCertificates::sendsNothingUntilCertificateIsTrusted()
 
     const server::EchoServer otherServer(options(server::SelfSignedCertificate()));
     ServerCertificate previous = *sendRequest(otherServer.url(), trusted).untrustedCertificate;
-    previous.fingerprint = QByteArray(32, 'a'); // what this server had until now
+    previous.fingerprint = QByteArray(32, 'a'); // Simulates a previously trusted certificate.
     QVERIFY(trusted.trust(previous));
     reply = sendRequest(otherServer.url(), trusted);
     QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->hasChanged);
@@ -126,7 +126,7 @@ void TestCertificates::windowPromptsOncePerCertificate()
     addTestEntry();
     WAIT_COMPARE(unsynced(), 0);
 
-    // Whoever answers there now has another one.
+    // Restart the server with a different certificate.
     server.kill();
     const server::SelfSignedCertificate second;
     for (const auto &[from, to] : {std::pair(second.certificatePath(), first.certificatePath()),

@@ -24,7 +24,7 @@ namespace {
 
 constexpr int longTimeoutMs = 30'000;
 
-/// The window of one computer, used as a person does who sees only that.
+/// One running application, operated through its main window.
 class Client
 {
 public:
@@ -61,7 +61,8 @@ public:
         driver().trigger(actionName);
     }
 
-    /// `72 note`, with the badge where it is not synced; empty where there is none.
+    /// Returns the value and note, such as `72 note`, followed by `conflict` if there is one. Returns an
+    /// empty string if the entry does not exist.
     QString describe(const ClientEntryId &id)
     {
         const auto entry = store().entry(id);
@@ -70,7 +71,7 @@ public:
         const QString text = entry->fields.value.toString() + QLatin1Char(' ') + entry->fields.note;
         return entry->sync.state == SyncState::Conflict ? text + QStringLiteral(" conflict") : text;
     }
-    /// The server has all that is here.
+    /// Returns true if the queue is empty.
     bool isSynced() { return store().queueSummary()->unfinished() == 0; }
 
     bool offersCategory(const QString &category)
@@ -85,7 +86,7 @@ public:
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 
-    /// Opens the dialog of the only conflict as the menu does.
+    /// Selects the only conflicting entry and opens its dialog through the menu action.
     ConflictDialog *openConflictDialog()
     {
         driver().trigger("conflictsFilterAction");
@@ -115,7 +116,7 @@ private:
 
 } // namespace
 
-/// Two computers of one person and a real server, each with the whole program behind its window.
+/// Tests two applications that are signed in to one account on a real server.
 class TestTwoClients : public QObject
 {
     Q_OBJECT
@@ -135,7 +136,7 @@ private Q_SLOTS:
 
 private:
     using Action = std::function<void(Client &, const ClientEntryId &)>;
-    /// Both changed it, and what was done at home arrived first.
+    /// Changes one entry on both clients. The change of the home client reaches the server first.
     ClientEntryId createConflict(const Action &homeAction, const Action &workAction);
     ClientEntryId createConflict()
     {
@@ -170,7 +171,7 @@ void TestTwoClients::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
     m_server = std::make_unique<ServerProcess>(m_folder->filePath(QStringLiteral("server.sqlite")));
     QVERIFY(m_server->addAccount(QStringLiteral("ana"), m_password));
     QVERIFY(m_server->start());
@@ -191,15 +192,15 @@ ClientEntryId TestTwoClients::createConflict(const Action &homeAction, const Act
 {
     const ClientEntryId id = m_home->add(72);
     if (!waitForConvergence(id, QStringLiteral("72 ")))
-        qFatal("the entry did not reach the other computer");
+        qFatal("The entry did not reach the second client.");
     m_work->workOffline(true);
     workAction(*m_work, id);
     homeAction(*m_home, id);
     if (!QTest::qWaitFor([this] { return m_home->isSynced(); }, longTimeoutMs))
-        qFatal("the first change did not arrive");
+        qFatal("The first change did not reach the server.");
     m_work->workOffline(false);
     if (!QTest::qWaitFor([&] { return m_work->store().entryCounts()->conflicts == 1; }, longTimeoutMs))
-        qFatal("there is no conflict");
+        qFatal("No conflict was detected.");
     return id;
 }
 
@@ -208,9 +209,9 @@ void TestTwoClients::conflictResolutionReachesBothClients_data()
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::addColumn<int>("entries");
-    QTest::newRow("mine") << QStringLiteral("keepMineButton") << QStringLiteral("73 ") << 1;
-    QTest::newRow("theirs") << QStringLiteral("keepTheirsButton") << QStringLiteral("74 home") << 1;
-    QTest::newRow("both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
+    QTest::newRow("keep local") << QStringLiteral("keepMineButton") << QStringLiteral("73 ") << 1;
+    QTest::newRow("keep server") << QStringLiteral("keepTheirsButton") << QStringLiteral("74 home") << 1;
+    QTest::newRow("keep both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
 }
 
 void TestTwoClients::conflictResolutionReachesBothClients()
@@ -234,10 +235,12 @@ void TestTwoClients::deletionConflictResolutionReachesBothClients_data()
     QTest::addColumn<bool>("isDeletedAtHome");
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
-    QTest::newRow("bring back") << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
-    QTest::newRow("let go") << true << QStringLiteral("keepTheirsButton") << QString();
-    QTest::newRow("delete") << false << QStringLiteral("keepMineButton") << QString();
-    QTest::newRow("keep") << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
+    QTest::newRow("restore remotely deleted entry")
+        << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
+    QTest::newRow("accept remote deletion") << true << QStringLiteral("keepTheirsButton") << QString();
+    QTest::newRow("delete remotely edited entry") << false << QStringLiteral("keepMineButton") << QString();
+    QTest::newRow("keep remotely edited entry")
+        << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
 }
 
 void TestTwoClients::deletionConflictResolutionReachesBothClients()
@@ -298,7 +301,7 @@ void TestTwoClients::undoPreservesRemoteEdit()
     m_work->edit(id, 74, QStringLiteral("work"));
     QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));
     m_home->trigger("redoAction",
-                    redoText(MutationKind::Edit)); // of the same value: that is for the person to decide
+                    redoText(MutationKind::Edit)); // Both clients changed the value, which is a conflict.
     QTRY_COMPARE_WITH_TIMEOUT(m_home->describe(id), QStringLiteral("73 work conflict"), longTimeoutMs);
     const QPointer<ConflictDialog> dialog = m_home->openConflictDialog();
     QVERIFY(dialog);
@@ -308,7 +311,7 @@ void TestTwoClients::undoPreservesRemoteEdit()
     QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));
 }
 
-/// The window says it, and nothing has to be answered before people go on.
+/// The status bar reports the expired session, and no modal dialog interrupts the user.
 void TestTwoClients::removedAccountDoesNotBlockEditing()
 {
     QVERIFY(waitForConvergence(m_home->add(72), QStringLiteral("72 ")));

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// A new entry on its way: the operation that waits for it, and what the server will answer.
+/// A create operation with its fields and the response that the server would send.
 struct SampleCreate
 {
     Operation operation;
@@ -14,15 +14,15 @@ struct SampleCreate
     QByteArray response;
 };
 SampleCreate sampleCreate(const Operation &operation);
-/// \p count of them from the number \p first on; the same each time but for their ids.
+/// Returns \p count samples, numbered from \p first. Each call generates new IDs.
 QList<SampleCreate> sampleCreates(int first, int count);
 
-/// The least that syncing new entries costs: the rows that stand on both sides in the end, a group in a
-/// transaction through the SQLite C API.
+/// The client-side baseline for a push. Records acknowledged operations through the SQLite C API, with one
+/// transaction per batch.
 class ClientBaselineWriter
 {
 public:
-    /// \p databasePath must be a store with the operations that are to be written as done.
+    /// \p databasePath must be a client database that contains the pending operations.
     static Result<ClientBaselineWriter> open(const QString &databasePath, AccountId account);
     Result<void> write(const QList<SampleCreate> &batch);
 
@@ -31,10 +31,12 @@ private:
     AccountId m_account;
 };
 
+/// The server-side baseline for a push. Inserts entries and idempotency records through the SQLite C API,
+/// with one transaction per batch.
 class ServerBaselineWriter
 {
 public:
-    /// \p databasePath must be a server's database with one account.
+    /// \p databasePath must be a server database with exactly one account.
     static Result<ServerBaselineWriter> open(const QString &databasePath);
     Result<void> write(const QList<SampleCreate> &batch);
 
@@ -43,7 +45,7 @@ private:
     qint64 m_changeCount = 0;
 };
 
-/// Gives the one account of a server's database new entries.
+/// Adds \p entries entries to the only account in a server database.
 Result<void> fillServer(const QString &databasePath, int entries);
 
 } // namespace daybook

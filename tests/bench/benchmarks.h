@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-/// How much is measured. The sizes are those the goals are stated for; `--quick` takes smaller ones.
+/// The data set sizes. The goals apply to the default sizes; `--quick` selects smaller sizes.
 struct Scale
 {
     int saves = 2'000;
@@ -28,7 +28,7 @@ struct Scale
     }
 };
 
-// Each measures into stores of its own inside \p folder and gives the rows of the table.
+// Each benchmark creates its own databases in the given folder and returns its rows of the report.
 Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale);           ///< P1
 Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale);            ///< P2
 Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale);         ///< P3

@@ -44,7 +44,7 @@ void CApiDatabase::bind(sqlite3_stmt *statement, int position, qint64 number)
     sqlite3_bind_int64(statement, position, number);
 }
 
-// The caller keeps the bytes until the statement has run.
+// SQLITE_STATIC is safe because run() keeps the values alive until the statement has finished.
 void CApiDatabase::bind(sqlite3_stmt *statement, int position, const QByteArray &blob)
 {
     sqlite3_bind_blob(statement, position, blob.constData(), static_cast<int>(blob.size()), SQLITE_STATIC);

@@ -13,18 +13,19 @@ struct sqlite3_stmt;
 
 namespace daybook {
 
-/// UTF-8 that is bound as text; bytes are bound as a blob.
+/// UTF-8 data that is bound as TEXT. A plain QByteArray is bound as a BLOB.
 struct Utf8
 {
     QByteArray bytes;
 };
 
-/// A SQLite file through the C API, with the pragmas of both programs and statements prepared once: nothing
-/// does the same work for less.
+/// Accesses an SQLite database through the C API, as a baseline for the benchmarks. Uses Daybook's pragmas
+/// and prepares each statement once.
 class CApiDatabase
 {
 public:
-    /// \p path must exist. \p preparation is run once; run() knows \p statements by their place.
+    /// Opens the existing file at \p path, executes \p setupSql and prepares \p statements. run() identifies
+    /// a statement by its index.
     static Result<std::unique_ptr<CApiDatabase>> open(const QString &path, const char *setupSql,
                                                       std::initializer_list<const char *> statements);
     ~CApiDatabase();

@@ -7,19 +7,19 @@
 
 namespace daybook {
 
-/// The least that a durable Save costs: both rows of a new entry in one transaction through the SQLite C API,
-/// in a store with the same schema and the same pragmas.
+/// The baseline for a durable save. Inserts an entry and its operation in one transaction through the SQLite
+/// C API, with Daybook's schema and pragmas.
 class CApiStore
 {
 public:
-    /// Whether the schema's search index is kept up to date. Without it nothing would be found.
+    /// Selects whether inserts update the full-text index.
     enum class SearchIndex { Enabled, Disabled };
 
-    /// \p databasePath must be a store that exists.
+    /// \p databasePath must be an existing Daybook database.
     static Result<std::unique_ptr<CApiStore>> open(const QString &databasePath, AccountId account,
                                                    SearchIndex searchIndex);
 
-    /// Durable when it returns.
+    /// Inserts both rows and commits.
     Result<void> addEntry(const EntryFields &fields, const Operation &operation);
 
 private:

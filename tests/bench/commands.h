@@ -9,7 +9,7 @@ namespace daybook {
 
 class ProfilePaths;
 
-// Single measures on a data folder, which is made where it is missing. Each gives the line to print.
+// The single-measurement commands. Each creates the data folder if necessary and returns one line of JSON.
 Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count);
 Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count);
 Result<QByteArray> runFirstRows(const ProfilePaths &folder);

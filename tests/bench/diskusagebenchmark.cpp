@@ -20,14 +20,14 @@ constexpr double retainedGoal = 1.5;
 constexpr int diskUsageBatchSize = 1'000;
 constexpr std::chrono::hours pastRetention(8 * 24);
 
-/// Once all that was written stands in the file itself.
+/// Checkpoints the WAL and returns the size of the database file in bytes.
 Result<double> checkpointedSize(Connection &connection, const QString &path)
 {
     const auto written = execute(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
     return written ? Result<double>(static_cast<double>(QFileInfo(path).size())) : written.error();
 }
 
-/// All that is queued becomes what it is once the server has confirmed it.
+/// Rewrites all pending operations as if the server had acknowledged them.
 Result<void> confirmAll(Connection &connection, AccountId account, const QString &path)
 {
     auto rows = ClientBaselineWriter::open(path, account);
@@ -62,7 +62,8 @@ Result<void> purgeExpiredOperations(AccountId account, const QString &path)
     }
 }
 
-/// The same entries, as they are read, in a file with nothing else.
+/// Copies the entries to a new database at \p path, without indexes or other tables, and returns its size in
+/// bytes.
 Result<double> entriesOnlySize(Connection &connection, const QString &path)
 {
     for (const QString &sql :
@@ -111,11 +112,11 @@ Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale
     };
     const QString entries = QStringLiteral(" of %L1 ").arg(scale.operations.first());
     return QList<ReportRow>{
-        row(QStringLiteral("one") + entries + QStringLiteral("queued entries on the disk"), *queued,
+        row(QStringLiteral("one") + entries + QStringLiteral("pending entries vs. a fixed budget"), *queued,
             queuedBytesGoal, 1),
-        row(QStringLiteral("one") + entries + QStringLiteral("just synced, against the entries alone"),
-            *synced, *entriesOnly / count, *synced / *entriesOnly),
-        row(QStringLiteral("the same when operations are forgotten"), *retained, *entriesOnly / count,
+        row(QStringLiteral("one") + entries + QStringLiteral("synced entries vs. entries alone"), *synced,
+            *entriesOnly / count, *synced / *entriesOnly),
+        row(QStringLiteral("the same after purging finished operations"), *retained, *entriesOnly / count,
             retainedGoal),
     };
 }

@@ -4,15 +4,14 @@
 
 namespace daybook {
 
-/// Durations of one kind of work, in milliseconds.
+/// A set of measured durations, in milliseconds.
 class Durations
 {
 public:
     void add(double milliseconds) { m_values.push_back(milliseconds); }
     int count() const { return static_cast<int>(m_values.size()); }
     double total() const;
-    /// The nearest rank: the smallest measured value that at least \p percent of all do not exceed. 0 where
-    /// nothing was measured.
+    /// Returns the nearest-rank percentile, or 0 if the set is empty. \p percent ranges from 0 to 100.
     double percentile(double percent) const;
     double median() const { return percentile(50); }
 

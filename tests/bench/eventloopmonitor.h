@@ -7,8 +7,8 @@
 
 namespace daybook {
 
-/// Beats each millisecond while the event loop is free for it; what lies between two beats is how long a key
-/// or a click could have had to wait.
+/// Measures event loop stalls with a 1 ms timer. The interval between two timeouts is the longest delay that
+/// an input event could have had.
 class EventLoopMonitor
 {
 public:

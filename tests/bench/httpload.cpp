@@ -16,7 +16,7 @@ namespace {
 
 constexpr int pollTimeoutMs = 30'000;
 
-/// One connection. Plain sockets: what measures should cost as little as can be beside what is measured.
+/// An HTTP client connection. Uses POSIX sockets to keep the overhead of the load generator low.
 class LoadConnection
 {
 public:
@@ -45,14 +45,17 @@ public:
                       MSG_NOSIGNAL) == request.size();
     }
 
-    /// Reads what is there. How long the answer took, once all of it is here; an error where it is none.
+    /// Reads the available data.
+    /// \returns the latency in milliseconds, or std::nullopt if the response is incomplete. Fails if the
+    /// connection is closed or the status is not 2xx.
     Result<std::optional<double>> receive()
     {
         char bytes[8192];
         const ssize_t count = ::recv(m_socket, bytes, sizeof bytes, 0);
         m_reply.append(bytes, static_cast<qsizetype>(qMax<ssize_t>(count, 0)));
         if (count <= 0 || !QByteArray("HTTP/1.1 2").startsWith(m_reply.left(10)))
-            return Error{ErrorKind::Network, QStringLiteral("no success: ") + QString::fromLatin1(m_reply)};
+            return Error{ErrorKind::Network,
+                         QStringLiteral("request failed: ") + QString::fromLatin1(m_reply)};
         return isComplete() ? std::optional(elapsedMs(m_timer)) : std::nullopt;
     }
 
@@ -76,7 +79,7 @@ private:
 Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
                                 const QList<QByteArray> &requests)
 {
-    const Error noResponse{ErrorKind::Network, QStringLiteral("the server does not answer")};
+    const Error noResponse{ErrorKind::Network, QStringLiteral("the server does not respond")};
     std::vector<LoadConnection> clients(static_cast<std::size_t>(connections));
     std::vector<pollfd> sockets;
     for (const LoadConnection &client : clients) {

@@ -8,15 +8,17 @@
 
 namespace daybook {
 
-/// What came of requests that were sent over several connections at once.
+/// The timings of a load test.
 struct LoadResult
 {
-    double milliseconds = 0; ///< until the last answer
+    double milliseconds = 0; ///< Time until the last response.
     Durations requests;
 };
 
-/// Sends \p requests to servers of this computer, over \p connections to one \p ports after the other, each
-/// of which sends the next one when its answer is here. An error where one is not answered with a success.
+/// Sends \p requests over \p connections concurrent connections, which are distributed round-robin over the
+/// loopback \p ports.
+///
+/// Each connection has one request in flight at a time. Fails if any response is not 2xx.
 Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
                                 const QList<QByteArray> &requests);
 

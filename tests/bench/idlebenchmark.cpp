@@ -19,10 +19,10 @@ namespace {
 constexpr std::chrono::seconds idleWarmUpTime(5);
 constexpr std::chrono::seconds idleSampleTime(20);
 constexpr double cpuPercentGoal = 1;
-constexpr double wakeUpsGoal = 20; ///< a second: what a blinking cursor and a few timers take
-constexpr double attemptsGoal = 8; ///< waits of at least 0.5, 1, 2, 4 ... seconds
+constexpr double wakeUpsGoal = 20; ///< Per second; allows for the cursor blink and a few timers.
+constexpr double attemptsGoal = 8; ///< The backoff delays are at least 0.5, 1, 2, 4, ... seconds.
 
-/// What a process has used so far.
+/// The cumulative CPU time and voluntary context switches of a process.
 struct ProcessUsage
 {
     double milliseconds = 0;
@@ -50,7 +50,7 @@ Result<QList<ReportRow>> measureIdleProcess(const Installation &installation, co
 {
     const auto app = installation.startApp();
     if (!app->waitForStarted())
-        return Error{ErrorKind::Internal, QStringLiteral("the app does not start")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot start the app")};
     QThread::sleep(idleWarmUpTime.count());
     const ProcessUsage before = readProcessUsage(app->processId());
     QThread::sleep(idleSampleTime.count());
@@ -65,9 +65,9 @@ Result<QList<ReportRow>> measureIdleProcess(const Installation &installation, co
     const double wakeUps = (after.wakeUps - before.wakeUps) / seconds;
     const QString id = QStringLiteral("P9");
     return QList<ReportRow>{
-        {id, description + QStringLiteral(": processor time"), QStringLiteral("%"), percent, percent,
+        {id, description + QStringLiteral(": CPU time"), QStringLiteral("%"), percent, percent,
          cpuPercentGoal, 1},
-        {id, description + QStringLiteral(": wake-ups a second"), {}, wakeUps, wakeUps, wakeUpsGoal, 1}};
+        {id, description + QStringLiteral(": wake-ups per second"), {}, wakeUps, wakeUps, wakeUpsGoal, 1}};
 }
 
 Result<double> countAttempts(const QString &databasePath)
@@ -88,7 +88,7 @@ Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale)
     installation.setEnvironment(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
     ServerProcess server(folder.filePath(QStringLiteral("idle.sqlite")));
     if (!server.addAccount(sampleUsername, samplePassword) || !server.start())
-        return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
     const ProcessResult signedIn = installation.runCli(
         {QStringLiteral("sign-in"), QStringLiteral("--server"), server.url().toString(),
          QStringLiteral("--username"), sampleUsername, QStringLiteral("--keep-session-in-file")},
@@ -104,7 +104,7 @@ Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale)
     if (const auto queued = fillQueue(databasePath, scale.pendingOperations); !queued)
         return queued.error();
     const QString description =
-        QStringLiteral("%L1 operations and a dead server").arg(scale.pendingOperations);
+        QStringLiteral("idle with %L1 operations and no server").arg(scale.pendingOperations);
     const auto withBacklog = measureIdleProcess(installation, description);
     const auto attempts = countAttempts(databasePath);
     if (!withBacklog || !attempts)

@@ -1,6 +1,8 @@
-// daybook-bench-launch PROGRAM [ARGUMENT...]: runs a program without its output and prints how long it took
-// and the most memory it had. A program of its own, and a small one: Linux lets a child's peak begin with
-// that of the process it was forked from.
+// Usage: daybook-bench-launch PROGRAM [ARGUMENT...]
+//
+// Runs PROGRAM with its output discarded, and prints the wall time in milliseconds and the peak memory in
+// bytes. This is a separate, small executable because on Linux a child inherits the peak memory of its
+// parent.
 
 #include <chrono>
 #include <cstdio>

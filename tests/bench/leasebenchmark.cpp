@@ -15,7 +15,7 @@ namespace {
 
 constexpr double leaseScalingGoal = 1.5;
 
-/// A store whose oldest operation is ready, and behind it \p count others in \p state.
+/// Creates a queue that holds one ready operation, followed by \p count operations in \p state.
 Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count, OperationState state,
                                                Clock &clock, Random &random)
 {
@@ -35,7 +35,7 @@ Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count
     return SyncStore::open(path, account->id, QStringLiteral("bench"), clock, random);
 }
 
-/// Takes a lease, adds how long that took, and gives it back.
+/// Acquires a lease, records the time taken in \p durations, and releases the lease.
 Result<void> timeLease(SyncStore &syncStore, Durations &durations)
 {
     QElapsedTimer timer;
@@ -45,7 +45,7 @@ Result<void> timeLease(SyncStore &syncStore, Durations &durations)
     if (!leased)
         return leased.error();
     if (leased->leases.size() != 1)
-        return Error{ErrorKind::Internal, QStringLiteral("nothing was ready")};
+        return Error{ErrorKind::Internal, QStringLiteral("no operation is ready")};
     AttemptOutcome outcome;
     outcome.result = AttemptResult::NotReachable;
     outcome.countsTowardBackoff = false;
@@ -53,7 +53,7 @@ Result<void> timeLease(SyncStore &syncStore, Durations &durations)
     return recorded ? Result<void>() : recorded.error();
 }
 
-/// Leases from an empty queue and from a long one in turns.
+/// Times leases alternately on a queue with \p count extra operations and on a queue with none.
 Result<ReportRow> compareLeaseTimes(const QDir &folder, const Scale &scale, qint64 count,
                                     OperationState state)
 {
@@ -78,7 +78,7 @@ Result<ReportRow> compareLeaseTimes(const QDir &folder, const Scale &scale, qint
     QFile::remove(path);
     QFile::remove(emptyPath);
     const QString description =
-        QStringLiteral("take a lease among %L1 %2, against none").arg(count).arg(name(state));
+        QStringLiteral("lease with %L1 %2 operations vs. none").arg(count).arg(name(state));
     return ReportRow{QStringLiteral("P4"),  description,          QStringLiteral("ms"), leases.median(),
                      leases.percentile(99), emptyLeases.median(), leaseScalingGoal};
 }

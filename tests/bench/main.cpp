@@ -1,4 +1,4 @@
-// daybook-bench: what the program costs, against baselines in the same run. See README.md.
+// daybook-bench measures Daybook against baselines taken in the same run. See resources/docs/benchmarks.md.
 
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/commands.h"
@@ -31,7 +31,8 @@ int printResult(const Result<QByteArray> &line)
     return EXIT_SUCCESS;
 }
 
-/// The table, or its rows of the measure \p only. Everything is made in \p parent and removed at the end.
+/// Runs all benchmarks, or the benchmark named \p only, in a temporary folder below \p parent and prints the
+/// report.
 int runBenchmarks(const QString &parent, const Scale &scale, const QString &only, bool json)
 {
     const QTemporaryDir temporary(parent + QStringLiteral("/daybook-bench-XXXXXX"));
@@ -39,7 +40,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         return fail(temporary.errorString());
     if (QStorageInfo(temporary.path()).fileSystemType() == "tmpfs")
         QTextStream(stderr) << "daybook-bench: " << parent
-                            << " is in memory, so nothing here is durable; choose a disk with --folder"
+                            << " is on tmpfs, so the results exclude disk writes; select a disk with --folder"
                             << Qt::endl;
     QList<ReportRow> rows;
     using Benchmark = Result<QList<ReportRow>> (*)(const QDir &, const Scale &);
@@ -85,28 +86,28 @@ int main(int argc, char **argv)
     const QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
     QCommandLineParser parser;
-    parser.setApplicationDescription(QStringLiteral("Without a measure: the table of all. With "
-                                                    "one of fill, save, first-rows and drain: that\n"
-                                                    "measure on a data folder, as one line of JSON."));
+    parser.setApplicationDescription(
+        QStringLiteral("Without a command, runs all benchmarks and prints a table.\nWith a command, runs one "
+                       "measurement on a data folder and prints one line of JSON."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("measure"), QStringLiteral("fill, save, first-rows or drain"),
-                                 QStringLiteral("[measure]"));
+    parser.addPositionalArgument(QStringLiteral("command"), QStringLiteral("fill, save, first-rows or drain"),
+                                 QStringLiteral("[command]"));
     const auto option = [&parser](const char *name, const char *description, const char *value = "") {
         const QCommandLineOption result(QString::fromLatin1(name), QString::fromLatin1(description),
                                         QString::fromLatin1(value));
         parser.addOption(result);
         return result;
     };
-    const auto json = option("json", "the table as JSON");
-    const auto quick = option("quick", "the table with smaller sizes");
-    const auto only = option("only", "only these rows of the table", "P1");
-    const auto parent = option("folder", "where the table's stores are made for a while", "DIR");
-    const auto data = option("data", "the data folder of a single measure", "DIR");
-    const auto number = option("n", "how many entries to fill or save, or to drain at least", "N");
-    const auto server = option("server", "the server to drain to, such as http://127.0.0.1:8080", "URL");
+    const auto json = option("json", "Print the report as JSON.");
+    const auto quick = option("quick", "Use smaller data sets.");
+    const auto only = option("only", "Run only this benchmark.", "P1");
+    const auto parent = option("folder", "Create the temporary databases in this folder.", "DIR");
+    const auto data = option("data", "The data folder for a command.", "DIR");
+    const auto number = option("n", "The number of entries to fill or save, or the minimum to drain.", "N");
+    const auto server = option("server", "The server for drain, such as http://127.0.0.1:8080.", "URL");
     const auto username =
-        option("username", "whom to sign in; the password is read from standard input", "NAME");
+        option("username", "The user for drain. The password is read from standard input.", "NAME");
     parser.process(application);
 
     const QStringList commands = parser.positionalArguments();
@@ -116,20 +117,20 @@ int main(int argc, char **argv)
                              parser.isSet(json));
     const QString command = commands.first();
     if (commands.size() > 1 || !parser.isSet(data))
-        return fail(QStringLiteral("one measure and --data DIR are needed"));
+        return fail(QStringLiteral("specify one command and --data DIR"));
     const ProfilePaths folder(parser.value(data));
     if (command == QLatin1String("first-rows"))
         return printResult(runFirstRows(folder));
     const qint64 count = parser.value(number).toLongLong();
     if (command == QLatin1String("drain") && !(parser.isSet(server) && parser.isSet(username)))
-        return fail(QStringLiteral("drain needs --server URL and --username NAME"));
+        return fail(QStringLiteral("drain requires --server URL and --username NAME"));
     if (command == QLatin1String("drain"))
         return runDrain(folder, count, parser.value(server), parser.value(username));
     if (count <= 0)
-        return fail(QStringLiteral("--n takes a number of at least 1"));
+        return fail(QStringLiteral("--n must be at least 1"));
     if (command == QLatin1String("fill"))
         return printResult(runFill(folder, count));
     if (command == QLatin1String("save"))
         return printResult(runSave(folder, count));
-    return fail(QStringLiteral("there is no measure called %1").arg(command));
+    return fail(QStringLiteral("unknown command: %1").arg(command));
 }

@@ -13,13 +13,13 @@ namespace daybook {
 
 namespace {
 
-constexpr double pullGoal = 1.5; ///< two thirds of its speed
+constexpr double pullGoal = 1.5; ///< Two thirds of the baseline's throughput.
 constexpr int pullRounds = 3;
-constexpr int pullPageSize = 200; ///< as many changes as a page has
+constexpr int pullPageSize = 200; ///< The page size of the change feed.
 constexpr qint64 pullPositionsPerMs = 32768;
 constexpr int pullTimeoutMs = 300'000;
 
-/// What reading all changes leaves in the client's store, written through the SQLite C API.
+/// Returns the milliseconds that the SQLite C API takes to write the rows that a full pull produces.
 Result<double> timePullBaseline(const QString &folder, int entries)
 {
     const QString path = ProfilePaths(folder).databasePath();
@@ -58,7 +58,7 @@ VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, 1, 0, ''))"});
     return milliseconds;
 }
 
-/// A client in a process of its own, which signs in on a new computer.
+/// Returns the milliseconds that a child process takes to pull all entries into a new data folder.
 Result<double> timePull(const QString &folder, const ServerProcess &server)
 {
     QProcess client;
@@ -77,18 +77,18 @@ Result<double> timePull(const QString &folder, const ServerProcess &server)
 
 } // namespace
 
-/// In turns, so that a noisy machine meets both alike.
+// The baseline and the pull are interleaved, so that background load affects them equally.
 Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
 {
     const int entries = static_cast<int>(scale.operations.first());
     const QString path = folder.filePath(QStringLiteral("pulled.sqlite"));
     ServerProcess server(path);
     if (!server.addAccount(sampleUsername, samplePassword))
-        return Error{ErrorKind::Internal, QStringLiteral("the server makes no account")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
     if (const auto filled = fillServer(path, entries); !filled)
         return filled.error();
     if (!server.start())
-        return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
     Durations pulled;
     Durations rows;
     for (int round = 0; round < pullRounds; ++round) {
@@ -102,10 +102,10 @@ Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
             QDir(deviceFolder).removeRecursively();
         }
     }
-    return QList<ReportRow>{
-        {QStringLiteral("P10"),
-         QStringLiteral("a new computer reads %L1 entries, against their rows by the C API").arg(entries),
-         QStringLiteral("ms"), pulled.median(), pulled.percentile(99), rows.median(), pullGoal}};
+    return QList<ReportRow>{{QStringLiteral("P10"),
+                             QStringLiteral("pull %L1 entries to a new device vs. C API writes").arg(entries),
+                             QStringLiteral("ms"), pulled.median(), pulled.percentile(99), rows.median(),
+                             pullGoal}};
 }
 
 } // namespace daybook

@@ -16,23 +16,23 @@ namespace daybook {
 
 namespace {
 
-constexpr double pushBaselineGoal = 1.5;   ///< two thirds of its speed
-constexpr double pushScalingGoal = 1.25;   ///< 0.8 of the first case's
-constexpr double clientMemoryGoal = 1.2;   ///< flat
-constexpr double maxSaveDuringPushMs = 16; ///< one frame
+constexpr double pushBaselineGoal = 1.5;   ///< Two thirds of the baseline's throughput.
+constexpr double pushScalingGoal = 1.25;   ///< 80% of the throughput with an empty store.
+constexpr double clientMemoryGoal = 1.2;   ///< Memory must not grow with the queue.
+constexpr double maxSaveDuringPushMs = 16; ///< One frame.
 constexpr int pushRounds = 3;
 constexpr qsizetype pushBatchSize = 100;
 constexpr int saveIntervalMs = 20;
 constexpr int pushTimeoutMs = 300'000;
 
-/// What \p operations took of those that a drain sent, and the most memory the client had.
+/// The duration and the client's peak memory for each push.
 struct PushMeasurements
 {
     Durations milliseconds;
     Durations megabytes;
 };
 
-/// The next \p most operations of a queue as their rows are written for the baseline.
+/// Reads up to \p maxOperations ready operations as input for the baseline writers.
 Result<QList<SampleCreate>> readPendingSamples(const QString &databasePath, AccountId account,
                                                qint64 maxOperations)
 {
@@ -49,7 +49,7 @@ Result<QList<SampleCreate>> readPendingSamples(const QString &databasePath, Acco
     return samples;
 }
 
-/// A data folder, and the server that its queue goes to.
+/// A data folder and the server that it syncs with.
 class PushFixture
 {
 public:
@@ -65,7 +65,7 @@ public:
         QDir(m_folder).removeRecursively();
     }
 
-    /// With \p synced entries on both sides, and \p waiting operations.
+    /// Creates \p synced entries on both the client and the server, and enqueues \p pending operations.
     Result<void> fill(qint64 synced, qint64 pending)
     {
         const auto connection = Connection::open(databasePath());
@@ -76,7 +76,7 @@ public:
             return account.error();
         m_account = *account;
         if (!m_server.addAccount(sampleUsername, samplePassword))
-            return Error{ErrorKind::Internal, QStringLiteral("the server makes no account")};
+            return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
         if (const auto filled = fillEntries(**connection, m_account.id, synced); !filled)
             return filled.error();
         if (const auto filled = fillServer(synced); !filled)
@@ -90,12 +90,12 @@ public:
         return connection ? fillQueue(**connection, m_account.id, operations) : connection.error();
     }
 
-    /// Sends about \p operations in a process of its own, and saves now and then where there is something to
-    /// add the durations to.
+    /// Sends about \p operations operations from a child process. If \p saves is not null, also saves entries
+    /// concurrently and records the save times.
     Result<void> push(qint64 operations, PushMeasurements &measurements, Durations *saves = nullptr)
     {
         if (m_server.url().isEmpty() && !m_server.start())
-            return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
+            return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
         QProcess client;
         client.start(QCoreApplication::applicationFilePath(),
                      {QStringLiteral("drain"), QStringLiteral("--data"), m_folder, QStringLiteral("--n"),
@@ -117,7 +117,7 @@ public:
         return {};
     }
 
-    /// What drain() leaves in both databases, written without a client or a server.
+    /// Measures the baseline: writes the rows that push() would produce directly to both databases.
     Result<void> writeRows(Durations &milliseconds, qint64 operations)
     {
         const auto samples = readPendingSamples(databasePath(), m_account.id, operations);
@@ -181,7 +181,7 @@ private:
     Account m_account;
 };
 
-/// The same queue drained, and written without anything in between.
+/// Measures the baseline and a real push, each starting from an empty store.
 Result<void> compareFromEmpty(const QDir &folder, qint64 operations, PushMeasurements &measurements,
                               Durations &rows)
 {
@@ -211,7 +211,7 @@ ReportRow pushRow(const QString &description, const char *unit, const Durations 
 
 } // namespace
 
-/// In turns, so that a noisy machine meets all alike.
+// The cases are interleaved, so that background load affects them equally.
 Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
 {
     const qint64 operations = scale.pushedOperations;
@@ -244,18 +244,15 @@ Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
     const double referenceMs = fromEmpty.milliseconds.median();
     const double referenceMb = fromEmpty.megabytes.median();
     return QList<ReportRow>{
-        pushRow(QStringLiteral("send %L1 operations from an empty store, against their rows by the C API")
-                    .arg(operations),
+        pushRow(QStringLiteral("push %L1 operations from an empty store vs. C API writes").arg(operations),
                 "ms", fromEmpty.milliseconds, rows.median(), pushBaselineGoal),
-        pushRow(QStringLiteral("the same out of a backlog of %L1, against an empty store").arg(backlogSize),
-                "ms", fromBacklog.milliseconds, referenceMs, pushScalingGoal),
-        pushRow(
-            QStringLiteral("the same on top of %L1 synced entries, against an empty store").arg(backlogSize),
-            "ms", ontoSynced.milliseconds, referenceMs, pushScalingGoal),
-        pushRow(QStringLiteral("memory of the client, %L1 operations more against none").arg(backlogSize),
-                "MB", fromBacklog.megabytes, referenceMb, clientMemoryGoal),
-        ReportRow{QStringLiteral("P2"),
-                  QStringLiteral("the slowest hundredth of saves meanwhile, against one frame"),
+        pushRow(QStringLiteral("push from a backlog of %L1 vs. empty store").arg(backlogSize), "ms",
+                fromBacklog.milliseconds, referenceMs, pushScalingGoal),
+        pushRow(QStringLiteral("push with %L1 synced entries vs. empty store").arg(backlogSize), "ms",
+                ontoSynced.milliseconds, referenceMs, pushScalingGoal),
+        pushRow(QStringLiteral("client memory with a backlog of %L1 vs. no backlog").arg(backlogSize), "MB",
+                fromBacklog.megabytes, referenceMb, clientMemoryGoal),
+        ReportRow{QStringLiteral("P2"), QStringLiteral("p99 save time during a push vs. one frame"),
                   QStringLiteral("ms"), saves.percentile(99), saves.percentile(100), maxSaveDuringPushMs, 1},
     };
 }

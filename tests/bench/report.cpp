@@ -16,7 +16,7 @@ QString formatNumber(double value) { return QString::number(value, 'f', 2); }
 
 double rounded(double value) { return formatNumber(value).toDouble(); }
 
-/// The most memory this process ever had, in bytes. 0 where the system does not say.
+/// Returns the peak resident set size of this process in bytes, or 0 if it is unavailable.
 qint64 peakMemoryBytes()
 {
     QFile status(QStringLiteral("/proc/self/status"));

@@ -10,16 +10,16 @@
 
 namespace daybook {
 
-/// One line of the table: a measure against its baseline in the same run.
+/// One row of the report: a measurement and its baseline from the same run.
 struct ReportRow
 {
-    QString benchmark; ///< `P1`
+    QString benchmark; ///< The benchmark ID, such as `P1`.
     QString description;
-    QString unit; ///< of median, p99 and baseline
+    QString unit; ///< The unit of median, p99 and baseline.
     double median = 0;
     double p99 = 0;
     double baseline = 0;
-    double goal = 0; ///< the ratio must not exceed it
+    double goal = 0; ///< The maximum acceptable ratio().
 
     double ratio() const { return baseline > 0 ? median / baseline : 0; }
     bool meetsGoal() const { return ratio() <= goal; }
@@ -37,12 +37,12 @@ inline ReportRow latencyRow(const char *benchmark, const char *description, doub
             1};
 }
 
-/// For people; widths fit the contents.
+/// Formats \p rows as an aligned text table.
 QString toTable(const QList<ReportRow> &rows);
-/// One object with all rows.
+/// Formats \p rows as one JSON object.
 QByteArray toJson(const QList<ReportRow> &rows);
 
-/// The one line of a single measure: count, milliseconds, p50, p95, p99 and this process's peak memory.
+/// Formats the result of a single command as one line of JSON, including the peak memory of this process.
 QByteArray toJsonLine(qint64 count, double milliseconds, const Durations &durations);
 
 inline double elapsedMs(const QElapsedTimer &timer)

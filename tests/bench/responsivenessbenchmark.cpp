@@ -15,7 +15,7 @@ namespace {
 constexpr double frameMs = 16;
 constexpr double maxStallMs = 50;
 
-/// How long the window's event loop was away.
+/// The event loop stalls of the main window, in milliseconds.
 struct Stalls
 {
     double median = 0;
@@ -44,10 +44,10 @@ QList<ReportRow> stallRows(const QString &description, const Stalls &stalls)
 {
     const QString id = QStringLiteral("P5");
     const QString unit = QStringLiteral("ms");
-    return {{id, description + QStringLiteral(": longest wait of the window, against 50 ms"), unit,
-             stalls.longest, stalls.longest, maxStallMs, 1},
-            {id, description + QStringLiteral(": 99 % of its waits, against one frame"), unit, stalls.p99,
-             stalls.p99, frameMs, 1}};
+    return {{id, description + QStringLiteral(": longest stall vs. 50 ms"), unit, stalls.longest,
+             stalls.longest, maxStallMs, 1},
+            {id, description + QStringLiteral(": p99 stall vs. one frame"), unit, stalls.p99, stalls.p99,
+             frameMs, 1}};
 }
 
 Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
@@ -58,11 +58,12 @@ Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
     const auto scrolled = measureStalls({QStringLiteral("scroll"), folder});
     if (!searched || !scrolled)
         return searched ? scrolled.error() : searched.error();
-    return stallRows(QStringLiteral("search as you type in %L1").arg(entries), *searched) +
-           stallRows(QStringLiteral("scroll through %L1").arg(entries), *scrolled);
+    return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), *searched) +
+           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), *scrolled);
 }
 
-/// A computer with \p queued new entries signs in to a server that has \p others.
+/// Measures stalls while a device with \p queued new entries syncs with a server that has \p serverEntries
+/// entries.
 Result<QList<ReportRow>> measureSync(const QString &description, const QString &folder, qint64 queued,
                                      int serverEntries)
 {
@@ -71,11 +72,11 @@ Result<QList<ReportRow>> measureSync(const QString &description, const QString &
     const QString path = folder + QStringLiteral("/server.sqlite");
     ServerProcess server(path);
     if (!server.addAccount(sampleUsername, samplePassword))
-        return Error{ErrorKind::Internal, QStringLiteral("the server makes no account")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
     if (const auto filled = fillServer(path, serverEntries); !filled)
         return filled.error();
     if (!server.start())
-        return Error{ErrorKind::Internal, QStringLiteral("the server does not start")};
+        return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
     const auto synced = measureStalls(
         {QStringLiteral("drain"), folder, server.url().toString(), sampleUsername}, samplePassword);
     if (!synced)
@@ -83,7 +84,7 @@ Result<QList<ReportRow>> measureSync(const QString &description, const QString &
     return stallRows(description, *synced);
 }
 
-/// A table as a bank gives it, newest first.
+/// Measures stalls while importing a CSV file that resembles a bank statement, newest row first.
 Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
 {
     {
@@ -111,7 +112,7 @@ Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
     const auto imported = measureStalls({QStringLiteral("import"), folder, path});
     if (!imported)
         return imported.error();
-    const QString description = QStringLiteral("%L1 rows are imported").arg(rowCount);
+    const QString description = QStringLiteral("import %L1 rows").arg(rowCount);
     const double seconds = static_cast<double>(timer.elapsed()) / 1000;
     return stallRows(description, *imported) +
            QList<ReportRow>{{QStringLiteral("P5"), description, QStringLiteral("s"), seconds, seconds, 0, 0}};
@@ -130,13 +131,13 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
     QDir(longList).removeRecursively();
     if (!listRows)
         return listRows;
-    const auto drained = measureSync(QStringLiteral("%L1 operations drain").arg(scale.drainedOperations),
+    const auto drained = measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations),
                                      queue, scale.drainedOperations, 0);
     QDir(queue).removeRecursively();
     if (!drained)
         return drained;
     const auto pulled =
-        measureSync(QStringLiteral("a new computer reads %L1 entries").arg(scale.pulledEntries), device, 0,
+        measureSync(QStringLiteral("pull %L1 entries to a new device").arg(scale.pulledEntries), device, 0,
                     scale.pulledEntries);
     QDir(device).removeRecursively();
     if (!pulled)

@@ -4,11 +4,11 @@
 
 namespace daybook {
 
-/// Who has an account with the servers that are measured.
+/// The credentials of the benchmark account.
 inline const QString sampleUsername = QStringLiteral("bench");
 inline const QString samplePassword = QStringLiteral("correct horse battery staple");
 
-/// An entry as people make them, another one for each \p number.
+/// Returns realistic entry fields that are derived from \p number.
 inline EntryFields sampleFields(int number, Instant now)
 {
     return {*Decimal::fromThousandths(60'000 + number % 20'000), withLocalOffset(now),

@@ -13,7 +13,7 @@ namespace daybook {
 namespace {
 
 constexpr double saveGoal = 1.25;
-constexpr double maxSaveMs = 16; ///< one frame
+constexpr double maxSaveMs = 16; ///< One frame.
 
 Result<Account> createBenchmarkStore(const QString &databasePath)
 {
@@ -40,7 +40,7 @@ Result<void> saveTimed(CApiStore &store, const EntryFields &fields, const Operat
 
 } // namespace
 
-/// One by one in turns, so that whatever else the disk does meets all alike.
+// The three stores are interleaved per save, so that other disk activity affects them equally.
 Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
 {
     SystemClock clock;
@@ -84,11 +84,10 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
                          goal};
     };
     return QList<ReportRow>{
-        row("save an entry and its operation, against the C API", saves.median(), indexedSaves.median(),
-            saveGoal),
-        row("the same, against the C API without a search index", saves.median(), unindexedSaves.median(),
-            saveGoal),
-        row("the slowest hundredth of saves, against one frame", saves.percentile(99), maxSaveMs, 1),
+        row("save an entry and its operation vs. C API", saves.median(), indexedSaves.median(), saveGoal),
+        row("save an entry and its operation vs. C API without search index", saves.median(),
+            unindexedSaves.median(), saveGoal),
+        row("p99 save time vs. one frame", saves.percentile(99), maxSaveMs, 1),
     };
 }
 

@@ -1,5 +1,6 @@
-// daybook-bench-select FILE LIMIT: opens a store through the SQLite C API and prints its newest entries. What
-// a list of the newest entries costs at the least.
+// Usage: daybook-bench-select FILE LIMIT
+//
+// Prints the newest entries through the SQLite C API. This is the baseline for `daybook-cli list`.
 
 #include <sqlite3.h>
 

@@ -26,14 +26,14 @@ namespace daybook {
 namespace {
 
 constexpr double throughputGoal = 2;
-constexpr double tailLatencyGoal = 10;   ///< times the median
-constexpr double serverMemoryGoal = 1.2; ///< flat
+constexpr double tailLatencyGoal = 10;   ///< A multiple of the median.
+constexpr double serverMemoryGoal = 1.2; ///< Memory must not grow with the request count.
 constexpr int connections = 64;
 constexpr qsizetype serverBatchSize = 100;
 constexpr int serverRounds = 3;
 constexpr int userCount = connections;
 constexpr double processScalingGoal = 1;
-const Error serverStartError{ErrorKind::Internal, QStringLiteral("the server does not start")};
+const Error serverStartError{ErrorKind::Internal, QStringLiteral("cannot start the server")};
 
 QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const QByteArray &body)
 {
@@ -51,7 +51,7 @@ QList<SampleCreate> makeSamples(int count)
     return samples;
 }
 
-/// Each operation as a request of its own; \p headers say who asks, one after the other.
+/// Returns one request per sample. The authentication \p headers are assigned round-robin.
 QList<QByteArray> requestsFor(const QList<SampleCreate> &samples, const QList<QByteArray> &headers)
 {
     QList<QByteArray> requests;
@@ -63,19 +63,19 @@ QList<QByteArray> requestsFor(const QList<SampleCreate> &samples, const QList<QB
     return requests;
 }
 
-/// The headers that say who asks.
+/// Signs in and returns the authentication headers.
 Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUsername)
 {
     server::RawClient client(server);
     client.send(postMessage(path::sessions, {}, encodeSignIn({username, samplePassword, {}})));
     const auto session = decodeSession(client.receive().body);
     if (!session)
-        return Error{ErrorKind::Network, QStringLiteral("the server gives no session")};
+        return Error{ErrorKind::Network, QStringLiteral("cannot sign in")};
     return "Authorization: Bearer " + session->accessToken.toLatin1() + "\r\n" + header::account + ": " +
            session->account.accountId.toLatin1() + "\r\n";
 }
 
-/// The same sockets and the same replies without anything behind them.
+/// Measures the HTTP layer alone, with a handler that returns a fixed response.
 Result<LoadResult> loadWithoutStorage(const QList<SampleCreate> &samples)
 {
     server::ServerResponse reply = server::jsonResponse(201, samples.first().response);
@@ -100,7 +100,7 @@ Result<double> writeInBatches(ServerBaselineWriter &rows, const QList<SampleCrea
     return elapsedMs(timer);
 }
 
-/// The headers of so many new accounts.
+/// Creates userCount accounts and returns their authentication headers.
 Result<QList<QByteArray>> signInUsers(const ServerProcess &server)
 {
     QList<QByteArray> users;
@@ -115,7 +115,8 @@ Result<QList<QByteArray>> signInUsers(const ServerProcess &server)
     return users;
 }
 
-/// By so many processes, which are started for it and have had the first tenth to warm up.
+/// Starts \p count server processes and sends \p requests to them. The first tenth of the requests is an
+/// unmeasured warm-up.
 Result<LoadResult> loadProcesses(const QString &database, int count, const QList<QByteArray> &requests)
 {
     std::vector<std::unique_ptr<ServerProcess>> servers;
@@ -131,7 +132,7 @@ Result<LoadResult> loadProcesses(const QString &database, int count, const QList
     return warmedUp ? generateLoad(ports, connections, requests.mid(warmUpCount)) : warmedUp;
 }
 
-/// All that they have, as a new device reads it.
+/// Counts the entries of all \p users by reading their change feeds.
 qsizetype countEntries(const QUrl &server, const QList<QByteArray> &users)
 {
     qsizetype count = 0;
@@ -158,7 +159,7 @@ double residentMegabytes(qint64 process)
 
 } // namespace
 
-/// In turns, so that a noisy machine meets all alike.
+// The server and its baselines are interleaved, so that background load affects them equally.
 Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
 {
     const QString rowsPath = folder.filePath(QStringLiteral("rows.sqlite"));
@@ -204,24 +205,23 @@ Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
                          goal};
     };
     const QString description =
-        QStringLiteral("%L1 operations over %2 connections, against ").arg(scale.requests).arg(connections);
+        QStringLiteral("%L1 operations over %2 connections vs. ").arg(scale.requests).arg(connections);
     return QList<ReportRow>{
-        row(description + QStringLiteral("the slower of the next two"), "ms", loads, loads.median(),
+        row(description + QStringLiteral("the slower baseline"), "ms", loads, loads.median(),
             std::max(withoutStorage.median(), baselineWrites.median()), throughputGoal),
-        row(description + QStringLiteral("the same sockets without a database"), "ms", loads, loads.median(),
+        row(description + QStringLiteral("HTTP without a database"), "ms", loads, loads.median(),
             withoutStorage.median(), throughputGoal),
-        row(description + QStringLiteral("their rows by the C API"), "ms", loads, loads.median(),
+        row(description + QStringLiteral("C API writes"), "ms", loads, loads.median(),
             baselineWrites.median(), throughputGoal),
-        row(QStringLiteral("the slowest hundredth of the answers, against their median"), "ms", latencies,
-            latencies.percentile(99), latencies.median(), tailLatencyGoal),
-        ReportRow{QStringLiteral("P6"),
-                  QStringLiteral("memory of the server after all, against after a third"),
+        row(QStringLiteral("p99 latency vs. median"), "ms", latencies, latencies.percentile(99),
+            latencies.median(), tailLatencyGoal),
+        ReportRow{QStringLiteral("P6"), QStringLiteral("server memory after the last round vs. the first"),
                   QStringLiteral("MB"), memoryAfterLastRound, memoryAfterLastRound, memoryAfterFirstRound,
                   serverMemoryGoal},
     };
 }
 
-/// Everybody is served by all processes.
+// The requests of each user are spread over all processes.
 Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
 {
     PostgresqlServer postgresql({QStringLiteral("fsync=on"), QStringLiteral("full_page_writes=on")});
@@ -234,7 +234,7 @@ Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
         return users.error();
     server.terminate();
 
-    std::map<int, Durations> loads = {{1, {}}, {2, {}}, {4, {}}}; // by the number of processes
+    std::map<int, Durations> loads = {{1, {}}, {2, {}}, {4, {}}}; // keyed by process count
     for (int round = 0; round < serverRounds; ++round) {
         for (auto &[processes, durations] : loads) {
             const auto load =
@@ -247,11 +247,11 @@ Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
     if (!server.start() ||
         countEntries(server.url(), *users) != qsizetype(loads.size()) * serverRounds * scale.requests ||
         server.run({QStringLiteral("check")}) != 0)
-        return Error{ErrorKind::Internal, QStringLiteral("something is lost or doubled")};
+        return Error{ErrorKind::Internal, QStringLiteral("entries were lost or duplicated")};
     QList<ReportRow> rows;
     for (const int processes : {2, 4})
         rows.append({QStringLiteral("P7"),
-                     QStringLiteral("%L1 operations to %2 processes over one PostgreSQL, against one process")
+                     QStringLiteral("%L1 operations, %2 processes on one PostgreSQL vs. one process")
                          .arg(scale.requests - scale.requests / 10)
                          .arg(processes),
                      QStringLiteral("ms"), loads[processes].median(), loads[processes].percentile(99),

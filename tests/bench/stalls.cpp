@@ -1,6 +1,8 @@
-// daybook-bench-stalls search|scroll FOLDER, import FOLDER FILE, or drain FOLDER URL USERNAME < PASSWORD:
-// uses the main window on a store and prints how long its event loop was away: median, 99th percentile and
-// longest, in milliseconds.
+// Usage: daybook-bench-stalls search|scroll FOLDER
+//        daybook-bench-stalls import FOLDER FILE
+//        daybook-bench-stalls drain FOLDER URL USERNAME < PASSWORD
+//
+// Drives the main window and prints the median, 99th percentile and maximum event loop stall in milliseconds.
 
 #include "app/accountsession.h"
 #include "app/jobs/importexportjob.h"
@@ -25,14 +27,14 @@ using namespace daybook;
 namespace {
 
 constexpr QSize windowSize(1000, 700);
-constexpr Milliseconds keyInterval(150); ///< somebody who types fast
+constexpr Milliseconds keyInterval(150); ///< A fast typist.
 constexpr Milliseconds scrollStartDelay(50);
-constexpr Milliseconds startupDelay(500); ///< the first paint is P3
+constexpr Milliseconds startupDelay(500); ///< Excludes the first paint, which P3 measures.
 constexpr int scrollSteps = 4'000;
 constexpr Milliseconds saveInterval(200);
 constexpr int maxCategories = 200;
 
-/// One account in the main window, as the app wires them, without its service.
+/// Shows one account in the main window, connected as in the application but without a sync service.
 class WindowFixture final : public QObject
 {
 public:
@@ -89,7 +91,8 @@ int printResult(const EventLoopMonitor &monitor)
     return EXIT_SUCCESS;
 }
 
-/// Words of fillEntries() that are in every entry, in some, in one and in none, letter by letter.
+/// Returns each prefix of several search queries. The queries match all, some, one or none of the entries
+/// from fillEntries().
 QStringList typedTexts()
 {
     QStringList texts;
@@ -122,7 +125,7 @@ int runSearch(WindowFixture &fixture)
     return printResult(monitor);
 }
 
-/// From the newest entry to the oldest one, once all of them are counted.
+/// Waits until the row count is final, then scrolls from the newest entry to the oldest.
 int runScroll(WindowFixture &fixture)
 {
     EventLoopMonitor monitor;
@@ -149,7 +152,7 @@ int runScroll(WindowFixture &fixture)
     return printResult(monitor);
 }
 
-/// While a file comes in, somebody goes on saving.
+/// Imports a file while saving an entry at regular intervals.
 int runImport(WindowFixture &fixture, const QStringList &arguments)
 {
     EventLoopMonitor monitor;

@@ -15,7 +15,7 @@ constexpr double cliGoal = 10;
 constexpr double windowGoal = 1.5;
 constexpr double startupScalingGoal = 1.2;
 
-/// What the runs of one program took, as whole processes.
+/// The wall time and peak memory of each run of an executable.
 struct RunMeasurements
 {
     Durations milliseconds;
@@ -40,13 +40,13 @@ Result<void> runOnce(const QStringList &command, RunMeasurements &runs)
                               QString::fromLocal8Bit(launcher.readAllStandardError().trimmed()))};
     const QList<QByteArray> fields = launcher.readAllStandardOutput().trimmed().split(' ');
     if (fields.size() != 2)
-        return Error{ErrorKind::Internal, QStringLiteral("the launcher said nothing")};
+        return Error{ErrorKind::Internal, QStringLiteral("the launcher printed no result")};
     runs.milliseconds.add(fields.at(0).toDouble());
     runs.megabytes.add(fields.at(1).toDouble() / 1e6);
     return {};
 }
 
-/// The programs that are measured, on one store.
+/// The measurements for one store size.
 struct StartupCase
 {
     qint64 entries = 0;
@@ -101,7 +101,7 @@ QList<ReportRow> scalingRows(const StartupCase &smallest, const StartupCase &lar
 {
     const auto scalingRow = [&](const char *label, const char *unit, const Durations &measured,
                                 const Durations &baseline) {
-        const QString description = QStringLiteral("%1, %L2 entries against %L3")
+        const QString description = QStringLiteral("%1, %L2 entries vs. %L3")
                                         .arg(QLatin1StringView(label))
                                         .arg(largest.entries)
                                         .arg(smallest.entries);
@@ -115,7 +115,7 @@ QList<ReportRow> scalingRows(const StartupCase &smallest, const StartupCase &lar
 
 } // namespace
 
-/// All sizes in turns, so that growth is not what else the machine did meanwhile.
+// The store sizes are interleaved, so that a change in background load is not mistaken for scaling.
 Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale)
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -135,11 +135,11 @@ Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale)
     for (const StartupCase &startupCase : std::as_const(cases)) {
         QDir(startupCase.dataFolder).removeRecursively();
         rows.append(
-            {startupRow(QStringLiteral("CLI lists 50 of %L1, against a C program").arg(startupCase.entries),
+            {startupRow(QStringLiteral("CLI lists 50 of %L1 entries vs. C program").arg(startupCase.entries),
                         "ms", startupCase.cli.milliseconds, startupCase.cApi.milliseconds, cliGoal),
-             startupRow(QStringLiteral("window paints %L1, against an empty one").arg(startupCase.entries),
-                        "ms", startupCase.window.milliseconds, startupCase.emptyWindow.milliseconds,
-                        windowGoal)});
+             startupRow(
+                 QStringLiteral("first paint with %L1 entries vs. empty window").arg(startupCase.entries),
+                 "ms", startupCase.window.milliseconds, startupCase.emptyWindow.milliseconds, windowGoal)});
     }
     return rows + scalingRows(cases.first(), cases.last());
 }

@@ -20,13 +20,13 @@ namespace {
 
 const QString placeholderServer = QStringLiteral("http://daybook-bench.invalid");
 
-/// Runs \p sql in a transaction of its own for every piece of at most fillBatchSize numbers: the
-/// account, the first number of the piece and the last one are its parameters, then \p more.
+/// Executes \p sql once per batch of fillBatchSize row numbers, each time in a new transaction. The bound
+/// parameters are the account, the first and last number of the batch, and \p extraValues.
 template<typename... More>
 Result<Durations> insertInBatches(Connection &connection, AccountId account, qint64 count, const QString &sql,
                                   const More &...extraValues)
 {
-    // Ids are random, so every insert may touch any page: they should all stay in memory.
+    // Random IDs spread the inserts over all index pages, so enlarge the cache to hold them.
     if (const auto configured = executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288"));
         !configured)
         return configured.error();
@@ -81,7 +81,8 @@ Result<Account> benchmarkAccount(Connection &connection)
 
 bool hasPlaceholderServer(const Account &account) { return account.serverOrigin == placeholderServer; }
 
-// One entry an hour, ids as random as real ones. In the order of their places, as the search index likes it.
+// Creates one entry per hour with random IDs. The full-text index is fastest if rows are inserted in position
+// order.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count)
 {
     return insertInBatches(connection, account, count, QStringLiteral(R"(
@@ -157,7 +158,7 @@ SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 
     if (!entries)
         return entries.error();
 
-    // A wait that was begun now and ends with the day.
+    // Use a 24-hour backoff, so that no retry becomes ready during the benchmark.
     const Instant now = SystemClock().now();
     const bool isBackingOff = state == OperationState::RetryWaiting;
     const QVariant backoffStartedAt = isBackingOff ? toColumn(now) : QVariant();

@@ -10,28 +10,30 @@ namespace daybook {
 
 class Connection;
 
-/// The account that single measures work on: the current one, or where nobody is signed in one that belongs
-/// to no server yet, so that what is saved is queued. drain() gives that one its server.
+/// Returns the current account. If no user is signed in, creates an account with a placeholder server, so
+/// that saves enqueue operations. SyncRunner later binds that account to a real server.
 Result<Account> benchmarkAccount(Connection &connection);
 bool hasPlaceholderServer(const Account &account);
 
-/// Adds entries that the server already has, without operations; \returns how long each transaction of at
-/// most fillBatchSize took. Consistent as verify sees it.
+/// The number of rows that are inserted per transaction.
 constexpr int fillBatchSize = 10'000;
+/// Inserts \p count synced entries without operations. The result passes the integrity check.
+/// \returns the duration of each transaction.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count);
 
-/// A new entry's operation as it is queued; another one for each \p number.
+/// Returns a create operation whose content is derived from \p number.
 Operation sampleOperation(int number, Random &random, Instant now);
 
-/// Adds new entries that wait to be sent, as addEntry() makes them but in one transaction.
+/// Inserts \p count entries with pending create operations, in one transaction.
 Result<void> fillQueue(Connection &connection, AccountId account, qint64 count);
 
-// The same for the measured account of a store that need not be there yet, and is open nowhere afterwards.
+// These overloads create the database if necessary, fill benchmarkAccount() and close the connection.
 Result<void> fillEntries(const QString &databasePath, qint64 count);
 Result<void> fillQueue(const QString &databasePath, qint64 count);
 
-/// Adds entries with one operation each in \p state, as a queue that has grown long holds them. Only for
-/// measuring the queue: their payloads are no payloads and nothing must send them.
+/// Inserts \p count entries, each with one operation in \p state.
+///
+/// The payloads are dummies. Use this function only to measure queue queries, and never send the operations.
 Result<void> fillOperations(Connection &connection, AccountId account, qint64 count, OperationState state);
 
 } // namespace daybook

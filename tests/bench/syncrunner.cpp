@@ -68,7 +68,7 @@ Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
     auto transaction = Transaction::begin(**connection);
     if (!transaction)
         return transaction.error();
-    // Nothing of this account was ever sent anywhere, so it may still become that of any server.
+    // This account has never sent an operation, so it is safe to bind it to any server.
     if (hasPlaceholderServer(*current))
         if (const auto updated = executeUpdate(
                 **connection,
@@ -84,7 +84,7 @@ Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
     return transaction->commit();
 }
 
-/// Each operation is told of twice: when it leaves and when it is answered.
+/// Each operation causes two notifications: one when it is sent and one when it is acknowledged.
 void SyncRunner::countNotifications(const QList<ClientEntryId> &ids)
 {
     m_notificationCount += ids.size();
@@ -94,7 +94,7 @@ void SyncRunner::countNotifications(const QList<ClientEntryId> &ids)
 
 void SyncRunner::stop() { m_service->stop(); }
 
-/// One duration for each operation that was confirmed: that of the attempt which was.
+/// Builds the result from the duration of each successful attempt.
 Result<QByteArray> SyncRunner::resultLine() const
 {
     const auto connection = Connection::open(m_folder.databasePath());
@@ -105,7 +105,7 @@ Result<QByteArray> SyncRunner::resultLine() const
         return summary.error();
     if (m_maxOperations == 0 && summary->unfinished() > 0)
         return Error{ErrorKind::Network,
-                     QStringLiteral("%1 operations are still not on the server (%2)")
+                     QStringLiteral("%1 operations are still unsynced (%2)")
                          .arg(QString::number(summary->unfinished()), m_service->status().lastErrorDetail)};
     const auto attempts = selectAll(**connection, QStringLiteral(R"(SELECT finished_at - started_at
 FROM operation_attempts WHERE account_id = ? AND result = ? AND started_at >= ?)"),

@@ -13,23 +13,24 @@
 
 namespace daybook {
 
-/// Signs in to a server and sends the queue of a data folder to it, or the beginning of it. What was saved
-/// before there was a server becomes this account's. **Ends:** with finished().
+/// Signs in to a server, syncs a data folder and measures the time taken. Emits finished() when done.
+///
+/// If the folder's account has the placeholder server, the account is first bound to the real server.
 class SyncRunner final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p most: stops when about so many operations are confirmed; 0: when all are.
+    /// Stops after about \p maxOperations operations are acknowledged. If it is 0, sends the whole queue.
     explicit SyncRunner(ProfilePaths folder, qint64 maxOperations = 0);
 
     /// \p server is an origin, such as `http://127.0.0.1:8080`.
     void start(const QString &server, const QString &username, const QString &password);
 
 Q_SIGNALS:
-    void signedIn(const daybook::Account &account); ///< sending begins when all who hear it have returned
+    void signedIn(const daybook::Account &account); ///< Emitted before syncing starts.
     void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    void finished(const daybook::Result<QByteArray> &line); ///< what to print
+    void finished(const daybook::Result<QByteArray> &line); ///< Carries the result as one line of JSON.
 
 private:
     void startSync(const AuthClient::SignInResult &outcome);

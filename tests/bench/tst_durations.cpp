@@ -18,15 +18,15 @@ private Q_SLOTS:
         QList<double> hundred;
         for (int value = 100; value > 0; --value)
             hundred.append(value);
-        QTest::newRow("nothing") << QList<double>() << 50.0 << 0.0;
-        QTest::newRow("one") << QList<double>{7} << 99.0 << 7.0;
-        QTest::newRow("odd") << QList<double>{3, 1, 2} << 50.0 << 2.0;
-        QTest::newRow("even takes the lower") << QList<double>{4, 1, 3, 2} << 50.0 << 2.0;
+        QTest::newRow("empty") << QList<double>() << 50.0 << 0.0;
+        QTest::newRow("single value") << QList<double>{7} << 99.0 << 7.0;
+        QTest::newRow("odd count") << QList<double>{3, 1, 2} << 50.0 << 2.0;
+        QTest::newRow("even count selects lower value") << QList<double>{4, 1, 3, 2} << 50.0 << 2.0;
         QTest::newRow("p95") << hundred << 95.0 << 95.0;
         QTest::newRow("p99") << hundred << 99.0 << 99.0;
-        QTest::newRow("p99 of few is the worst") << QList<double>{1, 9, 2} << 99.0 << 9.0;
-        QTest::newRow("least") << hundred << 0.0 << 1.0;
-        QTest::newRow("most") << hundred << 100.0 << 100.0;
+        QTest::newRow("p99 of small sample is maximum") << QList<double>{1, 9, 2} << 99.0 << 9.0;
+        QTest::newRow("minimum") << hundred << 0.0 << 1.0;
+        QTest::newRow("maximum") << hundred << 100.0 << 100.0;
     }
 
     void returnsNearestRankPercentile()

@@ -1,5 +1,6 @@
-// daybook-bench-window empty | FOLDER: ends as soon as an empty window, or the first rows of a store in the
-// main window, are painted.
+// Usage: daybook-bench-window empty | FOLDER
+//
+// Exits after the first paint of an empty window, or of the main window with the entries in FOLDER.
 
 #include "app/profile/profilepaths.h"
 #include "models/items/entrytablemodel.h"
@@ -26,7 +27,7 @@ namespace {
 
 constexpr QSize windowSize(1000, 700);
 
-/// Ends the process once the widget it watches has been painted; nothing after that is measured.
+/// Exits the process after the widget's first paint event, so that shutdown is not measured.
 class ExitOnFirstPaint final : public QObject
 {
 public:

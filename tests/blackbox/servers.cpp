@@ -1,6 +1,7 @@
-// daybook-servers COUNT [OPTION...]: so many daybook-server over one PostgreSQL of their own, as one server
-// to whoever knows only its address. Each connection goes to the next of them, so that whatever comes again
-// comes to another one.
+// Usage: daybook-servers COUNT [OPTION...]
+//
+// Runs COUNT daybook-server processes on one private PostgreSQL database, behind a round-robin TCP proxy. A
+// retry on a new connection therefore reaches a different process.
 
 #include "app/platform/terminationsignals.h"
 #include "tests/support/postgresqlserver.h"
@@ -25,12 +26,12 @@ Servers startServers(int count, const QString &database, const QStringList &opti
     for (int i = 0; i < count; ++i) {
         servers.push_back(std::make_unique<ServerProcess>(database, options));
         if (!servers.back()->start())
-            qFatal("A server does not start.");
+            qFatal("Cannot start a server process.");
     }
     return servers;
 }
 
-/// What one end says goes to the other one, also that it has ended.
+/// Forwards data from \p from to \p to, and closes \p to when \p from disconnects.
 void forward(QTcpSocket *from, QTcpSocket *to)
 {
     QObject::connect(from, &QTcpSocket::readyRead, to, [from, to] { to->write(from->readAll()); });

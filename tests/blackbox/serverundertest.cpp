@@ -3,7 +3,7 @@
 namespace daybook {
 namespace {
 
-constexpr int serverTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
+constexpr int serverTimeoutMs = 30'000;
 
 QString startCommand(const QString &folder)
 {
@@ -29,7 +29,7 @@ ServerUnderTest::ServerUnderTest(const QStringList &options)
     const QByteArray ready = "listening on ";
     while (!m_output.contains(ready) || !m_output.endsWith('\n')) {
         if (!m_process.waitForReadyRead(serverTimeoutMs))
-            qFatal("The server does not start: %s", m_output.constData());
+            qFatal("Cannot start the server: %s", m_output.constData());
         m_output += m_process.readAllStandardOutput();
     }
     const QByteArray line = m_output.mid(m_output.indexOf(ready) + ready.size());
@@ -38,14 +38,14 @@ ServerUnderTest::ServerUnderTest(const QStringList &options)
 
 QByteArray ServerUnderTest::stop()
 {
-    if (!m_process.isOpen()) // not started here, or ended before
+    if (!m_process.isOpen()) // external server, or already stopped
         return m_output;
     m_process.terminate();
     if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(serverTimeoutMs))
-        qFatal("The server does not end.");
+        qFatal("Timed out waiting for the server to exit.");
     m_output += m_process.readAllStandardOutput();
     if (m_process.exitCode() != 0)
-        qFatal("The server ends with %d: %s", m_process.exitCode(), m_output.constData());
+        qFatal("The server exited with code %d: %s", m_process.exitCode(), m_output.constData());
     m_process.close();
     return m_output;
 }

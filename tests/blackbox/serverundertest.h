@@ -8,14 +8,17 @@
 
 namespace daybook {
 
-/// The server that is tested, of which nothing is known but its address: no file, no storage, no class.
+/// Starts the server for a black-box test. Tests know only its URL.
 ///
-/// - `DAYBOOK_SUBJECT` is the command that starts one: on a free port, with registration open and a database
-///   that no other server of another kind uses. It is a line for the shell; options are added to its end. It
-///   must say `listening on URL`. Without it, the built `daybook-server` on an SQLite file of its own.
-///   `daybook-servers` is one: several processes over one PostgreSQL. Such processes share what is durable
-///   and nothing else: each has its own figures and its own count of an account's requests per minute.
-/// - `DAYBOOK_SUBJECT_URL` is that of one that runs already; only tests that need options start their own.
+/// By default, this is the built `daybook-server` with a temporary SQLite database. Two environment variables
+/// select a different server:
+///
+/// - `DAYBOOK_SUBJECT` is a shell command, to which the test appends options. The command must use a free
+/// port
+///   and a private database, allow registration, and print `listening on URL`. For example, `daybook-servers`
+///   runs several processes that share a database but have separate metrics and rate limits.
+/// - `DAYBOOK_SUBJECT_URL` is the URL of a running server. Tests that need options still start their own
+/// server.
 class ServerUnderTest
 {
 public:
@@ -23,7 +26,7 @@ public:
     ~ServerUnderTest() { stop(); }
 
     QUrl url() const { return m_url; }
-    /// As its operator ends it; everything it has said from its start on.
+    /// Stops the server with SIGTERM and returns all of its captured output.
     QByteArray stop();
 
 private:

@@ -71,7 +71,7 @@ TestUser::TestUser(const QUrl &server) : m_server(server)
     const server::RawResponse reply = send({.target = "/v1/sessions", .body = account});
     m_session = jsonBody(reply);
     if (reply.status != 201)
-        qFatal("Nobody can sign in: %s", reply.body.constData());
+        qFatal("Cannot sign in: %s", reply.body.constData());
     m_authHeaders =
         "Authorization: Bearer " + m_session[QLatin1StringView("accessToken")].toString().toLatin1() +
         "\r\nDaybook-Account: " +

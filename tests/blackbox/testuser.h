@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// A request as a client writes it; what is empty is left out.
+/// An HTTP request. Headers with an empty value are omitted.
 struct Request
 {
     QByteArray method = "POST";
@@ -15,32 +15,32 @@ struct Request
     QByteArray ifMatch = {};
     QByteArray body = {};
     QByteArray contentType = "application/json";
-    QByteArray extraHeaders = {}; ///< of the header, each with its end
+    QByteArray extraHeaders = {}; ///< Header lines, each terminated by CRLF.
 
     QByteArray toBytes() const;
 };
 
-/// Requests for the entry \p entry; each value is written as it is given.
+/// These functions build requests for \p entry. They insert each argument verbatim, without validation.
 Request postEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &value);
 Request putEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version,
                  const QByteArray &value);
 Request deleteEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version);
 Request getEntry(const QByteArray &entry);
 
-/// \p text with JSON's marks in place of single quotes.
+/// Returns \p text with each single quote replaced by a double quote.
 QByteArray singleQuotedJson(const char *text);
 QByteArray newId();
 QJsonObject jsonBody(const server::RawResponse &reply);
 
-/// Somebody with an account and a session of its own.
+/// A user with a newly registered account and a session.
 class TestUser
 {
 public:
     explicit TestUser(const QUrl &server);
 
-    /// On a connection of its own.
+    /// Sends \p request on a new connection and waits for the response.
     server::RawResponse send(const Request &request) const;
-    /// \p request with who is asking.
+    /// Returns the bytes of \p request with the authentication headers added.
     QByteArray serialize(Request request) const;
     QByteArray authHeaders() const { return m_authHeaders; }
     QJsonObject session() const { return m_session; }
@@ -48,7 +48,7 @@ public:
 private:
     const QUrl m_server;
     QJsonObject m_session;
-    QByteArray m_authHeaders; // header lines
+    QByteArray m_authHeaders;
 };
 
 } // namespace daybook

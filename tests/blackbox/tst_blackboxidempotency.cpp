@@ -9,9 +9,10 @@ namespace daybook::tst_blackboxidempotency {
 
 namespace {
 
-constexpr int timeoutMs = 20'000; // milliseconds; only a failing test waits so long
+constexpr int timeoutMs = 20'000;
 
-/// All of \p requests complete at the same moment, each on a connection of its own.
+/// Sends each request on its own connection. Withholds the last bytes, so that all requests complete at
+/// nearly the same time.
 std::vector<server::RawResponse> sendConcurrently(const QUrl &server, const QList<QByteArray> &requests)
 {
     std::vector<std::unique_ptr<server::RawClient>> clients;
@@ -29,7 +30,8 @@ std::vector<server::RawResponse> sendConcurrently(const QUrl &server, const QLis
 
 } // namespace
 
-/// Every operation happens at most once, whatever comes twice, late, together or in other words.
+/// Verifies that an operation executes at most once, even if it is retried, delayed, sent concurrently or
+/// serialized differently.
 class TestBlackBoxIdempotency : public QObject
 {
     Q_OBJECT
@@ -53,10 +55,10 @@ private Q_SLOTS:
         QTest::newRow("create") << QByteArray("POST") << 201;
         QTest::newRow("update") << QByteArray("PUT") << 200;
         QTest::newRow("delete") << QByteArray("DELETE") << 204;
-        QTest::newRow("refused") << QByteArray("refused") << 412;
+        QTest::newRow("rejected") << QByteArray("refused") << 412;
     }
 
-    /// Also of a change, whose If-Match is not the current version any more.
+    /// This includes updates and deletes, whose If-Match version is outdated by the time of the retry.
     void retryReplaysFirstResponse()
     {
         QFETCH(QByteArray, method);
@@ -114,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(m_ann->send(getEntry(m_entry)).header("ETag"), "\"1\"");
     }
 
-    /// Two meanings of one key at the same time: one of them is done, the other one never.
+    /// If two payloads race with the same key, one is executed and the other is always rejected.
     void concurrentKeyReuseExecutesOnePayload()
     {
         QList<QByteArray> requests;
@@ -136,13 +138,13 @@ private Q_SLOTS:
         };
         row("zeros", "1.5", "1.500");
         row("exponent", "1.5", "15E-1");
-        row("another offset", "09:10:00+09:00", "00:10:00Z");
-        row("parts of a millisecond", ":00+09:00", ":00.0009+09:00");
+        row("different UTC offset", "09:10:00+09:00", "00:10:00Z");
+        row("sub-millisecond digits", ":00+09:00", ":00.0009+09:00");
         row("null", "'category':''", "'category':null");
         row("absent", "'category':'',", "");
         row("escaped", "caf\303\251", "\\u0063af\\u00e9");
         row("white space", ",", " ,\r\n\t");
-        row("another order", "'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00'",
+        row("member order", "'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00'",
             "'recordedAt':'2026-01-13T09:10:00+09:00','schemaVersion':1");
     }
 
@@ -208,7 +210,7 @@ private Q_SLOTS:
         const QByteArray body = singleQuotedJson("{'refreshToken':'") +
                                 user.session()[QLatin1StringView("refreshToken")].toString().toLatin1() +
                                 "\"}";
-        QCOMPARE(user.send({.target = "/v1/sessions/refresh", .body = body}).status, 200); // lost
+        QCOMPARE(user.send({.target = "/v1/sessions/refresh", .body = body}).status, 200); // Treated as lost.
         const server::RawResponse second = user.send({.target = "/v1/sessions/refresh", .body = body});
         QCOMPARE(second.status, 200);
         const QByteArray token = jsonBody(second)[QLatin1StringView("accessToken")].toString().toLatin1();
@@ -220,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(client.receive().status, 404);
     }
 
-    /// The kept reply goes after a second; what was done stays done.
+    /// The stored response expires after one second, but the key is still recognized.
     void retryAfterRetentionIsNotExecuted()
     {
         ServerUnderTest server({QStringLiteral("--response-retention"), QStringLiteral("1s")});
@@ -257,11 +259,11 @@ private Q_SLOTS:
                 .status,
             401);
         const Request metrics{.method = "GET", .target = "/metrics"};
-        QByteArray metricsText; // where several processes answer, each tells of its own work
+        QByteArray metricsText; // Metrics are per process, so collect responses until the replay appears.
         WAIT_VERIFY((metricsText += ann.send(metrics).body)
                         .contains("idempotency_replays_total{operation=\"CREATE_ENTRY\"} 1"));
         const QByteArray output = server.stop() + metricsText;
-        QVERIFY2(output.contains("VERSION_CONFLICT"), output); // the logs were on
+        QVERIFY2(output.contains("VERSION_CONFLICT"), output); // Proves that logging was enabled.
         const QJsonObject session = ann.session();
         const QJsonObject account = session[QLatin1StringView("account")].toObject();
         for (const QJsonValue &secret :

@@ -8,14 +8,14 @@ namespace daybook::tst_blackboxvalidation {
 
 namespace {
 
-/// A body that is accepted, with `ID` in place of the entry's.
+/// A valid request body with the placeholder `ID` for the entry ID.
 const QByteArray validBody = singleQuotedJson(
     "{'schemaVersion':1,'clientEntryId':'ID','value':1.5,'recordedAt':'2026-01-13T09:10:00+09:00',"
     "'category':'c','note':'n'}");
 
 } // namespace
 
-/// What cannot be read is refused, and does not use up the key: the right request may follow under it.
+/// Verifies that invalid requests are rejected without consuming their idempotency key.
 class TestBlackBoxValidation : public QObject
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
         QTest::addColumn<int>("status");
-        QTest::addColumn<QByteArray>("expectedError"); // the code, or the member at fault
+        QTest::addColumn<QByteArray>("expectedError"); // the error code, or a pointer to the member
 
         const auto row = [](const char *name, const char *before, const QByteArray &after, int status,
                             const char *expectedError) {
@@ -38,44 +38,45 @@ private Q_SLOTS:
         const auto malformed = [&row](const char *name, const char *before, const QByteArray &after) {
             row(name, before, after, 400, "MALFORMED_JSON");
         };
-        malformed("half", "'n'}", "'n'");
-        malformed("text behind", "'n'}", "'n'} x");
+        malformed("truncated", "'n'}", "'n'");
+        malformed("trailing text", "'n'}", "'n'} x");
         malformed("byte order mark", "{'schema", "\357\273\277{'schema");
-        malformed("comma at the end", "'n'}", "'n',}");
+        malformed("trailing comma", "'n'}", "'n',}");
         malformed("comment", "1.5", "1.5/**/");
-        malformed("a member twice", "'note'", "'value':1,'note'");
-        malformed("too deep", "1.5", QByteArray(33, '[') + QByteArray(33, ']'));
+        malformed("duplicate member", "'note'", "'value':1,'note'");
+        malformed("nested too deeply", "1.5", QByteArray(33, '[') + QByteArray(33, ']'));
         malformed("NaN", "1.5", "NaN");
-        malformed("zero first", "1.5", "01.5");
-        malformed("plus", "1.5", "+1.5");
-        malformed("no digit first", "1.5", ".5");
-        malformed("no digit last", "1.5", "1.");
+        malformed("leading zero", "1.5", "01.5");
+        malformed("plus sign", "1.5", "+1.5");
+        malformed("missing integer part", "1.5", ".5");
+        malformed("missing fraction", "1.5", "1.");
         malformed("invalid UTF-8", "'n'", "'\377'");
-        malformed("half a surrogate pair", "'n'", "'\\ud83d'");
+        malformed("lone surrogate", "'n'", "'\\ud83d'");
         malformed("control character", "'n'", "'\n'");
 
         const auto invalid = [&row](const char *member, const char *name, const char *before,
                                     const QByteArray &after) { row(name, before, after, 422, member); };
-        invalid("/value", "number as text", "1.5", "'1.5'");
-        invalid("/value", "no number", "1.5", "null");
+        invalid("/value", "number as string", "1.5", "'1.5'");
+        invalid("/value", "null value", "1.5", "null");
         invalid("/value", "four fraction digits", "1.5", "1.5001");
         invalid("/value", "too large", "1.5", "1000000000000");
         invalid("/value", "too small", "1.5", "-1e12");
-        invalid("/value", "endless exponent", "1.5", "1e999999999");
+        invalid("/value", "huge exponent", "1.5", "1e999999999");
         invalid("/recordedAt", "no offset", "00+09:00", "00");
-        invalid("/recordedAt", "no such day", "01-13", "02-30");
+        invalid("/recordedAt", "invalid day", "01-13", "02-30");
         invalid("/recordedAt", "leap second", "10:00+", "59:60+");
         invalid("/recordedAt", "year 10000", "2026", "10000");
-        invalid("/recordedAt", "no time", "'2026-01-13T09:10:00+09:00'", "1768263000");
-        invalid("/category", "too long a category", "'c'", '\'' + QByteArray(65, 'c') + '\'');
-        invalid("/note", "too long a note", "'n'", '\'' + QByteArray(2001, 'n') + '\'');
-        invalid("/note", "no text", "'n'", "['n']");
+        invalid("/recordedAt", "timestamp as number", "'2026-01-13T09:10:00+09:00'", "1768263000");
+        invalid("/category", "category too long", "'c'", '\'' + QByteArray(65, 'c') + '\'');
+        invalid("/note", "note too long", "'n'", '\'' + QByteArray(2001, 'n') + '\'');
+        invalid("/note", "note is not a string", "'n'", "['n']");
         invalid("/note", "null character", "'n'", "'\\u0000'");
-        invalid("/clientEntryId", "no id", "'ID'", "'none'");
+        invalid("/clientEntryId", "invalid ID", "'ID'", "'none'");
         invalid("/unknown", "unknown member", "'note'", "'unknown':1,'note'");
         row("unknown version", "'schemaVersion':1", "'schemaVersion':2", 422, "SCHEMA_VERSION_UNSUPPORTED");
-        row("no object", validBody.constData(), "[]", 422, "VALIDATION_FAILED");
-        row("too much", validBody.constData(), QByteArray(64 * 1024 + 1, ' '), 413, "PAYLOAD_TOO_LARGE");
+        row("not an object", validBody.constData(), "[]", 422, "VALIDATION_FAILED");
+        row("body too large", validBody.constData(), QByteArray(64 * 1024 + 1, ' '), 413,
+            "PAYLOAD_TOO_LARGE");
 
         const auto valid = [&row](const char *name, const char *before, const QByteArray &after) {
             row(name, before, after, 201, "");
@@ -84,7 +85,7 @@ private Q_SLOTS:
         valid("smallest value", "1.5", "-999999999999.999");
         valid("longest category", "'c'", '\'' + QByteArray("\360\237\230\200").repeated(64) + '\'');
         valid("longest note", "'n'", '\'' + QByteArray("\360\237\230\200").repeated(2000) + '\'');
-        valid("only what is needed", ",'category':'c','note':'n'", "");
+        valid("required members only", ",'category':'c','note':'n'", "");
     }
 
     void validatesBody()
@@ -116,17 +117,17 @@ private Q_SLOTS:
             QTest::newRow(name) << "Idempotency-Key: " + key + "\r\n" << QByteArray(code);
         };
         const QByteArray unique = newId();
-        row("every character", "aZ09._~:+/=-" + unique, "");
+        row("all allowed characters", "aZ09._~:+/=-" + unique, "");
         row("longest", unique + QByteArray(255 - unique.size(), 'a'), "");
-        row("in quotes", "\"q" + unique + '"', "");
+        row("quoted", "\"q" + unique + '"', "");
         row("too long", QByteArray(256, 'a'), "IDEMPOTENCY_KEY_INVALID");
         row("empty", "", "IDEMPOTENCY_KEY_INVALID");
-        row("empty in quotes", "\"\"", "IDEMPOTENCY_KEY_INVALID");
-        row("half in quotes", "\"a", "IDEMPOTENCY_KEY_INVALID");
-        row("with a blank", "a b", "IDEMPOTENCY_KEY_INVALID");
-        row("a list", "a, b", "IDEMPOTENCY_KEY_INVALID");
+        row("empty quoted string", "\"\"", "IDEMPOTENCY_KEY_INVALID");
+        row("unbalanced quote", "\"a", "IDEMPOTENCY_KEY_INVALID");
+        row("contains space", "a b", "IDEMPOTENCY_KEY_INVALID");
+        row("list", "a, b", "IDEMPOTENCY_KEY_INVALID");
         row("not ASCII", "caf\303\251", "IDEMPOTENCY_KEY_INVALID");
-        row("two lines", "a\r\nidempotency-key: a", "IDEMPOTENCY_KEY_INVALID");
+        row("duplicate header", "a\r\nidempotency-key: a", "IDEMPOTENCY_KEY_INVALID");
         QTest::newRow("none") << QByteArray() << QByteArray("IDEMPOTENCY_KEY_MISSING");
     }
 
@@ -147,7 +148,7 @@ private Q_SLOTS:
         QTest::newRow("none") << QByteArray();
         QTest::newRow("text") << QByteArray("text/plain");
         QTest::newRow("form") << QByteArray("application/x-www-form-urlencoded");
-        QTest::newRow("another encoding") << QByteArray("application/json; charset=latin1");
+        QTest::newRow("unsupported charset") << QByteArray("application/json; charset=latin1");
     }
 
     void rejectsUnsupportedContentType()
@@ -162,7 +163,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// The right request under \p key is executed, not replayed.
+    /// Verifies that a valid request with \p key is executed and not replayed.
     void verifyKeyIsUnused(const QByteArray &key, const QByteArray &entry)
     {
         const server::RawResponse retry =

@@ -14,7 +14,7 @@ QByteArray fingerprintOf(const EntryRequest &request)
 
 } // namespace
 
-/// However a request is spelled: once accepted, it means the same as what the client itself would send.
+/// Checks that an accepted request keeps its content and fingerprint after it is encoded and decoded again.
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray body(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));

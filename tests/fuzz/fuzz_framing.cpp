@@ -9,13 +9,13 @@ namespace {
 /// The first request of a stream.
 struct ParsedRequest
 {
-    std::size_t end = 0; ///< where the next one begins
+    std::size_t end = 0; ///< Offset of the next request.
     std::string body;
 
     bool operator==(const ParsedRequest &) const = default;
 };
 
-/// Reads as HttpConnection does, with so many more bytes each time.
+/// Parses a request as HttpConnection does, receiving a fixed number of bytes at a time.
 class ChunkedReader
 {
 public:
@@ -25,7 +25,7 @@ public:
         m_parser.body_limit(m_limits.maxBodyBytes);
     }
 
-    /// Empty: it is refused, or not whole.
+    /// Returns std::nullopt if the request is invalid or incomplete.
     std::optional<ParsedRequest> read()
     {
         server::HeaderScan scan;
@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    /// False: that was all.
+    /// Receives the next chunk. Returns false at the end of the input.
     bool receive()
     {
         const std::size_t before = m_received.size();
@@ -63,7 +63,7 @@ private:
 
 } // namespace
 
-/// Whether there is a request, what it is and where it ends must not depend on how its bytes arrive.
+/// Checks that the result of parsing does not depend on how the input is split into chunks.
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     if (size < 2)

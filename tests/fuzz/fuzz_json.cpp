@@ -5,7 +5,7 @@
 
 using namespace daybook;
 
-/// What is accepted can be written again, and is the same then.
+/// Checks that accepted JSON survives a write and read round trip unchanged.
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray text(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));

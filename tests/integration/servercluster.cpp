@@ -13,7 +13,7 @@ ServerCluster::ServerCluster()
     for (std::size_t i = 0; i < processes.size(); ++i) {
         processes[i].setErrorFile(m_folder.filePath(QStringLiteral("log%1").arg(i)));
         if (!processes[i].start())
-            qFatal("A server does not start.");
+            qFatal("Cannot start the server");
         m_urls[i] = processes[i].url();
     }
 }

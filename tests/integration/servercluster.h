@@ -11,26 +11,26 @@
 
 namespace daybook {
 
-/// Two processes of the server over one PostgreSQL.
+/// Runs two server processes that share one PostgreSQL database.
 class ServerCluster
 {
 public:
-    /// Version and value (in thousandths) of each entry, by its id.
+    /// Maps an entry id to its version and its value in thousandths.
     using Entries = QMap<QString, std::pair<qint64, qint64>>;
 
     ServerCluster();
 
-    /// Of the two processes in turn. **Thread:** any.
+    /// Returns the URL of process \p index modulo 2. Thread-safe.
     const QUrl &url(int index) const { return m_urls[static_cast<std::size_t>(index) % m_urls.size()]; }
-    /// On a connection of its own, given up after \c patience. **Thread:** any.
+    /// Sends \p request on a new connection and waits up to \c timeoutMs for the response. Thread-safe.
     server::RawResponse send(int index, const TestUser &user, const Request &request) const;
-    /// `GET /v1/changes?` \p query; empty where there is no answer.
+    /// Requests `/v1/changes` with \p query. Returns an empty page on failure.
     ChangePage changes(int index, const TestUser &user, const QString &query) const;
-    /// All that a new device would be told of.
+    /// Returns all entries in the change feed of \p user.
     Entries fetchEntries(const TestUser &user) const;
     bool checkIntegrity() const { return processes[0].run({QStringLiteral("check")}) == 0; }
 
-    int timeoutMs = 30'000; ///< milliseconds
+    int timeoutMs = 30'000;
     PostgresqlServer postgresql;
     const QString database = postgresql.createDatabase();
     std::array<ServerProcess, 2> processes;

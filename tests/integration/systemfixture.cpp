@@ -81,13 +81,13 @@ QHash<QString, SystemFixture::ServerEntry> SystemFixture::serverEntries(const QS
         database.setDatabaseName(m_folder.filePath(QStringLiteral("server.sqlite")));
         database.setConnectOptions(QStringLiteral("QSQLITE_OPEN_READONLY"));
         if (!database.open())
-            qFatal("the server's database cannot be read");
+            qFatal("Cannot open the server database");
         QSqlQuery query(database);
         query.prepare(QStringLiteral("SELECT e.client_entry_id, e.value, e.version, e.deleted FROM entries e "
                                      "JOIN accounts a ON a.actor_id = e.actor_id WHERE a.username = ?"));
         query.addBindValue(username);
         if (!query.exec())
-            qFatal("the server's entries cannot be read: %ls", qUtf16Printable(query.lastError().text()));
+            qFatal("Cannot read the server's entries: %ls", qUtf16Printable(query.lastError().text()));
         while (query.next())
             entries.insert(query.value(0).toString(), {query.value(1).toLongLong(),
                                                        query.value(2).toLongLong(), query.value(3).toBool()});

@@ -9,8 +9,7 @@
 
 namespace daybook {
 
-/// A real server with the account `ana`, and an installation that is signed in to it: where most
-/// conversations start.
+/// Starts a server process with the account `ana`, and signs a client in to that account.
 class SystemFixture
 {
 public:
@@ -20,18 +19,17 @@ public:
     QString path(const QString &name) const { return m_folder.filePath(name); }
 
     ProcessResult add(const QString &value, const QStringList &options = {}) const;
-    /// The id of a fresh entry.
+    /// Adds an entry and returns its id.
     QString addEntry(const QString &value) const;
     ProcessResult sync(const QStringList &options = {}) const;
     QString syncState(const QString &id) const;
-    /// The operations of an entry as `show --json` prints them.
+    /// Returns the operations of entry \p id as printed by `show --json`.
     QJsonArray operations(const QString &id) const;
     ProcessResult signIn(const QString &username, const QByteArray &password) const;
-    /// The account `ana`, on another computer as well.
+    /// Signs \p device in as `ana`.
     bool signInOn(const Installation &device) const;
 
-    /// Rows of the server's database, read with a connection of its own: `value`, `version` and `deleted` of
-    /// each entry of the account, by clientEntryId.
+    /// A row of the server's `entries` table.
     struct ServerEntry
     {
         qint64 thousandths = 0;
@@ -40,6 +38,7 @@ public:
 
         bool operator==(const ServerEntry &) const = default;
     };
+    /// Reads the entries of \p username directly from the server database. The key is the client entry id.
     QHash<QString, ServerEntry> serverEntries(const QString &username = QStringLiteral("ana")) const;
 
 private:
@@ -51,13 +50,13 @@ public:
     ServerProcess server{m_folder.filePath(QStringLiteral("server.sqlite"))};
 };
 
-/// Of the operation with that index among operationsOf().
+/// Returns the attempts of the operation at \p index in \p operations.
 inline QJsonArray operationAttempts(const QJsonArray &operations, int index)
 {
     return operations.at(index).toObject().value(QLatin1String("attempts")).toArray();
 }
 
-/// Of an object in JSON.
+/// Returns the string member \p name of \p object.
 inline QString stringField(const QJsonValue &object, const char *name)
 {
     return object.toObject().value(QLatin1String(name)).toString();

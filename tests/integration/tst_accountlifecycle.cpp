@@ -7,7 +7,7 @@
 
 namespace daybook::tst_accountlifecycle {
 
-/// People who come and go: nothing of theirs is lost, and nothing reaches anybody else.
+/// Tests that signing in and out neither loses entries nor exposes them to another account.
 class TestAccountLifecycle : public QObject
 {
     Q_OBJECT
@@ -124,7 +124,7 @@ void TestAccountLifecycle::r16_signOutKeepsUnsyncedEntries()
     QVERIFY(succeeded(run("sign-out")));
     const ProcessResult status = run("status");
     QVERIFY2(status.output.contains("3 entries of ana"), status.description());
-    QVERIFY(succeeded(m_system->signIn(QStringLiteral("ANA"), anaPassword))); // a name has no case
+    QVERIFY(succeeded(m_system->signIn(QStringLiteral("ANA"), anaPassword))); // User names ignore case.
     QVERIFY(succeeded(m_system->sync()));
     QCOMPARE(sorted(m_system->serverEntries().keys()), sorted(ids));
     QCOMPARE(m_system->serverEntries(bob).keys(), QStringList{bobEntry});
@@ -149,7 +149,7 @@ void TestAccountLifecycle::r16_accountIsScopedToServer()
     QCOMPARE(sorted(m_system->serverEntries().keys()), sorted(ids));
 }
 
-/// At the highest log level, in all that the programs say, store and are called with.
+/// Searches the output, logs, database, command line and environment for secrets, with debug logging enabled.
 void TestAccountLifecycle::r19_secretsAreNotLoggedOrStored()
 {
     const QString rules = QStringLiteral("QT_LOGGING_RULES");
@@ -183,10 +183,10 @@ void TestAccountLifecycle::r19_secretsAreNotLoggedOrStored()
         collect(run(command));
     m_system->server.terminate();
     output += fileContents(m_system->path(QStringLiteral("server.log")));
-    QVERIFY2(output.contains("\"daybook.server\"") && output.contains("daybook.sync:"),
-             output); // the logs were on
+    // Logging was enabled.
+    QVERIFY2(output.contains("\"daybook.server\"") && output.contains("daybook.sync:"), output);
 
-    QByteArray stored; // notes belong into the store, what opens the account does not
+    QByteArray stored; // The database contains notes, but no passwords or tokens.
     for (const char *suffix : {"", "-wal"})
         stored += fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
                                QLatin1String(suffix));
@@ -223,7 +223,7 @@ void TestAccountLifecycle::r21_copiedFolderSyncsWithoutDuplicates()
             copy.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")}).json(),
             "clientEntryId");
     const QStringList sync = {QStringLiteral("sync")};
-    QCOMPARE(copy.runCli(sync).exitCode, 5); // a session is not copied with its folder
+    QCOMPARE(copy.runCli(sync).exitCode, 5); // Copying the folder does not copy the session.
     QVERIFY(succeeded(signIn(copy, m_system->server, ana, anaPassword)));
     const auto originalSync = m_system->client.startCli(sync);
     const auto copySync = copy.startCli(sync);
@@ -242,7 +242,7 @@ void TestAccountLifecycle::r21_copiedFolderSyncsWithoutDuplicates()
     QVERIFY(succeeded(copy.runCli({QStringLiteral("verify")})));
 }
 
-/// Nobody's change is lost: one is on the server, the other one waits for a decision.
+/// The first edit reaches the server. The second edit is kept as a conflict.
 void TestAccountLifecycle::editsInCopiedFolderConflict()
 {
     const QString id = m_system->addEntry(QStringLiteral("70"));
@@ -264,7 +264,7 @@ void TestAccountLifecycle::editsInCopiedFolderConflict()
     QVERIFY(succeeded(copy.runCli({QStringLiteral("verify")})));
 }
 
-/// Of the evening before, with a change that was not sent then and is on the server by now.
+/// The backup contains an unsent operation that the server acknowledged after the backup was made.
 void TestAccountLifecycle::restoredFolderCatchesUp()
 {
     const QStringList ids = addEntries(3);
@@ -334,7 +334,7 @@ void TestAccountLifecycle::signOutExportsAndDiscards()
                        : run("sign-out", {QStringLiteral("--export"), path});
     QVERIFY(succeeded(signOut));
     QVERIFY2(signOut.output.contains("0 unsynced"), signOut.description());
-    for (const char *suffix : {"", "-wal"}) // others use the computer, too
+    for (const char *suffix : {"", "-wal"}) // Other users of the computer must not find the note.
         QVERIFY(!fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
                               QLatin1String(suffix))
                      .contains("and thanks"));
@@ -360,13 +360,12 @@ void TestAccountLifecycle::failedExportDiscardsNothing()
     const QString id = m_system->addEntry(QStringLiteral("1"));
     const ProcessResult signOut = run(
         "sign-out", {QStringLiteral("--export"), m_system->path(QStringLiteral("no such folder/left.csv"))});
-    QVERIFY2(signOut.exitCode != 0 && signOut.errorOutput.contains("cannot be written"),
-             signOut.description());
-    QVERIFY(succeeded(m_system->sync())); // still signed in
+    QVERIFY2(signOut.exitCode != 0 && signOut.errorOutput.contains("cannot write"), signOut.description());
+    QVERIFY(succeeded(m_system->sync())); // The account is still signed in.
     QCOMPARE(m_system->serverEntries().keys(), QStringList{id});
 }
 
-/// The first file is all that is left of the first entry.
+/// The first export is the only remaining copy of the first entry.
 void TestAccountLifecycle::exportKeepsExistingFile()
 {
     const QStringList toFile = {QStringLiteral("--export"), m_system->path(QStringLiteral("left.csv"))};
@@ -378,14 +377,14 @@ void TestAccountLifecycle::exportKeepsExistingFile()
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     const QString second = m_system->addEntry(QStringLiteral("2"));
     const ProcessResult signOut = run("sign-out", toFile);
-    QVERIFY2(signOut.exitCode == 2 && signOut.errorOutput.contains("left.csv already"),
+    QVERIFY2(signOut.exitCode == 2 && signOut.errorOutput.contains("left.csv already exists"),
              signOut.description());
     QCOMPARE(fileContents(toFile.last()), exported);
-    QVERIFY(succeeded(m_system->sync())); // still signed in
+    QVERIFY(succeeded(m_system->sync())); // The account is still signed in.
     QCOMPARE(m_system->serverEntries().keys(), QStringList{second});
 }
 
-/// The window's program lets go at once, and the command line does not wait long for an answer.
+/// The desktop application releases its lease immediately, and the CLI uses a short timeout.
 void TestAccountLifecycle::signOutCompletesIfServerHangs()
 {
     const auto app = m_system->client.startApp();
@@ -407,7 +406,7 @@ void TestAccountLifecycle::signOutCompletesIfServerHangs()
     QVERIFY(app->waitForFinished(timeoutMs));
 }
 
-/// What opens the account does not stay behind.
+/// The next start removes the tokens that the interrupted sign-out left behind.
 void TestAccountLifecycle::completesInterruptedSignOut()
 {
     const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
@@ -426,7 +425,7 @@ void TestAccountLifecycle::signInEndsPreviousSession()
     m_system->addEntry(QStringLiteral("1"));
     const QJsonObject anaSession = m_system->client.storedSession();
     QVERIFY(succeeded(m_system->signIn(bob, bobPassword)));
-    QVERIFY(m_system->client.storedSession() != anaSession); // the only one that is kept
+    QVERIFY(m_system->client.storedSession() != anaSession); // Only Bob's session is stored.
     QCOMPARE(QDir(m_system->path(QStringLiteral("client/home/config/daybook/sessions")))
                  .entryList({QStringLiteral("*.json")})
                  .size(),
@@ -439,10 +438,10 @@ void TestAccountLifecycle::adoptsLocalEntries()
 {
     QVERIFY(succeeded(run("sign-out")));
     const QStringList ids = addEntries(3);
-    QVERIFY(run("adopt").exitCode != 0); // by whom?
+    QVERIFY(run("adopt").exitCode != 0); // No account is signed in.
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     QVERIFY(succeeded(m_system->sync()));
-    QVERIFY(m_system->serverEntries().isEmpty()); // not unasked
+    QVERIFY(m_system->serverEntries().isEmpty()); // Adoption requires an explicit command.
     QVERIFY(run("status").output.contains("3 entries here belong to no account"));
     QCOMPARE(run("adopt", {QStringLiteral("--json")}).json().value(QLatin1String("adopted")).toInt(), 3);
     QVERIFY(succeeded(m_system->sync()));
@@ -466,7 +465,7 @@ void TestAccountLifecycle::usesSingularForms()
     QVERIFY2(adopted.output.contains("1 entry moved"), adopted.description());
 }
 
-/// People record on with the window open, and take along what the server has no account for any more.
+/// After the server removes the account, the user can still add entries and export them.
 void TestAccountLifecycle::keepsEntriesOfRemovedAccount()
 {
     const auto app = m_system->client.startApp();
@@ -490,7 +489,7 @@ void TestAccountLifecycle::keepsEntriesOfRemovedAccount()
     QVERIFY(fileContents(path).contains(unsent.toLatin1()));
 }
 
-/// Signed out when the account was removed, and somebody has its name by now.
+/// The account is removed while it is signed out, and a new account reuses its user name.
 void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
 {
     const QStringList synced = addEntries(2);
@@ -527,12 +526,12 @@ void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
         QVERIFY(fileContents(unsyncedExport).contains(id.toLatin1()));
     QVERIFY(unsyncedAccounts().isEmpty());
 
-    for (const auto &[path, count] :
-         {std::pair(unsyncedExport, 3), {fullExport, 2}}) { // three of these are known by then
+    // The second import skips three known entries.
+    for (const auto &[path, count] : {std::pair(unsyncedExport, 3), {fullExport, 2}}) {
         const ProcessResult added = run("import", {path, QStringLiteral("--json")});
         QVERIFY2(added.json().value(QLatin1String("added")).toInt() == count, added.description());
     }
-    QVERIFY(succeeded(m_system->sync())); // whoever was signed in still is
+    QVERIFY(succeeded(m_system->sync())); // The new account is still signed in.
     const QStringList serverIds = m_system->serverEntries().keys();
     QCOMPARE(serverIds.size(), 5);
     for (const QString &id : synced + unsynced) // Only the JSON export has ids.
@@ -590,7 +589,7 @@ void TestAccountLifecycle::resolvesConflicts()
     const auto keep = [&](int index, const char *side) {
         return run("resolve", {ids[index], QStringLiteral("--keep"), QString::fromLatin1(side)}).exitCode;
     };
-    QCOMPARE(keep(0, "mine"), 1); // it is not in conflict yet
+    QCOMPARE(keep(0, "mine"), 1); // There is no conflict yet.
     QCOMPARE(m_system->sync().exitCode, 4);
     QCOMPARE(keep(0, "ours"), 2);
     QCOMPARE(keep(0, "mine") + keep(1, "theirs") + keep(2, "both"), 0);

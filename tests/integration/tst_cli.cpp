@@ -13,7 +13,7 @@
 
 namespace daybook::tst_cli {
 
-/// daybook-cli without a network: what it does, what it prints, how it ends.
+/// Tests the output and exit status of daybook-cli without a server.
 class TestCli : public QObject
 {
     Q_OBJECT
@@ -38,7 +38,7 @@ void TestCli::rejectsInvalidInput_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<int>("exitCode");
-    QTest::addColumn<QByteArray>("expectedText"); // what the sentence must name
+    QTest::addColumn<QByteArray>("expectedText"); // The error message must contain this text.
     const auto row = [](const char *label, const QStringList &arguments, int exitCode,
                         const char *expectedText) {
         QTest::newRow(label) << arguments << exitCode << QByteArray(expectedText);
@@ -214,17 +214,18 @@ void TestCli::filtersList()
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 0);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("100 weig")}), 1);
-    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 0); // no word begins with it
+    // Search matches word prefixes only.
+    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 0);
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("attention"), QStringLiteral("--cause"),
                     QStringLiteral("FORBIDDEN")}),
              0);
-    QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("unsynced")}), 0); // nobody is signed in
+    QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("unsynced")}), 0); // No account is signed in.
 }
 
 void TestCli::reportsUnusableDataFolder()
 {
     QTemporaryDir folder;
-    QFile blocked(folder.filePath(QStringLiteral("data"))); // a file where the folder has to be
+    QFile blocked(folder.filePath(QStringLiteral("data"))); // A file occupies the path of the data folder.
     QVERIFY(blocked.open(QIODevice::WriteOnly));
     const ProcessResult result =
         Installation(folder.path()).runCli({QStringLiteral("add"), QStringLiteral("1")});
@@ -242,7 +243,7 @@ void TestCli::reportsFileSizeLimitAsDiskFull()
     ProcessResult result;
     {
         const FullDisk full;
-        std::signal(SIGXFSZ, SIG_DFL); // as a shell starts programs
+        std::signal(SIGXFSZ, SIG_DFL); // The child inherits the default action, as from a shell.
         result = client.runCli({QStringLiteral("add"), QStringLiteral("2")});
     }
     QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("disk"), result.description());
@@ -263,7 +264,7 @@ void TestCli::recoversCorruptDatabase()
     const ProcessResult result = client.runCli({QStringLiteral("list")});
     QCOMPARE(result.exitCode, 6);
     QCOMPARE(result.errorOutput.count('\n'), 1);
-    QVERIFY(file.open(QIODevice::ReadOnly)); // kept as it was
+    QVERIFY(file.open(QIODevice::ReadOnly)); // The corrupt file is unchanged.
     QCOMPARE(file.readAll(), garbage);
     const ProcessResult rescued = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});
     QVERIFY2(rescued.exitCode == 0, rescued.description());
@@ -308,7 +309,8 @@ void TestCli::acceptsAndDocumentsAllFaults()
           "status=429,retry-after=1", "status=500", "status=503", "html", "mix,percent=30,seed=7,times=9"})
         sync << QStringLiteral("--fault") << QString::fromLatin1(fault);
     const ProcessResult result = client.runCli(sync);
-    QVERIFY2(result.exitCode == 5, result.description()); // understood; only nobody is signed in
+    QVERIFY2(result.exitCode == 5,
+             result.description()); // The faults are valid, but no account is signed in.
     const ProcessResult help = client.runCli({QStringLiteral("--help")});
     for (const char *name :
          {"lose-request", "lose-reply", "cut-reply", "endless-reply", "latency=MS",

@@ -3,8 +3,7 @@
 
 namespace daybook::tst_clifaults {
 
-/// The network lab of the real command line, before the real server: every conversation ends with the store
-/// verified.
+/// Tests `daybook-cli sync --fault` against a server process. Every test ends with an integrity check.
 class TestCliFaults : public QObject
 {
     Q_OBJECT
@@ -57,7 +56,7 @@ void TestCliFaults::replaysTruncatedResponse()
     const QString id = m_system->addEntry(QStringLiteral("1"));
     QCOMPARE(m_system->sync(fault("cut-reply")).exitCode, 3);
     QCOMPARE(m_system->syncState(id), QStringLiteral("awaiting_confirmation"));
-    QCOMPARE(m_system->serverEntries().size(), 1); // the server acted
+    QCOMPARE(m_system->serverEntries().size(), 1); // The server applied the operation.
     QCOMPARE(stringField(operationAttempts(m_system->operations(id), 0).first(), "result"),
              QStringLiteral("unexpected"));
     QCOMPARE(m_system->sync().exitCode, 0);
@@ -66,7 +65,7 @@ void TestCliFaults::replaysTruncatedResponse()
     QCOMPARE(m_system->serverEntries().size(), 1);
 }
 
-/// The server keeps its 412 as the answer to that operation, so what the person wants goes out as another.
+/// The server stores the 412 response for the idempotency key, so the merged edit needs a new operation.
 void TestCliFaults::mergesStaleUpdate()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
@@ -139,7 +138,8 @@ void TestCliFaults::reportsFaultHits()
 void TestCliFaults::retriesRejectedChange()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
-    QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode, 0); // it is due already
+    QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode,
+             0); // The operation is already pending.
     QCOMPARE(m_system->sync(fault("status=403")).exitCode, 4);
     const auto rejectedCount = [this](const char *cause) {
         return m_system->client
@@ -198,7 +198,7 @@ void TestCliFaults::discardRevertsUnacknowledgedChanges()
 void TestCliFaults::resendsRejectedChange()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
-    QCOMPARE(m_system->sync(fault("status=409")).exitCode, 4); // the id of the operation is spent, it says
+    QCOMPARE(m_system->sync(fault("status=409")).exitCode, 4); // 409 reports a reused idempotency key.
     QCOMPARE(m_system->client.runCli({QStringLiteral("resend"), id}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const QJsonArray operations = m_system->operations(id);
@@ -213,7 +213,7 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
     m_system->add(QStringLiteral("765432.125"),
                   {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--category"),
                    QStringLiteral("unspeakable-category")});
-    m_system->sync(fault("lose-reply,times=1")); // which may try again before it ends
+    m_system->sync(fault("lose-reply,times=1")); // This run may already retry the operation.
     QCOMPARE(m_system->sync().exitCode, 0);
     m_system->addEntry(QStringLiteral("2"));
     QCOMPARE(m_system->sync(fault("status=422")).exitCode, 4);
@@ -235,7 +235,7 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
     for (const char *expectedText :
          {"Daybook ", "SQLite 3.", "schema version: ", "accounts: 1\n",
           "offline_queue_depth{state=\"pending\"} 1\n", "confirmed", "HTTP 201, replayed",
-          "of all accounts: entries: 3, operations: 3, attempts: 3, findings: 0\n"}) {
+          "all accounts: entries: 3, operations: 3, attempts: 3, violations: 0\n"}) {
         QVERIFY2(report.output.contains(expectedText), expectedText + ("\n" + report.description()));
     }
     const QByteArray output = (metrics.output + report.output).toLower();

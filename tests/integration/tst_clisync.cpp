@@ -3,8 +3,7 @@
 
 namespace daybook::tst_clisync {
 
-/// The real command line against the real server: every conversation ends with the store verified and the
-/// server's rows compared.
+/// Tests `daybook-cli sync` against a server process. Every test ends with an integrity check.
 class TestCliSync : public QObject
 {
     Q_OBJECT
@@ -58,7 +57,8 @@ void TestCliSync::replaysLostResponse()
     const ProcessResult lost = m_system->sync({QStringLiteral("--fault"), QStringLiteral("lose-reply")});
     QVERIFY2(lost.exitCode == 3, lost.description());
     QCOMPARE(m_system->syncState(id), QStringLiteral("awaiting_confirmation"));
-    QCOMPARE(m_system->serverEntries().size(), 1); // the server acted, nobody here knows
+    QCOMPARE(m_system->serverEntries().size(),
+             1); // The server applied the operation, but the response was lost.
 
     const ProcessResult synced = m_system->sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
@@ -86,7 +86,7 @@ void TestCliSync::retriesLostRequest()
     QCOMPARE(m_system->serverEntries().size(), 1);
 }
 
-/// Whoever goes on only where this succeeded, as a backup does, must not take what was here for all.
+/// A script that exports after a successful sync relies on the local entries being up to date.
 void TestCliSync::failsIfPullIsImpossible()
 {
     QCOMPARE(m_system->sync().exitCode, 0);
@@ -124,7 +124,7 @@ void TestCliSync::editSupersedesRejectedOperation()
     const QString id = m_system->addEntry(QStringLiteral("1"));
     QCOMPARE(m_system->sync({QStringLiteral("--fault"), QStringLiteral("status=422")}).exitCode, 4);
     QCOMPARE(m_system->syncState(id), QStringLiteral("needs_attention"));
-    QCOMPARE(m_system->sync().exitCode, 4); // not sent again unchanged
+    QCOMPARE(m_system->sync().exitCode, 4); // A rejected operation is not retried automatically.
     QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 1);
     QCOMPARE(
         m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("2")})
@@ -191,7 +191,7 @@ void TestCliSync::sendsEditsAndDeletionsInOrder()
     const SystemFixture::ServerEntry expected{1500, 2, false};
     QCOMPARE(onServer.value(kept), expected);
     QVERIFY(onServer.value(deleted).deleted);
-    QCOMPARE(onServer.value(deleted).version, 2); // the edit never left: only the delete was sent
+    QCOMPARE(onServer.value(deleted).version, 2); // The deletion superseded the unsent edit.
 }
 
 void TestCliSync::coalescesUnsentChanges()
@@ -276,7 +276,7 @@ void TestCliSync::concurrentSyncsSendOnce()
     const auto second = m_system->client.startCli({QStringLiteral("sync")});
     QVERIFY(first->waitForFinished(60'000));
     QVERIFY(second->waitForFinished(60'000));
-    QCOMPARE(m_system->sync().exitCode, 0); // each of the two may have ended while the other one still sent
+    QCOMPARE(m_system->sync().exitCode, 0); // Each process may have exited while the other was still sending.
     QCOMPARE(m_system->serverEntries().size(), count);
     const ProcessResult listed = m_system->client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
     for (const QJsonValue &entry : listed.json().value(QLatin1String("entries")).toArray())

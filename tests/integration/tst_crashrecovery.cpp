@@ -4,8 +4,8 @@
 
 namespace daybook::tst_crashrecovery {
 
-/// A process that ends itself at each named point between two effects, and what the next start makes of it.
-/// From Save to its confirmation the client ends twenty times at each.
+/// Terminates a process at each failpoint and tests that the next start recovers. A full run repeats the save
+/// and push failpoints 20 times.
 class TestCrashRecovery : public QObject
 {
     Q_OBJECT
@@ -37,21 +37,21 @@ const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 template<typename Fact>
 using FailpointCases = std::vector<std::pair<Failpoint, Fact>>;
 
-/// Points of the client while it saves, and whether the entry is there afterwards.
+/// Failpoints during a save. The flag is true if the entry exists after the crash.
 const FailpointCases<bool> saveFailpoints = {
     {Failpoint::EntryInserted, false},
     {Failpoint::OperationInserted, false},
     {Failpoint::SaveCommitted, true},
 };
 
-/// Points of the client while it sends, and whether the server has acted by then.
+/// Failpoints during a push. The flag is true if the server has applied the operation.
 const FailpointCases<bool> pushFailpoints = {
     {Failpoint::OperationsMoved, false},  {Failpoint::LeaseCommitted, false},
     {Failpoint::ReplyReceived, true},     {Failpoint::AttemptClosed, true},
     {Failpoint::ReconcileHalfDone, true}, {Failpoint::ReconcileCommitted, true},
 };
 
-/// Points of the client while it reads what another computer wrote, and whether it has that by then.
+/// Failpoints during a pull. The flag is true if the remote change is stored locally.
 const FailpointCases<bool> pullFailpoints = {
     {Failpoint::PullHalfDone, false},
     {Failpoint::PullCommitted, true},
@@ -61,14 +61,14 @@ constexpr Failpoint supersedeFailpoint = Failpoint::OperationsSuperseded;
 constexpr Failpoint purgeFailpoint = Failpoint::PurgeHalfDone;
 constexpr Failpoint serverPurgeFailpoint = Failpoint::ServerHalfPurged;
 
-/// Points while the session gets other tokens, and whether it is the server that ends there.
+/// Failpoints during a token refresh. The flag is true if the failpoint is in the server.
 const FailpointCases<bool> refreshFailpoints = {
     {Failpoint::ServerCommitted, true},
     {Failpoint::TokensRefreshed, false},
     {Failpoint::TokensStored, false},
 };
 
-/// Points of the client while somebody comes or goes, and what they do.
+/// Failpoints during an account change, with the command that reaches them.
 const FailpointCases<QString> accountFailpoints = {
     {Failpoint::AccountCreated, QStringLiteral("sign-up")},
     {Failpoint::SessionStarted, QStringLiteral("sign-in")},
@@ -76,7 +76,7 @@ const FailpointCases<QString> accountFailpoints = {
     {Failpoint::SignedOutLocally, QStringLiteral("sign-out")},
 };
 
-/// Points of the server, and whether its change is durable by then.
+/// Failpoints in the server. The flag is true if the change is committed.
 const FailpointCases<bool> serverFailpoints = {
     {Failpoint::ServerClaimed, false},
     {Failpoint::ServerEntryWritten, false},
@@ -93,7 +93,7 @@ void addRows(const FailpointCases<Fact> &points, const char *columnName)
         QTest::newRow(failpointName(point)) << point << value;
 }
 
-/// Runs a command that ends at \p point.
+/// Runs \p command and verifies that it terminates at \p point.
 void crash(SystemFixture &fixture, Failpoint point, const QStringList &command, const QByteArray &input = {})
 {
     fixture.client.setEnvironment(crashAt, QString::fromLatin1(failpointName(point)));
@@ -161,7 +161,7 @@ void TestCrashRecovery::r04_recoversFromCrashDuringPush()
     }
 }
 
-/// An edit takes over from what never left.
+/// The process crashes while an edit supersedes an unsent operation.
 void TestCrashRecovery::recoversFromCrashDuringEdit()
 {
     SystemFixture fixture;
@@ -204,7 +204,7 @@ void TestCrashRecovery::recoversFromCrashDuringPurge()
     const QStringList ids = {fixture.addEntry(QStringLiteral("1")), fixture.addEntry(QStringLiteral("2"))};
     syncAll(fixture);
     fixture.client.setClockOffset(std::chrono::hours(8 * 24));
-    crash(fixture, purgeFailpoint, syncCommand); // there is nothing to send
+    crash(fixture, purgeFailpoint, syncCommand); // The queue is empty, so sync only purges.
     syncAll(fixture);
     for (const QString &id : ids)
         QCOMPARE(fixture.syncState(id), QStringLiteral("synced"));
@@ -215,7 +215,7 @@ void TestCrashRecovery::recoversFromCrashDuringTokenRefresh_data()
     addRows(refreshFailpoints, "isOnServer");
 }
 
-/// Whoever ends there, nobody has to sign in again.
+/// The session survives a crash of either the client or the server.
 void TestCrashRecovery::recoversFromCrashDuringTokenRefresh()
 {
     QFETCH(Failpoint, point);
@@ -239,7 +239,7 @@ void TestCrashRecovery::recoversFromCrashDuringTokenRefresh()
 
 void TestCrashRecovery::recoversFromCrashDuringAccountChange_data() { addRows(accountFailpoints, "command"); }
 
-/// Signing in once more leads on, and what was recorded is still there.
+/// The user can sign in again, and the unsynced entry is preserved.
 void TestCrashRecovery::recoversFromCrashDuringAccountChange()
 {
     QFETCH(Failpoint, point);

@@ -7,7 +7,7 @@
 
 namespace daybook::tst_desktopprocess {
 
-/// The real window's program as a process, offscreen.
+/// Tests the desktop application as a separate process on the offscreen platform.
 class TestDesktopProcess : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,8 @@ void TestDesktopProcess::syncsEntriesAddedByCli()
     const QString id = fixture.addEntry(QStringLiteral("1"));
     QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs);
     const QString another =
-        fixture.addEntry(QStringLiteral("2")); // now the window's program surely runs: it must be told
+        // The application is running now, so this entry requires a notification.
+        fixture.addEntry(QStringLiteral("2"));
     QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(another), timeoutMs);
     app->terminate();
     app->waitForFinished(timeoutMs);
@@ -88,7 +89,7 @@ void TestDesktopProcess::followsAccountSwitchByCli()
     const QString local = fixture.addEntry(QStringLiteral("2"));
     QCOMPARE(fixture.signIn(bob, "correct horse battery").exitCode, 0);
     const QString bobEntry = fixture.addEntry(QStringLiteral("3"));
-    // Only the window's program sends here, so it has followed.
+    // This test never runs `sync`, so the application must have switched accounts.
     QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries(bob).contains(bobEntry), timeoutMs);
     QCOMPARE(fixture.serverEntries(bob).size(), 1);
     QCOMPARE(fixture.serverEntries().size(), 1);
@@ -103,11 +104,11 @@ void TestDesktopProcess::secondInstanceExits()
     QVERIFY(fixture.isReady());
     const auto first = fixture.client.startApp();
     const QString id = fixture.addEntry(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs); // it is up
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs); // The application is running.
     const auto second = fixture.client.startApp();
     QVERIFY(second->waitForFinished(timeoutMs));
     QCOMPARE(second->exitCode(), 0);
-    WAIT_COMPARE(first->state(), QProcess::Running); // its start may not be heard of yet
+    WAIT_COMPARE(first->state(), QProcess::Running); // QProcess may still report Starting.
     first->terminate();
     first->waitForFinished(timeoutMs);
 }
@@ -121,10 +122,10 @@ void TestDesktopProcess::exitsWithPendingOperations()
     for (int i = 0; i < 5; ++i)
         fixture.addEntry(QString::number(i));
     const auto app = fixture.client.startApp();
-    QTRY_VERIFY_WITH_TIMEOUT(!operationAttempts(fixture.operations(first), 0).isEmpty(),
-                             timeoutMs); // it is up
+    // The application is running.
+    QTRY_VERIFY_WITH_TIMEOUT(!operationAttempts(fixture.operations(first), 0).isEmpty(), timeoutMs);
     app->terminate();
-    QVERIFY(app->waitForFinished(testTimeoutMs)); // never waits for the network
+    QVERIFY(app->waitForFinished(testTimeoutMs)); // Shutdown does not wait for the network.
     const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
     QVERIFY2(verified.exitCode == 0, verified.description());
 }
@@ -145,7 +146,7 @@ void TestDesktopProcess::releasesLeasesOnSigterm()
     QCOMPARE(stringField(operationAttempts(fixture.operations(id), 0).at(0), "result"),
              QStringLiteral("aborted"));
     fixture.server.resume();
-    // No lease to wait for: what may have arrived goes out again at once, with its id.
+    // The lease was released, so the next sync can retry immediately with the same idempotency key.
     QCOMPARE(fixture.syncState(id), QStringLiteral("awaiting_confirmation"));
     const ProcessResult result = fixture.sync();
     QVERIFY2(result.exitCode == 0, result.description());
@@ -162,7 +163,7 @@ void TestDesktopProcess::rejectsInvalidInput_data()
                                     << QByteArray("frobnicate");
     QTest::newRow("operand") << QStringList{QStringLiteral("frobnicate")} << false << 2
                              << QByteArray("frobnicate");
-    QTest::newRow("folder cannot be made") << QStringList() << true << 1 << QByteArray("data");
+    QTest::newRow("folder cannot be created") << QStringList() << true << 1 << QByteArray("data");
 }
 
 void TestDesktopProcess::rejectsInvalidInput()

@@ -10,9 +10,8 @@
 
 namespace daybook::tst_kill {
 
-/// Real processes killed (SIGKILL): with a request under way, and at random moments of a scripted run in
-/// which entries are recorded and synced while command line, app and server die again and again.
-/// Afterwards each entry is on the server once.
+/// Kills the CLI, the desktop application and the server with SIGKILL, during requests and at random times.
+/// Each entry must reach the server exactly once.
 class TestKill : public QObject
 {
     Q_OBJECT
@@ -33,7 +32,7 @@ private:
     bool m_hasKilledServer = false;
 };
 
-/// The server hangs, and reads what the dead have sent when it goes on.
+/// The server is suspended, so it receives the requests after their senders have been killed.
 void TestKill::entriesSurviveKillsDuringRequests()
 {
     SystemFixture fixture;
@@ -51,7 +50,7 @@ void TestKill::entriesSurviveKillsDuringRequests()
         expected.insert(id, {number * 1000, 1, false});
     }
     fixture.server.resume();
-    fixture.client.setClockOffset(std::chrono::seconds(100)); // past the leases of the dead
+    fixture.client.setClockOffset(std::chrono::seconds(100)); // Expire the leases of the killed processes.
     const ProcessResult synced = fixture.sync();
     QVERIFY2(synced.exitCode == 0, synced.description());
     QCOMPARE(fixture.serverEntries(), expected);
@@ -61,7 +60,7 @@ void TestKill::entriesSurviveKillsDuringRequests()
 
 void TestKill::killAfter(QProcess &program, int maxDelayMs)
 {
-    // A process that ends by itself before its moment was not killed.
+    // Do not count a process that exits before the delay ends.
     if (program.waitForFinished(m_random.bounded(1, maxDelayMs)))
         return;
     program.kill();
@@ -69,18 +68,18 @@ void TestKill::killAfter(QProcess &program, int maxDelayMs)
         ++m_kills;
 }
 
-/// A killed `add` may have saved or not; whoever runs it again looks first, as a person would.
+/// A killed `add` may already have committed, so check for the entry before each retry.
 void TestKill::addWithKills(SystemFixture &fixture, int number)
 {
     for (int attempts = 0; !isListed(fixture, number); ++attempts) {
-        QVERIFY2(attempts < 10, "an entry cannot be saved even when nobody kills");
+        QVERIFY2(attempts < 10, "add failed although the process was not killed");
         const auto add = fixture.client.startCli({QStringLiteral("add"), QString::number(number)});
         if (attempts < 3)
             killAfter(*add, 60);
         else
             QVERIFY(add->waitForFinished());
         if (add->exitStatus() == QProcess::NormalExit && add->exitCode() == 0)
-            QVERIFY(isListed(fixture, number)); // what was reported as saved is there
+            QVERIFY(isListed(fixture, number)); // A reported success must be durable.
     }
 }
 
@@ -134,7 +133,7 @@ void TestKill::entriesSurviveRandomKills()
     for (int number = 1; number <= entries || m_kills < minKills; ++number) {
         if (number <= entries)
             addWithKills(fixture, number);
-        // Each round is past the leases of the one before it, as if the person came back two minutes later.
+        // Advance the clock by two minutes, so that the leases of the previous round expire.
         offset += std::chrono::seconds(120);
         fixture.client.setClockOffset(offset);
         const auto program =
@@ -156,7 +155,7 @@ void TestKill::entriesSurviveRandomKills()
     QSet<qint64> onServer;
     for (const auto &entry : fixture.serverEntries()) {
         QCOMPARE(entry.version, 1);
-        QVERIFY2(!onServer.contains(entry.thousandths), "an entry is on the server twice");
+        QVERIFY2(!onServer.contains(entry.thousandths), "duplicate entry on the server");
         onServer.insert(entry.thousandths);
     }
     QCOMPARE(onServer, expected);

@@ -5,7 +5,7 @@
 
 namespace daybook::tst_multidevice {
 
-/// Several computers of one person and their server, all of them real programs.
+/// Tests two devices of one user against a server, each as a separate process.
 class TestMultiDevice : public QObject
 {
     Q_OBJECT
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(valuesOn(m_system->client), QStringList{QStringLiteral("71")});
     }
 
-    /// While its window is open, nobody has to ask for it.
+    /// The desktop application receives changes by long polling, without a manual sync.
     void runningAppReceivesChanges()
     {
         const auto window = m_laptop->startApp();
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY(window->waitForFinished());
     }
 
-    /// As the server's owner does it after a disk was lost.
+    /// Restores the server database from a backup, as an administrator would after a disk failure.
     void resendsChangesLostByServerRestore()
     {
         const QString old = m_system->addEntry(QStringLiteral("1"));
@@ -96,7 +96,7 @@ private Q_SLOTS:
 private:
     static int syncOn(const Installation &device) { return device.runCli({QStringLiteral("sync")}).exitCode; }
 
-    /// Of the entries that the computer shows, in the order of their digits.
+    /// Returns the values of the entries on \p device, sorted as strings.
     static QStringList valuesOn(const Installation &device)
     {
         QStringList values;

@@ -8,8 +8,7 @@
 
 namespace daybook::tst_multiprocess {
 
-/// Several real processes on one store: who may send, what comes of those who were stopped while they did,
-/// and that a person can go on editing meanwhile.
+/// Tests leases and concurrent edits with several processes that share one database.
 class TestMultiProcess : public QObject
 {
     Q_OBJECT
@@ -86,7 +85,7 @@ void TestMultiProcess::r25_concurrentProcessesSendOnce()
              metrics);
 }
 
-/// Started at the same moment: one stays and sends, the other hands over to it.
+/// Of two applications that start simultaneously, one exits and the other syncs.
 void TestMultiProcess::r25_concurrentStartsLeaveOneInstance()
 {
     for (int round = 1; round <= testSize(2, 20); ++round) {
@@ -107,8 +106,8 @@ void TestMultiProcess::r25_concurrentStartsLeaveOneInstance()
     }
 }
 
-/// What one that lost its lease brings back counts only where it proves that the server has the operation,
-/// and even then takes nothing back.
+/// A process that lost its lease records a late response only if it is an acknowledgment. The response never
+/// reverts a newer state.
 void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
 {
     const QStringList faults = {QStringLiteral("latency=1"), QStringLiteral("lose-reply"),
@@ -117,7 +116,7 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
     std::vector<std::unique_ptr<QProcess>> stopped;
     for (const QString &fault : faults) {
         ids += m_system->addEntry(QStringLiteral("70"));
-        // Held back so long that the program is stopped before it hears of its answer.
+        // Delay the response, so that the process is stopped before it arrives.
         stopped.push_back(m_system->client.startCli({QStringLiteral("sync"), faultOption,
                                                      QStringLiteral("latency=%1").arg(testSize(4000, 8000)),
                                                      faultOption, fault}));
@@ -126,7 +125,7 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
         QTRY_COMPARE_WITH_TIMEOUT(m_system->serverEntries().contains(ids.last()), reachesServer, timeoutMs);
         sendSignal(*stopped.back(), SIGSTOP);
     }
-    QCOMPARE(m_system->sync().exitCode, 3); // the leases hold
+    QCOMPARE(m_system->sync().exitCode, 3); // The leases are still valid.
     for (const QString &id : ids) {
         QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 1);
         QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
@@ -153,7 +152,7 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
     }
 }
 
-/// Where nobody took over, a lease that ran out meanwhile is as good as before.
+/// An expired lease remains usable if no other process has reclaimed it.
 void TestMultiProcess::stoppedProcessKeepsUnclaimedLease()
 {
     m_system->client.setClockOffset({});
@@ -174,14 +173,14 @@ void TestMultiProcess::stoppedProcessKeepsUnclaimedLease()
         QCOMPARE(operation.toObject().value(QLatin1String("attempts")).toArray().size(), 1);
 }
 
-/// The window's program and one `sync` after the other send through a bad network, the person changes their
-/// mind at the command line.
+/// The desktop application and repeated `sync` commands run with injected faults while the user edits and
+/// deletes entries.
 void TestMultiProcess::lastMutationWinsDuringConcurrentSync()
 {
     const auto app = m_system->client.startApp();
     std::unique_ptr<QProcess> sync;
     QRandomGenerator random(20260113);
-    QHash<QString, int> expectedValues; // 0 is deleted
+    QHash<QString, int> expectedValues; // 0 means deleted.
     QStringList ids;
     for (int value = 1; value <= testSize(30, 80); ++value) {
         if (!sync || sync->waitForFinished(0))

@@ -6,7 +6,7 @@
 
 namespace daybook::tst_servercluster {
 
-/// Two processes over one PostgreSQL keep the promises of one.
+/// Tests that two server processes on one PostgreSQL database give the same guarantees as a single process.
 class TestServerCluster : public QObject
 {
     Q_OBJECT
@@ -29,20 +29,20 @@ namespace {
 
 using Entries = ServerCluster::Entries;
 
-constexpr int timeoutMs = 30'000; // milliseconds; only a failing test waits so long
+constexpr int timeoutMs = 30'000;
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 constexpr int writerCount = 50;
 const int operationsPerWriter = testSize(3, 12);
 
-/// What it wrote, and what went wrong.
+/// The entries that a writer wrote, and its errors.
 struct WriteResult
 {
     Entries entries;
     QByteArray error;
 };
 
-/// New entries and changes of the first one, each through the other process than the one before; the values
-/// of one writer only grow.
+/// Creates entries and updates the first of them, alternating between the processes. The values of one writer
+/// increase strictly.
 WriteResult writeInOrder(const ServerCluster &servers, const TestUser &user, int writer)
 {
     WriteResult result;
@@ -66,7 +66,7 @@ WriteResult writeInOrder(const ServerCluster &servers, const TestUser &user, int
 
 } // namespace
 
-/// Programs that start at the same moment, as on the first day behind a load balancer.
+/// Several processes start simultaneously on an empty database, as in a first deployment.
 void TestServerCluster::concurrentStartsCreateSchemaOnce()
 {
     const QString empty = m_servers.postgresql.createDatabase();
@@ -87,8 +87,8 @@ void TestServerCluster::concurrentStartsCreateSchemaOnce()
     QCOMPARE(ServerProcess(empty).run({QStringLiteral("check")}), 0);
 }
 
-/// Page by page, each from the other process, while fifty others write: nothing is left out, and nothing
-/// comes behind what was confirmed later.
+/// Reads the change feed from alternating processes while 50 clients write. No change may be missing or out
+/// of order.
 void TestServerCluster::changeFeedIsCompleteAndOrdered()
 {
     const TestUser ann(m_servers.url(0));
@@ -107,7 +107,7 @@ void TestServerCluster::changeFeedIsCompleteAndOrdered()
     for (int serverIndex = 0; !std::all_of(latest.begin(), latest.end(), isLastValue); ++serverIndex) {
         page =
             m_servers.changes(serverIndex, ann, QStringLiteral("limit=20&wait=30&cursor=") + page.nextCursor);
-        QVERIFY2(!page.changes.empty(), "there is more, and nobody says so in time");
+        QVERIFY2(!page.changes.empty(), "the long poll timed out although changes remain");
         for (const auto &[entry, deleted] : page.changes) {
             const qint64 value = entry.fields.value.thousandths() / 1000;
             qint64 &before = latest[static_cast<std::size_t>(value / operationsPerWriter)];
@@ -135,7 +135,7 @@ void TestServerCluster::longPollWakesAcrossInstances()
     for (int round = 0; round < rounds; ++round) {
         server::RawClient reader(m_servers.url(round));
         reader.send(ann.serialize({.method = "GET", .target = "/v1/changes?wait=30&cursor=" + cursor}));
-        QVERIFY(!reader.waitForInput(300)); // it has looked, and found nothing
+        QVERIFY(!reader.waitForInput(300)); // The long poll is waiting.
         QCOMPARE(m_servers.send(round + 1, ann, postEntry(newId(), newId(), "1")).status, 201);
         QVERIFY(reader.waitForInput(beforeExpiryTimeoutMs));
         const auto page = decodeChangePage(reader.receive().body);
@@ -157,7 +157,7 @@ void TestServerCluster::retrySucceedsOnSurvivingInstance_data()
     row(Failpoint::ServerCommitted, "true");
 }
 
-/// At once: what the dead one had claimed is free when its connection ends.
+/// The retry succeeds immediately, because PostgreSQL releases the claim when the connection closes.
 void TestServerCluster::retrySucceedsOnSurvivingInstance()
 {
     QFETCH(Failpoint, point);
@@ -191,7 +191,8 @@ void TestServerCluster::interruptedPurgeRollsBack()
     server::RawClient client(purgingServer.url());
     client.send(ann.serialize(request));
     QCOMPARE(client.receive().status, 201);
-    WAIT_VERIFY(m_servers.send(0, ann, request).header("Idempotency-Expires").isEmpty()); // its time is over
+    // The retention period has ended.
+    WAIT_VERIFY(m_servers.send(0, ann, request).header("Idempotency-Expires").isEmpty());
 
     const Request receipt{.method = "GET", .target = "/v1/receipts", .key = request.key};
     purgingServer.setEnvironmentVariable(crashAt,

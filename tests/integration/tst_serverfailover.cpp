@@ -7,8 +7,8 @@
 
 namespace daybook::tst_serverfailover {
 
-/// Eight devices write to two processes while one of them or their PostgreSQL goes away: what is confirmed is
-/// there once, nothing else is, and nobody has to start anything again.
+/// Eight devices write to two server processes while one process or PostgreSQL fails. The server must contain
+/// exactly the acknowledged entries, and must recover without intervention.
 class TestServerFailover : public QObject
 {
     Q_OBJECT
@@ -22,13 +22,13 @@ private Q_SLOTS:
     void survivesSuspendedProcess();
 
 private:
-    /// What was written, and what went wrong.
+    /// The entries that a device wrote, and its first error.
     struct WriteResult
     {
         ServerCluster::Entries entries;
         QByteArray error;
     };
-    /// Which replies lead to the same request once more.
+    /// Returns true if the request should be retried after this response.
     using RetryPredicate = bool (*)(const server::RawResponse &);
 
     WriteResult writeUntil(const std::atomic_bool &shouldStop, const TestUser &user,
@@ -42,17 +42,17 @@ private:
 
 namespace {
 
-constexpr int timeoutMs = 60'000; // milliseconds; only a failing test waits so long
+constexpr int timeoutMs = 60'000;
 constexpr int deviceCount = 8;
 
 bool hasRetryAfter(const server::RawResponse &reply) { return !reply.header("Retry-After").isEmpty(); }
-/// Of a living process without its database, which may have gone during the COMMIT.
+/// Matches the responses of a process that lost its database connection, possibly during COMMIT.
 bool isUnavailable(const server::RawResponse &reply)
 {
     return (reply.status == 503 || server::problemCode(reply) == "OPERATION_IN_PROGRESS") &&
            hasRetryAfter(reply);
 }
-/// Of a process that may be gone, or of a living one while another one has not let go of something.
+/// Matches a missing response, or a response that defers the request because another process holds a lock.
 bool isUnansweredOrDeferred(const server::RawResponse &reply)
 {
     return reply.status == 0 || hasRetryAfter(reply);
@@ -66,7 +66,7 @@ void waitForMore(const std::atomic_int &count, int increment)
 
 } // namespace
 
-/// One entry after the other; each is sent again, to the other process, until it is confirmed.
+/// Creates entries sequentially. Retries each request on alternating processes until it is acknowledged.
 TestServerFailover::WriteResult TestServerFailover::writeUntil(const std::atomic_bool &shouldStop,
                                                                const TestUser &user,
                                                                RetryPredicate shouldRetry)
@@ -80,7 +80,7 @@ TestServerFailover::WriteResult TestServerFailover::writeUntil(const std::atomic
              ++m_retryCount)
             reply = m_servers.send(++serverIndex, user, request);
         if (reply.status != 201)
-            result.error = "neither done nor to be repeated: " + reply.head + reply.body;
+            result.error = "unexpected response: " + reply.head + reply.body;
         result.entries.insert(QString::fromLatin1(entry), {1, 1000});
     }
     return result;
@@ -110,10 +110,10 @@ void TestServerFailover::writeDuring(const std::function<void()> &outage, RetryP
 void TestServerFailover::survivesDatabaseOutage_data()
 {
     QTest::addColumn<bool>("crashes");
-    QTest::addColumn<int>("minRetries"); // while it is away
+    QTest::addColumn<int>("minRetries"); // Number of retries to wait for during the outage.
     QTest::newRow("restarted") << false << 0;
     QTest::newRow("crashed") << true << 0;
-    QTest::newRow("away for a while") << false << 100;
+    QTest::newRow("long outage") << false << 100;
 }
 
 void TestServerFailover::survivesDatabaseOutage()
@@ -152,8 +152,8 @@ void TestServerFailover::survivesProcessRestart()
     writeDuring(causeOutage, isUnansweredOrDeferred);
 }
 
-/// It keeps the rows that it had locked until the database takes them away; whoever asks it tries the other
-/// one after a while.
+/// The suspended process holds its row locks until PostgreSQL ends the transaction. Its clients time out and
+/// retry on the other process.
 void TestServerFailover::survivesSuspendedProcess()
 {
     m_servers.timeoutMs = 2000;

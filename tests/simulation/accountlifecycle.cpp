@@ -15,16 +15,17 @@ AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState,
       m_expectedState(expectedState),
       m_random(random),
       m_trace(trace),
-      m_actions("passage", random, coverage)
+      m_actions("lifecycle", random, coverage)
 {
-    m_actions.add("record without an account", 3, [this] { return addLocalEntry(); });
-    m_actions.add("move earlier entries in", 3, [this] { return adoptLocalEntries(); });
-    m_actions.add("back up the data folder", 2, [this] { return backUp(); });
-    m_actions.add("write down what is unsynced", 2, [this] { return exportUnsynced(); });
-    m_actions.add("give up what is written down", 2, [this] { return discardExported(); });
+    m_actions.add("add entry without account", 3, [this] { return addLocalEntry(); });
+    m_actions.add("adopt local entries", 3, [this] { return adoptLocalEntries(); });
+    m_actions.add("back up data folder", 2, [this] { return backUp(); });
+    m_actions.add("export unsynced entries", 2, [this] { return exportUnsynced(); });
+    m_actions.add("discard exported entries", 2, [this] { return discardExported(); });
 }
 
-/// What is there again since the data folder was restored is moved in again.
+/// A restore can bring back local entries that were already adopted, so the first action after a restore
+/// adopts them again.
 void AccountLifecycle::performRandomAction()
 {
     if (!m_device.app || m_device.app->process->isStopped())
@@ -70,12 +71,12 @@ bool AccountLifecycle::addLocalEntry()
     std::optional<ClientEntryId> id;
     run([&] { id = unwrap(localStore->addEntry(fields)); });
     if (id && localOnlyEntries().count(*id) == 0)
-        m_trace.fail(QStringLiteral("what was recorded without an account is not there"));
+        m_trace.fail(QStringLiteral("an entry that was added without an account is missing"));
     return id.has_value();
 }
 
-/// Just before something is moved in, which is undone here where the data folder is restored, and nowhere
-/// else.
+/// Backs up immediately before an adoption. A later restore then undoes the adoption on this device, but not
+/// on the server.
 bool AccountLifecycle::backUp()
 {
     addLocalEntry();
@@ -83,7 +84,8 @@ bool AccountLifecycle::backUp()
     return adoptLocalEntries();
 }
 
-/// Wherever it crashes, each is in one of the two; what a restored data folder has once more may be in both.
+/// Verifies that each entry is either local or in the account, even after a crash. After a restore, an entry
+/// may be in both.
 bool AccountLifecycle::adoptLocalEntries()
 {
     const UserName user = m_device.app->user;
@@ -94,7 +96,7 @@ bool AccountLifecycle::adoptLocalEntries()
         return otherUserEntries.count(entry.first) > 0;
     };
     if (std::any_of(before.begin(), before.end(),
-                    belongsToOtherUser)) // moved in before the data folder was restored
+                    belongsToOtherUser)) // adopted by the other user before a restore
         return false;
     const auto existing = entriesOf(m_device.accountId(user));
     const auto transfer =
@@ -111,7 +113,7 @@ bool AccountLifecycle::adoptLocalEntries()
         }
         const bool isMoved = after.count(id) == 0;
         if (visibleFields(*store, id) != (isMoved ? std::optional(fields) : std::nullopt))
-            m_trace.fail(QStringLiteral("%1 is not in one place after moving").arg(id.toString()));
+            m_trace.fail(QStringLiteral("%1 is missing or duplicated after adoption").arg(id.toString()));
         if (isMoved)
             m_expectedState[user][id] = {fields, &m_device, m_expectedState[user].count(id) > 0};
     }
@@ -120,7 +122,7 @@ bool AccountLifecycle::adoptLocalEntries()
             continue;
         const auto isSame = [&content = fields](const auto &other) { return other.second == content; };
         if (std::any_of(existing.begin(), existing.end(), isSame))
-            m_trace.fail(QStringLiteral("%1 is there twice after moving").arg(describe(fields)));
+            m_trace.fail(QStringLiteral("%1 is duplicated after adoption").arg(describe(fields)));
         m_expectedState[user][id] = {fields, &m_device};
     }
     run([worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
@@ -136,7 +138,7 @@ bool AccountLifecycle::exportUnsynced()
     return !m_exported.isEmpty();
 }
 
-/// What the server is known to have is left; what changed since it was written down stays.
+/// Discards the exported changes, and verifies that changes made after the export are kept.
 bool AccountLifecycle::discardExported()
 {
     const UserName user = m_device.app->user;
@@ -157,11 +159,11 @@ bool AccountLifecycle::discardExported()
         const Entry previous = before.value(exportedEntry.id);
         const auto visibleBefore = previous.deleted ? std::nullopt : std::optional(previous.fields);
         const auto visible = visibleFields(*store, exportedEntry.id);
-        m_expectedState[user][exportedEntry.id].savedVersions.clear(); // nothing of it stays
+        m_expectedState[user][exportedEntry.id].savedVersions.clear(); // The history is discarded as well.
         if (visible == visibleBefore)
             continue;
         if (previous.fields != exportedEntry.fields || previous.deleted != exportedEntry.deleted)
-            m_trace.fail(QStringLiteral("%1 was given up with a change that nobody wrote down")
+            m_trace.fail(QStringLiteral("%1 was discarded with a change that was not exported")
                              .arg(exportedEntry.id.toString()));
         ExpectedEntry &expected = m_expectedState[user][exportedEntry.id];
         expected.fields = visible;

@@ -8,8 +8,10 @@
 
 namespace daybook {
 
-/// People who come to a computer and go: they record before they sign in and take that along, and write down
-/// and give up what is unsynced when they leave. Knows what each of that must leave behind.
+/// Simulates and verifies the actions around signing in and out.
+///
+/// Users add entries without an account and later move them into an account. They also export unsynced
+/// changes and then discard them.
 class AccountLifecycle
 {
 public:
@@ -17,7 +19,7 @@ public:
                      Trace &trace);
     Q_DISABLE_COPY_MOVE(AccountLifecycle)
 
-    /// Does one thing. Nothing where no window answers.
+    /// Performs one random action, unless the app is closed or suspended.
     void performRandomAction();
 
 private:
@@ -27,9 +29,9 @@ private:
     bool exportUnsynced();
     bool discardExported();
 
-    /// Also those that are shown as deleted.
+    /// Returns all entries of \p account, including entries that are marked as deleted.
     std::map<ClientEntryId, EntryFields> entriesOf(AccountId account) const;
-    /// Entries that belong to no account.
+    /// Returns the entries that belong to no server account.
     std::map<ClientEntryId, EntryFields> localOnlyEntries() const;
     std::unique_ptr<EntryStore> openStore(AccountId account);
     void run(const std::function<void()> &action) { m_device.app->process->run(action); }
@@ -39,10 +41,10 @@ private:
     Random &m_random;
     Trace &m_trace;
     WeightedChoice<> m_actions;
-    QList<Entry> m_exported; ///< unsynced when it was written down, of `m_writer`
+    QList<Entry> m_exported; ///< The unsynced entries of the last export.
     UserName m_exportUser = UserName::Ann;
     int m_counter = 0;
-    int m_seenRestoreCount = 0; ///< of the data folder, as far as it was looked at since
+    int m_seenRestoreCount = 0; ///< Detects a restore since the last action.
 };
 
 } // namespace daybook

@@ -15,11 +15,12 @@ namespace {
 
 using std::chrono::hours;
 
-constexpr std::chrono::minutes maxRetryAfter(11);     ///< that the server asked for before everything worked
-constexpr Milliseconds convergenceTimeout = hours(6); ///< for everything to arrive once everything works
-constexpr int maxResolveRounds = 20; ///< of waiting and of what the person does about what is left
+constexpr std::chrono::minutes maxRetryAfter(11);     ///< Exceeds every injected Retry-After.
+constexpr Milliseconds convergenceTimeout = hours(6); ///< Time to drain a queue without faults.
+constexpr int maxResolveRounds = 20;                  ///< Rounds of syncing and resolving failures.
 
-/// What is still to be sent and held back by nothing; and where it stands, for whoever looks into a failure.
+/// Describes each operation of the current user that is ready or in flight and is not blocked by an earlier
+/// operation.
 QStringList describeSendableOperations(Device &device)
 {
     const auto describe = [](const Statement &row) -> Result<QString> {
@@ -48,17 +49,17 @@ std::optional<EntryFields> serverFields(const ServerSideEntries &serverEntries, 
 
 } // namespace
 
-/// Everything works again; whoever is at a computer sees to it that all is sent.
+/// Stops injecting faults and lets every device sync until its queue is empty.
 void Simulation::converge()
 {
-    m_trace.log(QStringLiteral("everything works again"));
+    m_trace.log(QStringLiteral("fault injection ends"));
     m_network.faultRates = {};
     m_network.isUp = true;
     m_crashAt.reset();
     m_deviceToSuspend = nullptr;
     m_server.crashAt(std::nullopt);
     drainAllQueues();
-    if (m_isServerRestored) // some learn only now what it lost
+    if (m_isServerRestored) // Some devices detect the restore only during the first pass.
         drainAllQueues();
 }
 
@@ -68,7 +69,7 @@ void Simulation::drainAllQueues()
         node.device->isConnected = true;
         if (node.device->app && node.device->app->process->isStopped())
             node.device->app->process->resume();
-        advance(std::chrono::minutes(2)); // also for what crashed to be started again
+        advance(std::chrono::minutes(2)); // Also lets crashed apps restart.
         for (const UserName user : node.device->users()) {
             if (m_trace.isPassing())
                 drainQueue(node, user);
@@ -81,7 +82,7 @@ void Simulation::drainAllQueues()
     }
 }
 
-/// With what the others have sent since.
+/// Pulls the changes that the other devices have sent in the meantime.
 void Simulation::catchUp(Node &node, UserName user)
 {
     node.device->signIn(user);
@@ -106,14 +107,14 @@ void Simulation::drainQueue(Node &node, UserName user)
         }
         if (const QStringList unsent = describeSendableOperations(device); !unsent.isEmpty())
             return m_trace.fail(
-                QStringLiteral("%1 does not send %2").arg(device.name, unsent.join(QLatin1String("; "))));
+                QStringLiteral("%1 never sends %2").arg(device.name, unsent.join(QLatin1String("; "))));
         if (unwrap(device.app->store->queueSummary()).unfinished() == 0)
             return node.user->verifyAllEntries();
         node.user->resolveAll();
     }
     if (m_trace.isPassing())
         m_trace.fail(
-            QStringLiteral("what the person does about the queue of %1 does not empty it").arg(device.name));
+            QStringLiteral("the queue of %1 is not empty after resolving all failures").arg(device.name));
 }
 
 void Simulation::verifyFinalState()
@@ -138,18 +139,18 @@ ServerSideEntries Simulation::readServerEntries(UserName user) const
     return serverEntries;
 }
 
-/// The server has what was meant, all of it and nothing else.
+/// Verifies that the server has exactly the expected entries.
 void Simulation::verifyServerState(UserName user, const ServerSideEntries &serverEntries)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
         const auto actual = serverFields(serverEntries, id);
         if (!expected.isConcurrentlyEdited && actual != expected.fields)
-            m_trace.fail(QStringLiteral("%1 is %2 on the server instead of %3")
+            m_trace.fail(QStringLiteral("%1 is %2 on the server, expected %3")
                              .arg(id.toString(), describe(actual), describe(expected.fields)));
     }
     for (const auto &[id, entry] : serverEntries) {
         if (m_expectedState[user].count(id) == 0)
-            m_trace.fail(QStringLiteral("the server has %1, which nobody recorded").arg(id.toString()));
+            m_trace.fail(QStringLiteral("the server has %1, which no user created").arg(id.toString()));
     }
 }
 
@@ -165,13 +166,13 @@ void Simulation::verifyDeviceState(const Device &device, UserName user,
         ids.insert(entry.id);
     for (const ClientEntryId &id : ids) {
         if (const auto visible = visibleFields(*store, id); visible != serverFields(serverEntries, id))
-            m_trace.fail(QStringLiteral("%1 shows %2 as %3, the server has %4")
+            m_trace.fail(QStringLiteral("%1 has %2 as %3, but the server has %4")
                              .arg(device.name, id.toString(), describe(visible),
                                   describe(serverFields(serverEntries, id))));
     }
 }
 
-/// What is still known of an entry: on the server, on some screen or in its past.
+/// Returns all field values of entry \p id that exist on the server, on a device, or in a revision history.
 QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id,
                                           const ServerSideEntries &serverEntries) const
 {
@@ -198,7 +199,7 @@ QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id
     return values;
 }
 
-/// Whatever people made of an entry is what it is by now, or can be found in its past.
+/// Verifies that every value that a user saved is either current or in a revision history.
 void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
@@ -206,8 +207,7 @@ void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &server
         for (const EntryFields &saved : expected.savedVersions) {
             for (const QString &value : fieldValues(saved)) {
                 if (!recoverable.contains(value))
-                    return m_trace.fail(
-                        QStringLiteral("\"%1\" of %2 is nowhere any more").arg(value, id.toString()));
+                    return m_trace.fail(QStringLiteral("\"%1\" of %2 is lost").arg(value, id.toString()));
             }
         }
     }
@@ -228,7 +228,7 @@ void Simulation::verifyStore(const Device &device)
         const auto from = static_cast<OperationState>(row.number(0));
         const auto to = static_cast<OperationState>(row.number(1));
         if (!canTransition(from, to))
-            m_trace.fail(QStringLiteral("%1 became %2").arg(name(from), name(to)));
+            m_trace.fail(QStringLiteral("invalid transition from %1 to %2").arg(name(from), name(to)));
         m_coverage.count(transitionName(from, to), row.number(2));
         return true;
     };

@@ -7,11 +7,11 @@
 
 namespace daybook {
 
-/// How often everything was met that a run of many seeds has to meet.
+/// Counts how often each action, fault and state transition occurs across all seeds.
 class Coverage
 {
 public:
-    /// Has to be met at least once.
+    /// Registers \p name as a case that must occur at least once.
     void expect(const QString &name) { m_counts.try_emplace(name, 0); }
     void count(const QString &name, qint64 times = 1) { m_counts[name] += times; }
 

@@ -12,7 +12,7 @@ namespace daybook {
 
 namespace {
 
-/// Longer than in life, since each answer that nothing has changed takes real time.
+/// Longer than in production, because each empty long poll response costs real CPU time.
 constexpr std::chrono::seconds appLongPollTimeout = std::chrono::minutes(5);
 
 } // namespace
@@ -51,7 +51,8 @@ Device::~Device()
             (*client)->process->kill();
 }
 
-/// What no look at the end could tell: every change of state, every broken promise about what never changes.
+/// Installs triggers that record each state transition and each change to an immutable column. A check of the
+/// final state would miss both.
 void Device::installInvariantTriggers()
 {
     const char *const statements[] = {
@@ -120,7 +121,7 @@ std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTime
                      [target = client.get()](const ServiceStatus &status) { target->status = status; });
     QObject::connect(worker, &SyncWorker::storeFailed, worker,
                      [this](const Error &error) { onStoreFailed(error); });
-    // As the account session of the window does it: the worker hears of it in a thread of its own.
+    // In the application, this notification is a queued signal to the sync thread.
     QObject::connect(client->store.get(), &EntryStore::operationQueued, worker, [this, worker, process] {
         m_scheduler.postDelayed(Milliseconds(0), [worker, process] {
             process->run([worker] { worker->wake(AttemptTrigger::NewOperation); });
@@ -143,7 +144,7 @@ void Device::startCli()
 
 void Device::quit(std::unique_ptr<Client> &client)
 {
-    if (client->process->isStopped()) // it gets the signal when it goes on
+    if (client->process->isStopped()) // A suspended process handles SIGTERM only after it resumes.
         client->process->resume();
     client->process->run([worker = client->worker.get()] { worker->stop(); });
     if (!client->process->isAlive())
@@ -156,7 +157,7 @@ void Device::kill(std::unique_ptr<Client> &client)
 {
     client->process->kill();
     m_killedClients.push_back(std::move(client));
-    for (const auto &[user, account] : m_accounts) // the lock of a dead process is none
+    for (const auto &[user, account] : m_accounts) // A dead process holds no locks.
         QFile::remove(account.tokens->lockPath);
 }
 
@@ -190,7 +191,7 @@ void Device::backUp()
     unwrap(execute(*m_connection, QStringLiteral("VACUUM INTO '%1'").arg(copy)));
 }
 
-/// What killed programs still have open is the former file.
+/// Switches to a new file name, because killed clients still have the previous file open.
 bool Device::restore()
 {
     if (!QFile::exists(databasePath(m_restoreCount + 1)))

@@ -11,12 +11,14 @@ namespace daybook {
 
 class Connection;
 
-/// A computer with its store file, its clock and the programs that run on it. Only the seams are simulated:
-/// store, queue and worker are the product's.
+/// A simulated device with a database, a clock, and up to two client processes.
+///
+/// The store, queue and worker are production code. Only the clock, timers, transport and token store are
+/// simulated.
 class Device
 {
 public:
-    /// A window or a command line: what one process has of the product.
+    /// One client process: the desktop app or the CLI.
     struct Client
     {
         UserName user = UserName::Ann;
@@ -25,7 +27,7 @@ public:
         std::unique_ptr<SyncWorker> worker;
         ServiceStatus status;
     };
-    /// What the people at it have on this computer: an account and a session of it.
+    /// The server session of each user who has an account on the device.
     using Sessions = std::map<UserName, server::TestAccount>;
 
     Device(QString name, Scheduler &scheduler, SimulatedNetwork &network,
@@ -34,34 +36,36 @@ public:
     Q_DISABLE_COPY_MOVE(Device)
 
     const QString name;
-    FakeClock clock; ///< setClock() sets it
+    FakeClock clock; ///< Use setClock() to change the time.
     bool isConnected = true;
     std::unique_ptr<Client> app;
-    std::unique_ptr<Client> cli; ///< a second process that sends from the same file
+    std::unique_ptr<Client> cli; ///< A second process that syncs the same database.
 
-    /// Called when a worker says that entries changed.
+    /// Called when a worker emits entriesChanged().
     std::function<void(const Client &, const QList<ClientEntryId> &)> onEntriesChanged;
     std::function<void(const Error &)> onStoreFailed;
 
-    /// The window, for whoever is signed in.
+    /// Starts the app for the current user.
     void startApp();
     void startCli();
-    /// Ends a program as its user does.
+    /// Shuts \p client down cleanly.
     void quit(std::unique_ptr<Client> &client);
-    /// Ends it as SIGKILL does: nothing is given back.
+    /// Ends \p client as SIGKILL would, without releasing its leases.
     void kill(std::unique_ptr<Client> &client);
-    /// Signs in somebody who has an account here; what the other one left waits. Ends all programs.
+    /// Quits all clients and switches to \p user. The pending operations of the previous user stay in the
+    /// queue.
     void signIn(UserName user);
-    /// Copies the data folder, as a backup does.
+    /// Saves a copy of the database.
     void backUp();
-    /// Puts the last copy in the place of the data folder; false where there is none. No program runs.
+    /// Replaces the database with the last backup. Returns false if there is no backup. No client may be
+    /// running.
     bool restore();
-    /// The owner typed the password again.
+    /// Stores new tokens, as if \p user had entered the password again.
     void renewSession(UserName user, const server::TestAccount &session);
 
     bool ownsProcess(const SimulatedProcess &process) const;
     void setClock(Instant now);
-    /// A lease may have ended early then.
+    /// Returns true if the clock jumped recently enough to have made a lease expire early.
     bool wasClockSetRecently() const
     {
         return m_clockSetAt && clock.steady() - *m_clockSetAt < 2 * leaseDuration;
@@ -73,7 +77,7 @@ public:
     AccountId accountId(UserName user) const { return m_accounts.at(user).id; }
     Connection &connection() const { return *m_connection; }
     QString path() const { return databasePath(m_restoreCount); }
-    int restoreCount() const { return m_restoreCount; } ///< how often the data folder was restored
+    int restoreCount() const { return m_restoreCount; }
 
 private:
     struct LocalAccount
@@ -82,7 +86,7 @@ private:
         std::shared_ptr<MemoryTokenStore::Storage> tokens;
     };
 
-    /// \p hold: how long the server may hold back that nothing has changed.
+    /// Creates a client for the current user. A zero \p longPollTimeout disables long polling.
     std::unique_ptr<Client> launch(std::chrono::seconds longPollTimeout);
     void installInvariantTriggers();
     QString databasePath(int generation) const
@@ -95,13 +99,13 @@ private:
     QTemporaryDir m_folder;
     int m_restoreCount = 0;
     SeededRandom m_random;
-    std::unique_ptr<Connection> m_connection; ///< of the one who looks on
+    std::unique_ptr<Connection> m_connection; ///< Used by the simulation's own queries.
     std::map<UserName, LocalAccount> m_accounts;
     std::map<UserName, Account> m_accountRecords;
     UserName m_currentUser = UserName::Ann;
     int m_launchCount = 0;
-    std::optional<Milliseconds> m_clockSetAt; ///< steady time
-    /// Nothing of a killed process is undone by a destructor before the run is over.
+    std::optional<Milliseconds> m_clockSetAt; ///< In steady time.
+    /// Killed clients are kept until the run ends, so that their destructors cannot clean up.
     std::vector<std::unique_ptr<Client>> m_killedClients;
 };
 

@@ -15,37 +15,37 @@ void Simulation::registerEvents()
             return isRunning;
         };
     };
-    m_events.add("crash is near", 2, [this](Device &) {
+    m_events.add("arm client failpoint", 2, [this](Device &) {
         m_crashAt = randomFailpoint(FailpointTarget::Client);
         return true;
     });
-    m_events.add("server crash is near", 2, [this](Device &) {
+    m_events.add("arm server failpoint", 2, [this](Device &) {
         m_server.crashAt(randomFailpoint(FailpointTarget::Server));
         return true;
     });
-    m_events.add("window killed", 1, endApp(&Device::kill));
-    m_events.add("window closed", 1, endApp(&Device::quit));
-    m_events.add("window works offline", 2, [this](Device &device) { return workOffline(device); });
-    m_events.add("window stopped", 1, [this](Device &device) { return suspendApp(device); });
-    m_events.add("stopped while sending", 4, [this](Device &device) { return suspendOnNextSend(device); });
-    m_events.add("command line starts or ends", 3, [this](Device &device) { return toggleCli(device); });
-    m_events.add("used by another", 1, [this](Device &device) { return switchUser(device); });
-    m_events.add("signed in again", 4, [this](Device &device) { return signInIfRequired(device); });
-    m_events.add("clock set", 1, [this](Device &device) { return jumpClock(device); });
-    m_events.add("unplugged", 1,
+    m_events.add("kill app", 1, endApp(&Device::kill));
+    m_events.add("quit app", 1, endApp(&Device::quit));
+    m_events.add("work offline", 2, [this](Device &device) { return workOffline(device); });
+    m_events.add("suspend app", 1, [this](Device &device) { return suspendApp(device); });
+    m_events.add("suspend on next send", 4, [this](Device &device) { return suspendOnNextSend(device); });
+    m_events.add("start or stop CLI", 3, [this](Device &device) { return toggleCli(device); });
+    m_events.add("switch user", 1, [this](Device &device) { return switchUser(device); });
+    m_events.add("sign in again", 4, [this](Device &device) { return signInIfRequired(device); });
+    m_events.add("jump clock", 1, [this](Device &device) { return jumpClock(device); });
+    m_events.add("disconnect device", 1,
                  [this](Device &device) { return disconnectTemporarily(device.isConnected); });
-    m_events.add("server gone", 1, [this](Device &) { return disconnectTemporarily(m_network.isUp); });
-    m_events.add("server restarted", 1, [this](Device &) {
+    m_events.add("server outage", 1, [this](Device &) { return disconnectTemporarily(m_network.isUp); });
+    m_events.add("restart server", 1, [this](Device &) {
         m_server.restart();
         return true;
     });
-    m_events.add("another device writes", 2, [this](Device &) { return writeFromExternalDevice(); });
-    m_events.add("everybody away", 1, [this](Device &) { return simulateLongAbsence(); });
-    m_events.add("weather changes", 1, [this](Device &) { return randomizeFaultRates(); });
+    m_events.add("external write", 2, [this](Device &) { return writeFromExternalDevice(); });
+    m_events.add("long absence", 1, [this](Device &) { return simulateLongAbsence(); });
+    m_events.add("change fault rates", 1, [this](Device &) { return randomizeFaultRates(); });
     if (!m_withLifecycle)
         return;
-    m_events.add("data folder restored", 4, [this](Device &device) { return restoreDataFolder(device); });
-    m_events.add("server backed up or restored", 3, [this](Device &) { return backUpOrRestoreServer(); });
+    m_events.add("restore data folder", 4, [this](Device &device) { return restoreDataFolder(device); });
+    m_events.add("back up or restore server", 3, [this](Device &) { return backUpOrRestoreServer(); });
 }
 
 bool Simulation::disconnectTemporarily(bool &isAvailable)
@@ -67,13 +67,13 @@ bool Simulation::workOffline(Device &device)
     return true;
 }
 
-/// As SIGSTOP does it, a debugger, or a computer that has no memory left.
+/// Suspends \p process, as SIGSTOP, a debugger or heavy swapping would.
 void Simulation::suspendFor(const std::shared_ptr<SimulatedProcess> &process, Milliseconds duration)
 {
-    m_trace.log(m_checker.processName(*process) + QStringLiteral(" stops"));
+    m_trace.log(m_checker.processName(*process) + QStringLiteral(" is suspended"));
     process->stop();
     m_scheduler.postDelayed(duration, [this, process] {
-        m_trace.log(m_checker.processName(*process) + QStringLiteral(" goes on"));
+        m_trace.log(m_checker.processName(*process) + QStringLiteral(" resumes"));
         process->resume();
     });
 }
@@ -94,7 +94,7 @@ bool Simulation::suspendOnNextSend(Device &device)
     return true;
 }
 
-/// Nothing goes out any more, so the person has the other program send it.
+/// Syncs from the client that is not suspended, which takes over the expired leases.
 void Simulation::syncFromOtherClient(Device &device)
 {
     if (m_isAway)
@@ -153,7 +153,8 @@ bool Simulation::jumpClock(Device &device)
     return true;
 }
 
-/// Weeks without a computer on, but with a phone; the server forgets replies meanwhile, and tokens end.
+/// Keeps all devices off for weeks while an external device writes. Stored responses and tokens expire during
+/// that time.
 bool Simulation::simulateLongAbsence()
 {
     quitAllClients();
@@ -194,14 +195,14 @@ bool Simulation::randomizeFaultRates()
     return true;
 }
 
-/// A phone, say: it edits or deletes what the server has.
+/// Edits or deletes an entry directly on the server, as a device outside the simulation would.
 bool Simulation::writeFromExternalDevice()
 {
     const UserName user = allUsers[static_cast<size_t>(randomInt(2))];
     const std::vector<ServerSideEntry> entries = m_server.entries(user);
     if (entries.empty())
         return false;
-    // Often the one that is worked on at home.
+    // Prefer an entry that a user has just edited, to provoke conflicts.
     const ClientEntryId &latest = randomNode().user->lastEntryId();
     const auto match = std::find_if(entries.begin(), entries.end(),
                                     [&](const ServerSideEntry &candidate) { return candidate.id == latest; });
@@ -217,7 +218,8 @@ bool Simulation::writeFromExternalDevice()
         fields->category = QStringLiteral("phone");
     else
         fields->value = Decimal::fromThousandths(1'000'000 + randomInt(1000)).value();
-    // Where the data folder was restored and has not shown it again, what this writes over is nowhere else.
+    // After a data folder was restored, the server may hold the only copy of a version. Overwriting that
+    // version is not data loss in the client.
     ExpectedEntry &expected = m_expectedState[user][entry.id];
     if (expected.device != nullptr && expected.device->restoreCount() > 0)
         expected.savedVersions.removeIf(

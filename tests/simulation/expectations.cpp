@@ -9,20 +9,20 @@ namespace daybook {
 
 namespace {
 
-/// The rows of "What a result means", but for what only happens after a server or a person copied a database:
-/// 404 on an update, 409 CLIENT_ENTRY_ID_TAKEN.
+/// The response classes that the client distinguishes. Excludes 404 on an update and 409
+/// CLIENT_ENTRY_ID_TAKEN, which occur only after a database was copied or restored.
 constexpr std::array expectedResults = {
     "2xx",
     "2xx replayed",
     "no connection",
-    "407 of a proxy",
-    "no reply in time",
-    "cut reply",
+    "407 from a proxy",
+    "timeout",
+    "truncated response",
     "3xx",
-    "not ours",
+    "foreign response",
     "409 OPERATION_IN_PROGRESS",
     "408, 425, 429, 502, 503 or 504",
-    "408, 425, 429, 502, 503 or 504 of a gateway",
+    "408, 425, 429, 502, 503 or 504 from a gateway",
     "500 INTERNAL_ERROR",
     "401",
     "403 ACCOUNT_MISMATCH",
@@ -35,9 +35,9 @@ constexpr std::array expectedResults = {
     "424 DEPENDENCY_FAILED",
     "413 PAYLOAD_TOO_LARGE",
     "422 VALIDATION_FAILED",
-    "any refusal of a batch",
-    "the receipt of what was done",
-    "no receipt of what was not done",
+    "batch rejected",
+    "receipt: executed",
+    "receipt: not executed",
 };
 
 bool isTransientStatus(int status)
@@ -48,10 +48,10 @@ bool isTransientStatus(int status)
 QString foreignResultLabel(int status)
 {
     if (status == 407)
-        return QStringLiteral("407 of a proxy");
+        return QStringLiteral("407 from a proxy");
     if (isTransientStatus(status))
-        return QStringLiteral("408, 425, 429, 502, 503 or 504 of a gateway");
-    return status >= 300 && status < 400 ? QStringLiteral("3xx") : QStringLiteral("not ours");
+        return QStringLiteral("408, 425, 429, 502, 503 or 504 from a gateway");
+    return status >= 300 && status < 400 ? QStringLiteral("3xx") : QStringLiteral("foreign response");
 }
 
 QString problemResultLabel(const TransportRequest &request, int status, ProblemCode code)
@@ -59,7 +59,7 @@ QString problemResultLabel(const TransportRequest &request, int status, ProblemC
     if (isTransientStatus(status))
         return QStringLiteral("408, 425, 429, 502, 503 or 504");
     if (code == ProblemCode::OperationUnknown)
-        return QStringLiteral("no receipt of what was not done");
+        return QStringLiteral("receipt: not executed");
     if (status == 401)
         return QStringLiteral("401");
     if (request.method == "DELETE" &&
@@ -72,24 +72,26 @@ QString resultLabel(const Delivery &delivery)
 {
     const TransportReply &reply = delivery.reply;
     if (delivery.fault == NetworkFault::Rejection && isBatch(delivery.request))
-        return QStringLiteral("any refusal of a batch");
+        return QStringLiteral("batch rejected");
     if (reply.completion == TransportReply::Completion::NotConnected)
         return QStringLiteral("no connection");
     if (reply.completion != TransportReply::Completion::Complete)
-        return reply.status == 0 ? QStringLiteral("no reply in time") : QStringLiteral("cut reply");
+        return reply.status == 0 ? QStringLiteral("timeout") : QStringLiteral("truncated response");
     if (delivery.fault == NetworkFault::ForeignReply || delivery.fault == NetworkFault::GatewayError)
         return foreignResultLabel(reply.status);
     if (delivery.request.url.path() == QLatin1String(path::receipts) && reply.status == 200)
-        return QStringLiteral("the receipt of what was done");
+        return QStringLiteral("receipt: executed");
     if (const auto problem = decodeProblem(reply.body, reply.status))
         return problemResultLabel(delivery.request, reply.status, problem->code);
     return reply.header(header::idempotentReplayed) == "true" ? QStringLiteral("2xx replayed")
                                                               : QStringLiteral("2xx");
 }
 
-/// Only a payload of a newer program is quarantined, and there is none here. A lease that ran out is pending
-/// for a moment before somebody else has it. What may have arrived is withdrawn before it is given up, so
-/// that no proof comes late.
+/// Returns true for valid transitions that the simulation cannot produce.
+///
+/// Quarantine requires a payload from a newer client. An expired lease returns to Pending before it is
+/// acquired again. An operation that may have reached the server is canceled there before it is discarded or
+/// superseded, so no late acknowledgment arrives.
 bool isUnreachableTransition(OperationState from, OperationState to)
 {
     return from == to || to == OperationState::Quarantined || from == OperationState::Quarantined ||

@@ -7,11 +7,11 @@
 namespace daybook {
 
 QString transitionName(OperationState from, OperationState to);
-/// The row that the answer to an operation has in the table of results.
+/// Returns the coverage label for the class of response in \p delivery.
 QString resultName(const Delivery &delivery);
 QString crashName(Failpoint point);
 
-/// Everything that a run of many seeds has to meet at least once, beside what people and the world do.
+/// Registers the state transitions, response classes and failpoints that `--everything` requires.
 void addCoverageGoals(Coverage &coverage);
 
 } // namespace daybook

@@ -9,28 +9,26 @@ namespace daybook {
 
 class Device;
 
-/// What the people mean, known from what they did and nothing else.
+/// The expected state of one entry, derived only from the actions of the users.
 struct ExpectedEntry
 {
-    std::optional<EntryFields> fields; ///< empty: it shall not be there
-    const Device *device = nullptr;    ///< where it is recorded
-    bool isConcurrentlyEdited =
-        false; ///< another device wrote it too: what is meant is decided by merging and by the person
+    std::optional<EntryFields> fields; ///< Empty if the entry must not exist.
+    const Device *device = nullptr;    ///< The device that last wrote the entry.
+    bool isConcurrentlyEdited = false; ///< If true, merging decides the final fields.
     bool wasRejected = false;
-    bool isCancelRequested = false; ///< the server is being asked whether it has the change
-    QList<EntryFields> savedVersions =
-        {}; ///< all that people made of it: none of that may vanish without a trace
+    bool isCancelRequested = false;        ///< The client is asking the server to cancel the change.
+    QList<EntryFields> savedVersions = {}; ///< Each saved value must remain recoverable.
 };
 
-/// For people, such as `1.5 weight "after breakfast"`.
+/// Formats \p fields for the trace, for example `1.5 weight "after breakfast"`.
 inline QString describe(const std::optional<EntryFields> &fields)
 {
     if (!fields)
-        return QStringLiteral("nothing");
+        return QStringLiteral("absent");
     return QStringLiteral("%1 %2 \"%3\"").arg(fields->value.toString(), fields->category, fields->note);
 }
 
-/// Each field on its own, none of them null.
+/// Returns one labeled, non-null string per field.
 inline QStringList fieldValues(const EntryFields &fields)
 {
     return {QStringLiteral("value ") + fields.value.toString(),
@@ -39,7 +37,7 @@ inline QStringList fieldValues(const EntryFields &fields)
 }
 
 using ExpectedEntries = std::map<ClientEntryId, ExpectedEntry>;
-/// Of each owner; an entry is recorded on one computer.
+/// The expected entries of each user.
 using ExpectedState = std::map<UserName, ExpectedEntries>;
 
 } // namespace daybook

@@ -6,8 +6,10 @@
 
 namespace daybook {
 
-/// Who can end at a crash point of the simulation. Signing in is the app's, and the server purges in a thread
-/// of its own: tst_crashrecovery looks after those.
+/// The process that the simulation crashes at a failpoint.
+///
+/// The simulation does not reach the failpoints for signing in and out or for the server's retention job. The
+/// crash tests cover them.
 enum class FailpointTarget { Client, Server, None };
 
 constexpr FailpointTarget failpointTarget(Failpoint point)

@@ -21,7 +21,7 @@ struct RunOptions
 {
     quint64 firstSeed = 1;
     quint64 seedCount = 1;
-    bool printsTrace = false; ///< else only those that fail
+    bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
 };
 
@@ -31,14 +31,14 @@ void print(const QString &line)
     std::fflush(stdout);
 }
 
-/// Where nothing is written to a disk, since no computer is switched off here.
+/// Puts temporary files on tmpfs. The simulation does not model power failures, so it needs no disk.
 void useTmpfs()
 {
     if (qEnvironmentVariableIsEmpty("TMPDIR") && QFileInfo(QStringLiteral("/dev/shm")).isWritable())
         qputenv("TMPDIR", "/dev/shm");
 }
 
-/// How many of them failed.
+/// Runs each seed and returns the number of failures.
 int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage &coverage)
 {
     int failureCount = 0;
@@ -57,14 +57,14 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
 }
 
 #ifdef DAYBOOK_MUTANTS
-/// Returns true if one of the seeds fails with the mutant named \p mistake and passes without it.
+/// Returns true if one of the seeds fails with the mutant named \p mutantName and passes without it.
 bool detectsMutant(const ServerSnapshot &snapshot, const RunOptions &options, const QString &mutantName)
 {
     const auto mutant = std::find_if(allMutants.begin(), allMutants.end(), [&mutantName](Mutant candidate) {
         return mutantName == QLatin1String(name(candidate));
     });
     if (mutant == allMutants.end())
-        qFatal("there is no mutant %s", qUtf8Printable(mutantName));
+        qFatal("Unknown mutant: %s", qUtf8Printable(mutantName));
     const auto findFailure = [&](quint64 seed, Mutant active) {
         setMutant(active);
         Coverage coverage;
@@ -90,7 +90,7 @@ bool detectsMutant(const ServerSnapshot &snapshot, const RunOptions &options, co
 #else
 bool detectsMutant(const ServerSnapshot &, const Seeds &, const QString &)
 {
-    qFatal("built without DAYBOOK_MUTANTS");
+    qFatal("--mutant requires a build with DAYBOOK_MUTANTS.");
 }
 #endif
 
@@ -100,7 +100,7 @@ int reportCoverage(const Coverage &coverage, bool requireAll)
         print(QStringLiteral("%1  %2").arg(count, 10).arg(name));
     const QStringList missing = requireAll ? coverage.uncovered() : QStringList();
     for (const QString &name : missing)
-        print(QStringLiteral("never met: ") + name);
+        print(QStringLiteral("not covered: ") + name);
     return static_cast<int>(missing.size());
 }
 
@@ -110,23 +110,26 @@ int main(int argc, char **argv)
 {
     QHashSeed::setDeterministicGlobalSeed();
     useTmpfs();
-    // The story tells it; and what a killed program leaves behind it cannot remove itself.
+    // The trace replaces the log. Qt also warns about the connections that killed clients leave open.
     QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false\ndaybook.*=false"));
     const QCoreApplication application(argc, argv);
     QCommandLineParser parser;
     const QCommandLineOption first(QStringLiteral("first-seed"), QStringLiteral("The first seed."),
                                    QStringLiteral("N"), QStringLiteral("1"));
-    const QCommandLineOption count(QStringLiteral("seeds"), QStringLiteral("How many seeds."),
+    const QCommandLineOption count(QStringLiteral("seeds"), QStringLiteral("The number of seeds to run."),
                                    QStringLiteral("K"), QStringLiteral("1"));
-    const QCommandLineOption trace(QStringLiteral("story"), QStringLiteral("Tell what happens."));
-    const QCommandLineOption fullCoverage(QStringLiteral("everything"),
-                                          QStringLiteral("Fail where something was never met."));
-    const QCommandLineOption lifecycle(QStringLiteral("passages"),
-                                       QStringLiteral("People also record before they sign in, and leave; "
-                                                      "data folders and the server are restored."));
-    const QCommandLineOption mutant(QStringLiteral("mutant"),
-                                    QStringLiteral("Make a mistake, and fail unless it is noticed."),
-                                    QStringLiteral("NAME"));
+    const QCommandLineOption trace(
+        QStringLiteral("story"), QStringLiteral("Print the trace of every seed, not only of failing seeds."));
+    const QCommandLineOption fullCoverage(
+        QStringLiteral("everything"),
+        QStringLiteral("Fail if any action, fault or state transition was not covered."));
+    const QCommandLineOption lifecycle(
+        QStringLiteral("passages"), QStringLiteral("Also simulate entries without an account, sign-out with "
+                                                   "discard, and restores of data folders and the server."));
+    const QCommandLineOption mutant(
+        QStringLiteral("mutant"),
+        QStringLiteral("Enable a deliberate bug, and fail unless a seed detects it."),
+        QStringLiteral("NAME"));
     parser.addOptions({first, count, trace, fullCoverage, lifecycle, mutant});
     parser.addHelpOption();
     parser.process(application);

@@ -4,15 +4,15 @@
 
 namespace daybook {
 
-/// One operation in a request, as it would be alone, and what was said to it.
+/// One operation of a request, together with its response.
 struct OperationExchange
 {
     QByteArray key;
-    TransportRequest request; ///< the whole frame where that was answered as one
+    TransportRequest request; ///< The whole batch if the response has no per-operation results.
     TransportReply reply;
 };
 
-/// The operations in \p request, alone or many; none where it is about none.
+/// Returns the operations in \p request: several for a batch, and none if the request has no idempotency key.
 QList<TransportRequest> splitOperations(const TransportRequest &request);
 QList<OperationExchange> splitExchanges(const TransportRequest &request, const TransportReply &reply);
 

@@ -6,7 +6,8 @@ namespace daybook {
 
 namespace {
 
-/// Only a cursor tells a restored server from the former one: who never read anything has none.
+/// A client detects a server restore through its change cursor, so a client without a cursor cannot detect
+/// it.
 bool hasSyncedEntriesWithoutCursor(const Device &device)
 {
     const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN entries USING (account_id) "
@@ -16,13 +17,13 @@ bool hasSyncedEntriesWithoutCursor(const Device &device)
 
 } // namespace
 
-/// What was not sent since the backup is lost with the folder.
+/// Restores the last backup of \p device. Changes that were saved after the backup and never sent are lost.
 bool Simulation::restoreDataFolder(Device &device)
 {
-    if (!device.app) // nobody has seen yet what a crash has left, and the server may have that
+    if (!device.app) // The outcome of a crash is still unverified, and may be on the server.
         return false;
     quitAllClients();
-    advance(std::chrono::minutes(1)); // what is on its way arrives
+    advance(std::chrono::minutes(1)); // Lets in-flight requests arrive.
     const bool isRestored = device.restore();
     for (const UserName user : isRestored ? device.users() : std::vector<UserName>()) {
         for (auto &[id, expected] : m_expectedState[user])
@@ -36,7 +37,8 @@ bool Simulation::restoreDataFolder(Device &device)
     return isRestored;
 }
 
-/// While everybody goes on. Each computer has what the server lost, and its people decide about that.
+/// Backs up or restores the server while the clients keep running. The devices still have the changes that
+/// the server loses.
 bool Simulation::backUpOrRestoreServer()
 {
     if (randomInt(2) == 0) {
@@ -65,7 +67,7 @@ bool Simulation::backUpOrRestoreServer()
     return true;
 }
 
-/// Nobody can bring it back; all else has to stay.
+/// Stops expecting the versions that a restore has removed from every device and from the server.
 void Simulation::dropUnrecoverableVersions()
 {
     for (const UserName user : allUsers) {

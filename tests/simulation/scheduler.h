@@ -9,15 +9,15 @@
 
 namespace daybook {
 
-/// What is going to happen, in virtual time. Two things at one moment happen in the order in which they were
-/// planned, so that a run depends on nothing but its seed.
+/// An event queue in virtual time. Events with the same due time run in the order of posting, which keeps a
+/// run deterministic.
 class Scheduler
 {
 public:
     using Event = std::function<void()>;
 
     Milliseconds now() const { return m_now; }
-    /// \p clock goes along from now on; what it shows is its own matter.
+    /// Advances \p clock along with the virtual time. The clock keeps its own offset.
     void attachClock(FakeClock &clock) { m_clocks.push_back(&clock); }
 
     void postDelayed(Milliseconds delay, Event event)
@@ -25,7 +25,8 @@ public:
         m_events.emplace(std::pair(m_now + std::max(delay, Milliseconds(0)), m_sequence++), std::move(event));
     }
 
-    /// Lets the next thing happen that is due by \p end. False: there is none, and it is \p end now.
+    /// Runs the next event that is due by \p end. If there is no such event, advances to \p end and returns
+    /// false.
     bool runNext(Milliseconds end)
     {
         if (m_events.empty() || m_events.begin()->first.first > end) {

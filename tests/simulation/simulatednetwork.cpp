@@ -13,7 +13,7 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr seconds maxTransitTime{20}; ///< of a request whose sender is gone, too
+constexpr seconds maxTransitTime{20}; ///< Applies even if the sender has died.
 
 TransportReply noReply(int status = 0)
 {
@@ -36,14 +36,14 @@ const char *name(NetworkFault fault)
     case NetworkFault::None: return "none";
     case NetworkFault::NotConnected: return "not connected";
     case NetworkFault::LoseRequest: return "request lost";
-    case NetworkFault::LoseReply: return "reply lost";
-    case NetworkFault::TruncateReply: return "reply cut";
-    case NetworkFault::DelayRequest: return "late";
-    case NetworkFault::DuplicateRequest: return "arrived twice";
-    case NetworkFault::ForeignReply: return "foreign answer";
-    case NetworkFault::GatewayError: return "gateway gave up";
-    case NetworkFault::TransientError: return "server in trouble";
-    case NetworkFault::Rejection: return "refused";
+    case NetworkFault::LoseReply: return "response lost";
+    case NetworkFault::TruncateReply: return "response truncated";
+    case NetworkFault::DelayRequest: return "request delayed";
+    case NetworkFault::DuplicateRequest: return "request duplicated";
+    case NetworkFault::ForeignReply: return "foreign response";
+    case NetworkFault::GatewayError: return "gateway error";
+    case NetworkFault::TransientError: return "transient error";
+    case NetworkFault::Rejection: return "rejected";
     }
     return nullptr;
 }
@@ -52,7 +52,7 @@ struct SimulatedNetwork::Exchange
 {
     std::shared_ptr<SimulatedProcess> process;
     TransportRequest request;
-    Transport::Handler handler; ///< empty once answered or aborted
+    Transport::Handler handler; ///< Null after completion or abort.
     NetworkFault fault = NetworkFault::None;
     Milliseconds sentAt{};
     QByteArrayList keys = {};
@@ -121,7 +121,8 @@ Milliseconds SimulatedNetwork::randomDelay(int minMs, int maxMs)
     return Milliseconds(minMs + randomInt(maxMs - minMs));
 }
 
-/// A refusal for good is about an operation; of a session it would be the person's password.
+/// Only writes to entries can be rejected permanently. Rejecting a session request would mean a wrong
+/// password.
 NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
 {
     int roll = randomInt(1000);
@@ -136,7 +137,8 @@ NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
     return NetworkFault::None;
 }
 
-/// Who was stopped may still read the entry that an answer was about, while another one sends the operation.
+/// GET requests are excluded, because a resumed process may still fetch an entry while another process sends
+/// the operation.
 int SimulatedNetwork::countInFlight(const QByteArray &key) const
 {
     return static_cast<int>(
@@ -187,7 +189,7 @@ void SimulatedNetwork::begin(const std::shared_ptr<Exchange> &exchange, bool can
 
 void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
 {
-    if (!isUp) // it was on its way when the server went
+    if (!isUp) // The server went down while the request was in transit.
         return finishLater(exchange, randomDelay(1, 2000), noReply());
     const TransportReply reply = m_server.handleRequest(exchange->request);
     if (holdLongPoll(exchange, reply))
@@ -206,7 +208,7 @@ void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
     }
 }
 
-/// That nothing has changed is said when the time that the request gives is over.
+/// Holds an empty change feed response until the long poll expires. Returns true if the response is held.
 bool SimulatedNetwork::holdLongPoll(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
 {
     const auto page = reply.status == 200 && exchange->request.url.path() == QLatin1String(path::changes)

@@ -7,19 +7,19 @@
 
 namespace daybook {
 
-/// What can happen to one exchange.
+/// A fault that is injected into one request.
 enum class NetworkFault {
     None,
-    NotConnected,     ///< nothing gets out
-    LoseRequest,      ///< it never arrives, and nobody says so
-    LoseReply,        ///< the server acts, nothing comes back
-    TruncateReply,    ///< the server acts, the connection breaks in the middle of its answer
-    DelayRequest,     ///< the server acts when nobody waits for it any more
-    DuplicateRequest, ///< it arrives twice, the second time later
-    ForeignReply,     ///< somebody else answers
-    GatewayError,     ///< the server acts, and a gateway says 502 or 504
-    TransientError,   ///< the server cannot or will not, this time
-    Rejection,        ///< the server refuses for good
+    NotConnected,     ///< The connection fails.
+    LoseRequest,      ///< The request is dropped and times out.
+    LoseReply,        ///< The server handles the request, but the response is dropped.
+    TruncateReply,    ///< The server handles the request, but the response is incomplete.
+    DelayRequest,     ///< The server handles the request after the client has timed out.
+    DuplicateRequest, ///< The server receives a delayed second copy of the request.
+    ForeignReply,     ///< A proxy or captive portal responds instead of the server.
+    GatewayError,     ///< The server handles the request, but a gateway responds with 502 or 504.
+    TransientError,   ///< The server responds with a temporary error.
+    Rejection,        ///< The server rejects the operation permanently.
 };
 inline constexpr std::array allNetworkFaults = {
     NetworkFault::None,
@@ -36,13 +36,13 @@ inline constexpr std::array allNetworkFaults = {
 };
 const char *name(NetworkFault fault);
 
-/// How likely what is, in per mille of the exchanges.
+/// The probability of each fault, per thousand requests.
 struct FaultRates
 {
-    std::array<int, allNetworkFaults.size()> perMille{}; ///< of None: not looked at
+    std::array<int, allNetworkFaults.size()> perMille{}; ///< Indexed by fault; None is ignored.
 };
 
-/// An answer as it comes back to the process that asked.
+/// A response that is about to be delivered to a client.
 struct Delivery
 {
     const TransportRequest &request;
@@ -50,27 +50,29 @@ struct Delivery
     NetworkFault fault;
 };
 
-/// The way between all computers and the server.
+/// Carries requests between the devices and the server, with random delays and faults.
 class SimulatedNetwork
 {
 public:
     SimulatedNetwork(Scheduler &scheduler, Random &random, SimulatedServer &server, Coverage &coverage);
 
     FaultRates faultRates;
-    bool isUp = true; ///< else nothing connects
+    bool isUp = true; ///< If false, all connections fail.
 
-    /// Called when a process asks.
+    /// Called when a process sends a request.
     std::function<void(const std::shared_ptr<SimulatedProcess> &, const TransportRequest &)> onSent;
-    /// Called with each answer and with what has it handled.
+    /// Called for each response. The callback must invoke its last argument to pass the response to the
+    /// client.
     std::function<void(const SimulatedProcess &, const Delivery &, const std::function<void()> &)>
         onDelivered;
 
-    /// Something has changed on the server: who waits for that hears of it.
+    /// Completes all held long polls. Call this after the server's data has changed.
     void wakeLongPolls();
-    /// How many wait for an answer to the operation under a lease that cannot have ended.
+    /// Returns the number of in-flight requests for operation \p key whose lease cannot have expired yet.
     int countInFlight(const QByteArray &key) const;
 
-    /// How a process of one computer asks. \p isConnected: whether that computer has a network.
+    /// Creates a transport for \p process. \p isConnected reports whether its device has a network
+    /// connection.
     std::unique_ptr<Transport> createTransport(std::shared_ptr<SimulatedProcess> process,
                                                std::function<bool()> isConnected);
 

@@ -9,14 +9,14 @@
 
 namespace daybook {
 
-/// Thrown at a crash point; whatever it passes is what a killed process leaves undone.
+/// Thrown at a failpoint to abandon the current work, as if the process had been killed.
 struct SimulatedCrash
 {
     Failpoint point;
 };
 
-/// A program of a simulated computer. Everything that happens in it goes through run(), so that it can be
-/// stopped, continued and killed.
+/// A simulated process. All of its code executes through run(), so that it can be suspended, resumed and
+/// killed.
 class SimulatedProcess
 {
 public:
@@ -31,7 +31,8 @@ public:
             run(event);
     }
 
-    /// Later where it is stopped, never where it is dead. A crash within kills it.
+    /// Executes \p event now, or on resume() if the process is suspended. Does nothing if the process is
+    /// dead. A SimulatedCrash kills the process.
     void run(const Scheduler::Event &event)
     {
         if (!m_alive)
@@ -48,7 +49,7 @@ public:
         }
     }
 
-    /// Where it crashed by itself.
+    /// Returns the failpoint at which the process crashed, if any.
     const std::optional<Failpoint> &crashedAt() const { return m_crashedAt; }
 
 private:
@@ -58,7 +59,7 @@ private:
     std::vector<Scheduler::Event> m_deferredEvents;
 };
 
-/// A timer of a process.
+/// A timer that runs in virtual time and fires in a SimulatedProcess.
 class SimulatedTimer final : public AbstractTimer
 {
 public:
@@ -89,7 +90,7 @@ private:
     Scheduler &m_scheduler;
     std::shared_ptr<SimulatedProcess> m_process;
     std::function<void()> m_handler;
-    std::shared_ptr<bool> m_pending; ///< alive while a call-back is due
+    std::shared_ptr<bool> m_pending; ///< Non-null while a timeout is scheduled.
 };
 
 } // namespace daybook

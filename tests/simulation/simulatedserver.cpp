@@ -22,7 +22,7 @@ QString usernameOf(UserName user)
     return user == UserName::Ann ? QStringLiteral("ann") : QStringLiteral("bob");
 }
 
-/// Whether an answer is held back is up to the network, whose time it is.
+/// Removes the `wait` parameter, because SimulatedNetwork implements long polls in virtual time.
 server::ServerRequest serverRequest(const TransportRequest &request)
 {
     QUrl url = request.url;
@@ -33,7 +33,7 @@ server::ServerRequest serverRequest(const TransportRequest &request)
             request.body, QStringLiteral("127.0.0.1")};
 }
 
-constexpr std::array databaseSuffixes = {"", "-wal"}; ///< of a database; the rest is made anew
+constexpr std::array databaseSuffixes = {"", "-wal"}; ///< SQLite rebuilds the -shm file.
 
 QString crashImagePath(const server::ServiceFixture &fixture, const char *suffix)
 {
@@ -107,12 +107,13 @@ bool SimulatedServer::restore()
     file.close();
     m_fixture.start();
     if (!m_fixture.service().beginEpoch())
-        qFatal("the restored database cannot be written to");
+        qFatal("Cannot write to the restored database.");
     openDatabase();
     return true;
 }
 
-/// What a killed process leaves on the disk is put aside; what this one does from here on never was.
+/// Simulates a crash by copying the database files. recoverFromCrash() restores the copy, which discards all
+/// later writes.
 void SimulatedServer::handleFailpoint(Failpoint point)
 {
     if (m_crashAt != point)
@@ -175,7 +176,7 @@ void SimulatedServer::writeFromExternalDevice(UserName user, const ClientEntryId
                                               const std::optional<EntryFields> &fields,
                                               const OperationId &operation)
 {
-    m_crashAt.reset(); // that device has no queue to try again from
+    m_crashAt.reset(); // The external device cannot retry.
     const std::optional<ServerSideEntry> entry = find(user, id);
     if (!entry || entry->deleted)
         return;
@@ -186,7 +187,7 @@ void SimulatedServer::writeFromExternalDevice(UserName user, const ClientEntryId
     if (const TransportReply reply =
             execute(server::authenticated(request, m_snapshot.sessions.at(user).back()));
         reply.status >= 300)
-        qFatal("the other device was refused: %s", reply.body.constData());
+        qFatal("The server rejected the external write: %s", reply.body.constData());
 }
 
 server::TestAccount SimulatedServer::createSession(UserName user)

@@ -11,11 +11,11 @@
 
 namespace daybook {
 
-/// The two people whose entries must never mix.
+/// The two simulated users. Their entries must never mix.
 enum class UserName { Ann, Bob };
 inline constexpr std::array allUsers = {UserName::Ann, UserName::Bob};
 
-/// An entry as the server has it.
+/// The server state of an entry.
 struct ServerSideEntry
 {
     ClientEntryId id;
@@ -29,23 +29,23 @@ struct ServerSideEntry
 
 using ServerSideEntries = std::map<ClientEntryId, ServerSideEntry>;
 
-/// What every run starts from: a server with both accounts and their sessions, made once since checking
-/// passwords is meant to take time.
+/// The initial server database for every run, with both accounts and their sessions. It is created once,
+/// because password hashing is slow.
 struct ServerSnapshot
 {
     ServerSnapshot();
 
     QByteArray database;
     std::map<UserName, QString> accountIds;
-    /// For each owner as many sessions as computers, and the last one, which never ends, for somebody else of
-    /// the same account.
+    /// One session per device for each user, followed by a non-expiring session for the external device.
     std::map<UserName, std::vector<server::TestAccount>> sessions;
 };
 
 inline constexpr int sessionsPerUser = 3;
 inline constexpr auto simulationPassword = "a long secret";
 
-/// The real service on a file of its own, asked without sockets and one request after the other.
+/// Runs the production server on a private database. Requests are passed in directly, one at a time, without
+/// sockets.
 class SimulatedServer
 {
 public:
@@ -53,29 +53,30 @@ public:
     ~SimulatedServer();
 
     FakeClock &clock() { return m_fixture.clock; }
-    /// As after kill -9 or an update: what was not committed is gone, and nothing was half done.
+    /// Restarts the service on the same database.
     void restart();
     void backUp();
-    /// Goes back to the last backup; false where there is none.
+    /// Restores the last backup. Returns false if there is no backup.
     bool restore();
-    /// Ends the process when it next gets there.
+    /// Makes the server crash the next time it reaches \p point.
     void crashAt(std::optional<Failpoint> point) { m_crashAt = point; }
-    /// Called by the server's own threads.
+    /// Called on a server thread at each failpoint.
     void handleFailpoint(Failpoint point);
 
-    /// Called for each operation that was executed, not for one that was replayed.
+    /// Called for each executed operation, but not for a replay.
     std::function<void(UserName, const QByteArray &)> onExecuted;
     std::function<void(Failpoint)> onCrashed;
 
     TransportReply handleRequest(const TransportRequest &request);
-    /// Another device of the owner writes an entry that the server has. Nothing where it has not.
+    /// Updates an entry, or deletes it if \p fields is empty. Does nothing if the server does not have the
+    /// entry.
     void writeFromExternalDevice(UserName user, const ClientEntryId &id,
                                  const std::optional<EntryFields> &fields, const OperationId &operation);
-    /// The person signs in anew.
+    /// Signs \p user in with the password and returns the new session.
     server::TestAccount createSession(UserName user);
 
     std::optional<ServerSideEntry> find(UserName user, const ClientEntryId &id) const;
-    std::vector<ServerSideEntry> entries(UserName user) const; ///< in the order of their latest changes
+    std::vector<ServerSideEntry> entries(UserName user) const; ///< Ordered by last change.
 
 private:
     TransportReply execute(const server::ServerRequest &request);
@@ -88,7 +89,7 @@ private:
     QSqlDatabase m_database;
     QByteArray m_backup;
     std::optional<Failpoint> m_crashAt;
-    std::optional<Failpoint> m_crashedAt; ///< during the present request
+    std::optional<Failpoint> m_crashedAt; ///< Set if the current request crashed.
 };
 
 } // namespace daybook

@@ -20,7 +20,7 @@ SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, Traff
       m_checker(checker),
       m_random(random),
       m_trace(trace),
-      m_actions("person", random, coverage)
+      m_actions("user", random, coverage)
 {
     const auto onUnsyncedEntry = [this](bool (SimulatedUser::*method)(const ClientEntryId &)) {
         return [this, method] {
@@ -51,7 +51,8 @@ void SimulatedUser::performRandomAction()
         m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
 }
 
-/// What the store says it changed is what the person sees and means from now on. False: nothing came of it.
+/// Runs \p action and records the entries that it changed as the new expected state. Returns false if the
+/// action failed or crashed.
 bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
 {
     const UserName user = m_device.app->user;
@@ -63,14 +64,14 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
     const auto connection =
         QObject::connect(&entryStore, &EntryStore::entriesChanged, &entryStore,
                          [&ids](const QList<ClientEntryId> &changedIds) { ids += changedIds; });
-    Result<void> result = Error{ErrorKind::Internal, QStringLiteral("it crashed")};
+    Result<void> result = Error{ErrorKind::Internal, QStringLiteral("crashed")};
     m_device.app->process->run([&] { result = action(entryStore); });
     QObject::disconnect(connection);
     if (!m_device.app->process->isAlive())
         return false;
     m_interruptedActions.erase(user);
     if (!result && result.error().kind != ErrorKind::Stale && result.error().kind != ErrorKind::NotFound)
-        m_trace.fail(QStringLiteral("an act failed: ") + result.error().detail);
+        m_trace.fail(QStringLiteral("an action failed: ") + result.error().detail);
     if (!result)
         return false;
     for (const ClientEntryId &id : std::as_const(ids)) {
@@ -84,11 +85,11 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
             QStringLiteral("%1 shows %2 as %3").arg(m_device.name, id.toString(), describe(expected.fields)));
     }
     if (info.id && info.expectedFields && visibleFields(entryStore, *info.id) != info.expectedFields)
-        m_trace.fail(QStringLiteral("what was saved is not what is shown"));
+        m_trace.fail(QStringLiteral("the stored entry differs from the saved entry"));
     return true;
 }
 
-/// Who writes what was recorded on another computer is another device to that.
+/// Records this device as the last writer. A write to another device's entry counts as a concurrent edit.
 void SimulatedUser::recordWriter(ExpectedEntry &expected)
 {
     expected.isConcurrentlyEdited =
@@ -108,11 +109,11 @@ bool SimulatedUser::add()
         return {};
     });
     if (isAdded && visibleFields(store(), *id) != fields)
-        m_trace.fail(QStringLiteral("what was added is not what is shown"));
+        m_trace.fail(QStringLiteral("the stored entry differs from the added entry"));
     return isAdded;
 }
 
-/// As an import does it, so that much waits at once.
+/// Adds a burst of entries, as an import would, so that the queue sends batches.
 bool SimulatedUser::addMany()
 {
     for (int remaining = 10 + randomInt(10); remaining > 0; --remaining) {
@@ -144,7 +145,7 @@ bool SimulatedUser::saveOpenEditor()
     return m_editor && m_editor->user == m_device.app->user && save(*std::exchange(m_editor, std::nullopt));
 }
 
-/// An editor that was left open while the same field was changed is as good as another device.
+/// If a field changed while the editor was open, saving the same field counts as a concurrent edit.
 bool SimulatedUser::save(const Editor &editor)
 {
     const EntryFields fields = modifyRandomField(editor.base);
@@ -168,7 +169,7 @@ bool SimulatedUser::remove()
                         [&](EntryStore &entryStore) { return entryStore.deleteEntries({*id}); }))
         return false;
     if (visibleFields(store(), *id))
-        m_trace.fail(QStringLiteral("what was deleted is still shown"));
+        m_trace.fail(QStringLiteral("a deleted entry is still visible"));
     return true;
 }
 
@@ -192,14 +193,15 @@ bool SimulatedUser::sendAsNew(const ClientEntryId &id)
     return perform({id, {}, false, true}, [&](EntryStore &entryStore) { return entryStore.sendAsNew(id); });
 }
 
-/// What is shown then is what shall be; the server may have to be asked first.
+/// The local state after the call is the expected state, even if the server must still confirm the
+/// cancellation.
 bool SimulatedUser::discard(const ClientEntryId &id)
 {
     return perform({id, {}, false, true},
                    [&](EntryStore &entryStore) { return entryStore.discardChange(id); });
 }
 
-/// One side stays, or each of them as an entry.
+/// Keeps the server version, the local version, or both as separate entries.
 bool SimulatedUser::resolveConflict(const ClientEntryId &id)
 {
     const auto details = store().details(id);
@@ -228,8 +230,7 @@ bool SimulatedUser::resolveEntry(const Entry &entry)
 {
     const auto conflict = findConflict(unwrap(store().details(entry.id)));
     if (conflict && conflict->local == conflict->remote)
-        m_trace.fail(
-            QStringLiteral("a conflict about %1, of which both say the same").arg(entry.id.toString()));
+        m_trace.fail(QStringLiteral("%1 has a conflict between identical versions").arg(entry.id.toString()));
     const int choice = randomInt(4);
     if (choice == 0)
         return discard(entry.id);
@@ -252,8 +253,8 @@ std::vector<Entry> SimulatedUser::entries()
     return entries;
 }
 
-/// Often the one that was written or opened last: that is where people are at work. Sometimes one that was
-/// recorded on another computer.
+/// Picks a random entry. Favors the most recently used entry, and sometimes includes entries from other
+/// devices.
 std::optional<ClientEntryId> SimulatedUser::randomEntry(bool unsyncedOnly)
 {
     const bool includesOtherDevices = randomInt(4) == 0;

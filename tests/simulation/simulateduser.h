@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-/// Whoever sits at a computer: does what people do with its window, and knows what they mean by it.
+/// Performs random user actions in the app of one device, and records their expected results.
 class SimulatedUser
 {
 public:
@@ -16,33 +16,32 @@ public:
                   Coverage &coverage, Trace &trace);
     Q_DISABLE_COPY_MOVE(SimulatedUser)
 
-    /// Does one thing. Nothing where no window answers.
+    /// Performs one random action, unless the app is closed or suspended.
     void performRandomAction();
-    /// Does something about each entry that goes no further without a person.
+    /// Takes a random corrective action on each entry that has failed or has a conflict.
     void resolveAll();
-    /// The window was started, perhaps after a crash: what is there is what was meant before or by the last
-    /// act.
+    /// Verifies that the store reflects the state either before or after the action that a crash interrupted.
     void verifyAfterRestart();
-    /// Every entry is shown as it is meant.
+    /// Verifies that each entry last written on this device has its expected fields.
     void verifyAllEntries();
-    /// What is shown of it may have changed without the person.
+    /// Verifies that syncing has not changed entry \p id unexpectedly.
     void verifyEntry(const Device::Client &client, const ClientEntryId &id);
-    /// The entry that was written or opened last.
+    /// Returns the ID of the entry that was last saved or opened.
     const ClientEntryId &lastEntryId() const { return m_lastEntryId; }
 
 private:
     using Action = std::function<Result<void>(EntryStore &)>;
 
-    /// What an act is about, in case it does not return.
+    /// Describes the possible effects of an action, for verification after a crash.
     struct ActionInfo
     {
-        std::optional<ClientEntryId> id; ///< empty: one that it makes, or any
+        std::optional<ClientEntryId> id; ///< Empty if the target is new or unknown.
         std::optional<EntryFields> expectedFields;
         bool addsEntry = false;
         bool canChangeAny = false;
     };
 
-    /// An editor stays open while other things happen.
+    /// An open entry editor. The entry can change while the editor is open.
     struct Editor
     {
         UserName user;
@@ -83,13 +82,13 @@ private:
     Random &m_random;
     Trace &m_trace;
     WeightedChoice<> m_actions;
-    std::map<UserName, ActionInfo> m_interruptedActions; ///< it is not known yet whether it was done
+    std::map<UserName, ActionInfo> m_interruptedActions; ///< Actions with an unknown outcome.
     std::optional<Editor> m_editor;
     ClientEntryId m_lastEntryId;
     int m_counter = 0;
 };
 
-/// As the window shows it; empty where it does not.
+/// Returns the local fields of entry \p id, or std::nullopt if the entry is missing or deleted.
 std::optional<EntryFields> visibleFields(const EntryStore &store, const ClientEntryId &id);
 
 } // namespace daybook

@@ -27,7 +27,7 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
       m_server(snapshot),
       m_network(m_scheduler, m_random, m_server, coverage),
       m_checker(m_trace, m_expectedState, coverage),
-      m_events("world", m_random, coverage)
+      m_events("event", m_random, coverage)
 {
     m_scheduler.attachClock(m_server.clock());
     m_server.onExecuted = [this](UserName user, const QByteArray &key) {
@@ -60,7 +60,7 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
 Simulation::~Simulation()
 {
     m_crashAt.reset();
-    for (const Node &node : m_nodes) // programs that end now have nobody to tell
+    for (const Node &node : m_nodes) // Clients can emit signals during destruction.
         node.device->onEntriesChanged = [](const Device::Client &, const QList<ClientEntryId> &) {};
     m_nodes.clear();
     setFailpointHandler(nullptr);
@@ -140,7 +140,7 @@ void Simulation::advance(Milliseconds duration)
     }
 }
 
-/// A program that crashed is started again by its user some time later.
+/// Records crashed clients, and schedules a restart for each app that is not running.
 void Simulation::restartCrashedClients()
 {
     for (Node &node : m_nodes) {
@@ -169,7 +169,7 @@ void Simulation::recordCrash(const QString &location, Failpoint point)
 
 void Simulation::startApp(Node &node)
 {
-    if (node.device->app || m_isAway) // whoever signs in or comes back starts it as well
+    if (node.device->app || m_isAway) // The app may have been started since this call was scheduled.
         return;
     m_trace.log(node.device->name + QStringLiteral(" starts"));
     node.device->startApp();

@@ -7,14 +7,16 @@
 
 namespace daybook {
 
-/// One run from one seed: two computers of Ann's and one of Bob's, the first of which Bob uses as well, one
-/// server, and whatever may go wrong between them. At the end everything works again, and all that was meant
-/// has to be on the server, once.
+/// One deterministic simulation run with two users, three devices and one server.
+///
+/// Each user has a private device, and both share the third. The run performs random user actions and injects
+/// faults, then stops injecting faults and verifies that the server and all devices converge to the expected
+/// state.
 class Simulation
 {
 public:
-    /// \p withLifecycle: people also record before they sign in, and leave nothing behind; backups of their
-    /// computers and of the server are restored.
+    /// If \p withLifecycle is true, the run also includes the AccountLifecycle actions and restores of the
+    /// devices and the server.
     Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withLifecycle = false);
     ~Simulation();
     Q_DISABLE_COPY_MOVE(Simulation)
@@ -27,7 +29,7 @@ private:
     {
         std::unique_ptr<Device> device;
         std::unique_ptr<SimulatedUser> user;
-        std::unique_ptr<AccountLifecycle> lifecycle; ///< null where that does not happen
+        std::unique_ptr<AccountLifecycle> lifecycle; ///< Null unless lifecycle actions are enabled.
         bool isRestartScheduled = false;
     };
 

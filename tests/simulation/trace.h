@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// What happened, in the order in which it did, and the first thing that must not.
+/// Records the events of a run with their virtual times, and the first failure.
 class Trace
 {
 public:

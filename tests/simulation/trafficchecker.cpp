@@ -21,7 +21,7 @@ void TrafficChecker::recordExternalWrite(UserName user, const ClientEntryId &id,
                                          const std::optional<EntryFields> &after)
 {
     m_expectedState[user][id].isConcurrentlyEdited = true;
-    m_trace.log(QStringLiteral("another device makes %1 %2").arg(id.toString(), describe(after)));
+    m_trace.log(QStringLiteral("the external device changes %1 to %2").arg(id.toString(), describe(after)));
     recordRemoteValues(id, before, after);
 }
 
@@ -76,26 +76,27 @@ void TrafficChecker::checkExecution(UserName user, const QByteArray &key)
         return m_trace.fail(QStringLiteral("operation %1 was executed twice").arg(name));
     const std::optional<TrackedOperation> tracked = find(key);
     if (!tracked)
-        return m_trace.fail(QStringLiteral("operation %1 was executed, which no computer has").arg(name));
+        return m_trace.fail(
+            QStringLiteral("operation %1 was executed, but is in no device's queue").arg(name));
     if (tracked->user != user)
         return m_trace.fail(QStringLiteral("operation %1 was executed for another account").arg(name));
     const Operation &operation = tracked->operation;
-    // What is forgotten leaves its number to others.
+    // Sequence numbers are reused after a purge, so look the previous operation up again.
     const std::optional<TrackedOperation> previous =
         find(std::exchange(m_lastExecuted[operation.entryId], key));
     const bool isSameQueue = previous && &previous->device == &tracked->device;
     if (isSameQueue && previous->operation.sequence >= operation.sequence)
-        m_trace.fail(QStringLiteral("operation %1 was executed after a later one").arg(name));
+        m_trace.fail(QStringLiteral("operation %1 was executed out of order").arg(name));
     checkNoLostUpdate(*tracked);
 }
 
-/// What was written elsewhere may be changed only by somebody who had it before them.
+/// Checks that the operation overwrites another device's value only if that value is in its merge base.
 void TrafficChecker::checkNoLostUpdate(const TrackedOperation &tracked)
 {
     const Operation &operation = tracked.operation;
     QList<RemoteValue> &remote = m_remoteValues[operation.entryId];
     if (operation.type == OperationType::CreateEntry)
-        remote.clear(); // which the server does only where nothing is
+        remote.clear(); // A create succeeds only if the entry does not exist.
     const QStringList baseValues = operation.base ? fieldValues(*operation.base) : QStringList();
     const auto after = operation.type == OperationType::DeleteEntry
                            ? std::nullopt
@@ -106,11 +107,11 @@ void TrafficChecker::checkNoLostUpdate(const TrackedOperation &tracked)
         if (value.isNull() || newValues.value(i) == value)
             continue;
         if (baseValues.value(i) != value && writer != &tracked.device)
-            m_trace.fail(QStringLiteral("operation %1 takes \"%2\" away, which was not seen")
+            m_trace.fail(QStringLiteral("operation %1 overwrites the unseen value \"%2\"")
                              .arg(operation.id.toString(), value));
         remote[i] = {};
     }
-    if (operation.base) // from now on that is foreign to all others
+    if (operation.base) // The new values are unseen by all other devices.
         recordRemoteValues(operation.entryId, *operation.base, after, &tracked.device);
 }
 
@@ -121,13 +122,13 @@ void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportR
     const std::optional<TrackedOperation> tracked = find(key);
     if (!tracked)
         return m_trace.fail(
-            QStringLiteral("a request bears the id %1 of no operation").arg(QLatin1String(key)));
+            QStringLiteral("a request has the unknown operation ID %1").arg(QLatin1String(key)));
     m_trace.log(QStringLiteral("%1 sends %2, %3 %4")
                     .arg(processName(process), QLatin1String(key), QLatin1String(operation.method),
                          tracked->operation.entryId.toString()));
-    // A clock that was set may end a lease early; the same operation sent twice does no harm then.
+    // A clock jump can expire a lease early. The resulting duplicate request is harmless.
     if (inFlightCount > 1 && !tracked->device.wasClockSetRecently())
-        m_trace.fail(QStringLiteral("operation %1 is under way twice").arg(QLatin1String(key)));
+        m_trace.fail(QStringLiteral("operation %1 is in flight twice").arg(QLatin1String(key)));
 }
 
 void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delivery &delivery,
@@ -142,7 +143,7 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
             continue;
         const QString result = resultName({exchange.request, exchange.reply, delivery.fault});
         m_coverage.count(result);
-        m_trace.log(QStringLiteral("%1 hears of %2: %3")
+        m_trace.log(QStringLiteral("%1 receives the result of %2: %3")
                         .arg(processName(process), QLatin1String(exchange.key), result));
         if (delivery.fault == NetworkFault::Rejection)
             m_expectedState[tracked->user][tracked->operation.entryId].wasRejected = true;
@@ -153,7 +154,7 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
         const OperationState state = find(operation.id.toString().toLatin1())->operation.state;
         const bool isFinal = state == OperationState::PermanentFailed || state == OperationState::Done;
         if (isFinal && state != operation.state)
-            m_trace.fail(QStringLiteral("an answer of somebody else was believed"));
+            m_trace.fail(QStringLiteral("a foreign response completed an operation"));
     }
 }
 
@@ -178,9 +179,9 @@ QString TrafficChecker::processName(const SimulatedProcess &process) const
         if (device->app && device->app->process.get() == &process)
             return device->name;
         if (device->cli && device->cli->process.get() == &process)
-            return device->name + QStringLiteral("'s command line");
+            return device->name + QStringLiteral("'s CLI");
     }
-    return QStringLiteral("somebody");
+    return QStringLiteral("unknown process");
 }
 
 } // namespace daybook

@@ -6,32 +6,36 @@
 
 namespace daybook {
 
-/// Sees everything that goes between the computers and the server, and knows what must never happen there.
+/// Observes all traffic and checks the protocol invariants.
+///
+/// Each operation must execute at most once, in queue order and for the right account, and must not overwrite
+/// a value that its device has not seen. Clients must not trust foreign responses.
 class TrafficChecker
 {
 public:
     TrafficChecker(Trace &trace, ExpectedState &expectedState, Coverage &coverage);
 
-    /// \p computer must outlive the last thing that happens.
+    /// Adds \p device to the observed devices. The device must outlive the last event.
     void addDevice(Device &device) { m_devices.push_back(&device); }
 
-    /// A device that is not watched changed an entry from \p before to \p after; empty: deleted it.
+    /// Records that the external device changed an entry from \p before to \p after. An empty \p after is a
+    /// deletion.
     void recordExternalWrite(UserName user, const ClientEntryId &id, const EntryFields &before,
                              const std::optional<EntryFields> &after);
-    /// What is on the server by now, as \p after, is not what an editor still shows, \p before.
-    /// Who wrote it has seen it; null: a device that is not watched.
+    /// Records the values that differ between \p before and \p after as unseen by all devices except \p
+    /// writer. A null \p writer stands for the external device.
     void recordRemoteValues(const ClientEntryId &id, const EntryFields &before,
                             const std::optional<EntryFields> &after, const Device *writer = nullptr);
-    /// Nothing newer than \p fields is known to be on the server.
+    /// Returns true if the server is not known to have values newer than \p fields.
     bool isLatest(const ClientEntryId &id, const EntryFields &fields) const;
-    /// The computer has an older data folder: what it wrote since is foreign to it.
+    /// Records that \p device was restored from a backup, so it no longer knows its own later writes.
     void recordDeviceRestore(const Device &device);
-    /// The server has an older database, without what was last done to the entry.
+    /// Records that a server restore has undone the latest operations on entry \p id.
     void recordServerLoss(const ClientEntryId &id);
     void checkExecution(UserName user, const QByteArray &key);
-    /// \p underWay: how many wait for an answer to the operation.
+    /// Checks an outgoing operation. \p inFlightCount is the number of in-flight requests that contain it.
     void checkSent(const SimulatedProcess &process, const TransportRequest &operation, int inFlightCount);
-    /// \p handle: what the process makes of it.
+    /// Calls \p handle to pass the response to the client, and checks the resulting operation states.
     void checkDelivery(const SimulatedProcess &process, const Delivery &delivery,
                        const std::function<void()> &handle);
 
@@ -52,9 +56,10 @@ private:
     ExpectedState &m_expectedState;
     Coverage &m_coverage;
     std::vector<Device *> m_devices;
-    std::map<QByteArray, int> m_executions;             ///< how often each operation was executed
-    std::map<ClientEntryId, QByteArray> m_lastExecuted; ///< operation of an entry that was executed
-    /// What not everybody has seen of an entry, see partsOf(); null where there is nothing.
+    std::map<QByteArray, int> m_executions;             ///< Execution count by operation ID.
+    std::map<ClientEntryId, QByteArray> m_lastExecuted; ///< Last executed operation by entry.
+    /// A field value that some devices may not have seen. The value is null if there is no such value. See
+    /// fieldValues().
     struct RemoteValue
     {
         QString value;

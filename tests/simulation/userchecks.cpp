@@ -12,18 +12,19 @@ void SimulatedUser::verifyAfterRestart()
     const auto visible = unwrap(store().entriesAfter({}, {}, 1'000'000));
     int createdCount = 0;
     for (const Entry &entry : visible) {
-        // What came from elsewhere may be what somebody there saved in a crash, and has not looked at yet.
+        // Skip pulled entries. Another device may have saved them during a crash that it has not verified
+        // yet.
         if (expectedEntries().count(entry.id) > 0 || unwrap(store().operations(entry.id)).isEmpty())
             continue;
         ++createdCount;
         const bool isExpected =
             action.canChangeAny || (action.addsEntry && entry.fields == action.expectedFields);
         if (!isExpected)
-            m_trace.fail(QStringLiteral("after a crash there is an entry that nobody made"));
+            m_trace.fail(QStringLiteral("an unexpected entry exists after a crash"));
         expectedEntries()[entry.id] = {entry.fields, &m_device};
     }
     if (createdCount > 1)
-        m_trace.fail(QStringLiteral("after a crash one entry is there twice"));
+        m_trace.fail(QStringLiteral("an entry is duplicated after a crash"));
     for (auto &[id, expected] : expectedEntries()) {
         if (expected.device != &m_device || expected.isConcurrentlyEdited || expected.isCancelRequested)
             continue;
@@ -33,8 +34,10 @@ void SimulatedUser::verifyAfterRestart()
         const bool isFromLastAction =
             action.canChangeAny || (action.id == id && fields == action.expectedFields);
         if (!isFromLastAction)
-            m_trace.fail(QStringLiteral("after a crash %1 is %2, neither as before (%3) nor as saved")
-                             .arg(id.toString(), describe(fields), describe(expected.fields)));
+            m_trace.fail(
+                QStringLiteral(
+                    "after a crash, %1 is %2, which is neither the old state (%3) nor the saved state")
+                    .arg(id.toString(), describe(fields), describe(expected.fields)));
         expected.fields = fields;
     }
 }
@@ -57,11 +60,11 @@ void SimulatedUser::verifyEntry(const Device::Client &client, const ClientEntryI
     const ExpectedEntry &expected = it->second;
     const auto fields = visibleFields(*client.store, id);
     if (fields != expected.fields)
-        m_trace.fail(QStringLiteral("%1 shows %2 instead of %3")
+        m_trace.fail(QStringLiteral("%1 is %2 locally, expected %3")
                          .arg(id.toString(), describe(fields), describe(expected.fields)));
     const auto entry = client.store->entry(id);
     if (entry && entry->sync.state == SyncState::Conflict && !expected.wasRejected)
-        m_trace.fail(QStringLiteral("a conflict about %1, which nobody else wrote").arg(id.toString()));
+        m_trace.fail(QStringLiteral("%1 has a conflict without a concurrent edit").arg(id.toString()));
 }
 
 } // namespace daybook

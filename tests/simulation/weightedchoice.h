@@ -8,12 +8,12 @@
 
 namespace daybook {
 
-/// What may happen next, each thing as often as its weight says.
+/// Runs randomly selected actions, each with a probability proportional to its weight.
 template<typename... Where>
 class WeightedChoice
 {
 public:
-    /// False where there was nothing to do.
+    /// Returns false if the action does not apply in the current state.
     using Action = std::function<bool(Where...)>;
 
     WeightedChoice(const char *category, Random &random, Coverage &coverage)
@@ -30,7 +30,7 @@ public:
         m_totalWeight += weight;
     }
 
-    /// Lets one of them happen and says which.
+    /// Runs one action and returns its name for the trace.
     QString runRandom(Where... arguments)
     {
         int remaining = static_cast<int>(m_random.next64() % static_cast<quint64>(m_totalWeight));
@@ -39,7 +39,7 @@ public:
             ++choice;
         const QString name = QLatin1String(choice->name);
         if (!choice->action(arguments...))
-            return name + QStringLiteral(": nothing to do");
+            return name + QStringLiteral(": skipped");
         m_coverage.count(coverageLabel(choice->name));
         return name;
     }

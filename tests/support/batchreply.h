@@ -13,7 +13,7 @@ inline bool isBatch(const TransportRequest &request)
     return request.url.path() == QLatin1StringView(path::batch);
 }
 
-/// The operations of a batch as the requests they would be alone.
+/// Returns the operations in \p batch as individual requests.
 inline QList<TransportRequest> unpackBatch(const TransportRequest &batch)
 {
     QList<TransportRequest> requests;
@@ -31,7 +31,8 @@ inline QList<TransportRequest> unpackBatch(const TransportRequest &batch)
     return requests;
 }
 
-/// A server's reply to a batch, made of what it says to each operation alone; none where \p alone gives none.
+/// Builds the response to \p batch by calling \p handler for each operation. An operation is omitted from the
+/// response if its reply is incomplete.
 inline TransportReply batchReply(const TransportRequest &batch,
                                  const std::function<TransportReply(const TransportRequest &)> &handler)
 {

@@ -10,10 +10,10 @@ namespace daybook {
 
 namespace gen = rc::gen;
 
-// What RapidCheck makes of entries.
+// RapidCheck generators for entries.
 
-/// Any storable text: all of Unicode but U+0000, U+FFFE, U+FFFF and surrogates, ASCII most often, and now and
-/// then what might be taken for a byte order mark.
+/// Generates storable text: any Unicode except U+0000, U+FFFE, U+FFFF and surrogates. Favors ASCII and
+/// U+FEFF, which a decoder could mistake for a byte order mark.
 inline rc::Gen<QString> arbitraryText(int maxCodePoints)
 {
     const auto codePoint = gen::weightedOneOf<char32_t>({{4, gen::inRange<char32_t>(0x01, 0x80)},
@@ -35,7 +35,7 @@ inline rc::Gen<Decimal> arbitraryValue()
     return gen::map(thousandths, [](qint64 value) { return *Decimal::fromThousandths(value); });
 }
 
-/// Any time so far within the years 0001 to 9999 that it is in them at every offset.
+/// Generates timestamps that fall within the years 0001 to 9999 at every UTC offset.
 inline rc::Gen<OffsetDateTime> arbitraryTime()
 {
     constexpr qint64 first = -62'135'510'400; // 0001-01-02T00:00:00Z in seconds
@@ -66,7 +66,8 @@ inline rc::Gen<EntryFields> arbitraryFields()
         arbitraryText(maximumNoteCodePoints));
 }
 
-/// Out of so few that two of them are often equal, or differ only in where one text ends and the next begins.
+/// Generates fields from a very small domain. Two samples are often equal, or differ only in how the same
+/// text is split between category and note.
 inline rc::Gen<EntryFields> similarFields()
 {
     const auto text = gen::map(gen::element<std::string>("", "a", "b", "ab"),
@@ -81,6 +82,7 @@ inline rc::Gen<EntryFields> similarFields()
         gen::inRange<qint64>(0, 2), gen::inRange<qint64>(0, 2), gen::inRange(-1, 2), text, text);
 }
 
+/// Compares all fields except the UTC offset.
 inline bool isSameContent(const EntryFields &a, const EntryFields &b)
 {
     return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant && a.category == b.category &&

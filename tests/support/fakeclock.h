@@ -6,16 +6,16 @@
 
 namespace daybook {
 
-/// A clock that goes only when told. **Thread:** any.
+/// A clock that advances only when the test calls advance() or setNow(). Thread-safe.
 class FakeClock final : public Clock
 {
 public:
     Instant now() const override { return fromEpochMilliseconds(m_now); }
     Milliseconds steady() const override { return Milliseconds(m_steady); }
 
-    /// Sets the date, forwards or back; steady time does not move.
+    /// Sets the wall clock to \p now, which may be in the past. The steady clock does not change.
     void setNow(Instant now) { m_now = toEpochMilliseconds(now); }
-    /// Lets time pass on both clocks.
+    /// Advances both the wall clock and the steady clock by \p duration.
     void advance(Milliseconds duration)
     {
         m_now += duration.count();

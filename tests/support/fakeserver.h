@@ -10,13 +10,15 @@
 
 namespace daybook {
 
-/// A server in memory, as far as a client can tell: creates are executed once per key and replayed
-/// afterwards, tokens are checked and refreshed. What else it does, the test puts in front of it.
+/// A minimal in-memory server for client tests.
+///
+/// It executes each create request once per idempotency key, replays the stored response for a retry, and
+/// checks and refreshes tokens. Tests add other behavior by wrapping the handlers.
 class FakeServer
 {
 public:
-    QString accessToken = QStringLiteral("token-1"); ///< the only one it accepts
-    bool acceptsRefresh = true;                      ///< else a refresh is refused
+    QString accessToken = QStringLiteral("token-1"); ///< The only valid access token.
+    bool acceptsRefresh = true;                      ///< If false, refresh requests fail with 401.
 
     TransportReply handleCreate(const TransportRequest &request)
     {
@@ -55,7 +57,7 @@ public:
         return serverReply(200, encodeSession(session));
     }
 
-    /// Nothing that others wrote.
+    /// Returns an empty page of changes, or 401 if the access token is invalid.
     TransportReply handleChanges(const TransportRequest &request) const
     {
         if (headerValue(request, "Authorization") != "Bearer " + accessToken.toLatin1())
@@ -72,10 +74,11 @@ private:
         return serverReply(201, body, {{"ETag", "\"1\""}, {header::idempotentReplayed, replayed}});
     }
 
-    QHash<QByteArray, std::pair<QByteArray, QByteArray>> m_executed; ///< key -> request and response body
+    QHash<QByteArray, std::pair<QByteArray, QByteArray>> m_executed; ///< Request and response body by key.
     int m_refreshCount = 0;
 };
 
+/// Returns a reply without a response, for a request that ended with \p end.
 inline TransportReply failedReply(TransportReply::Completion end)
 {
     TransportReply reply;

@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-/// A wake-up that comes when the test says so.
+/// A timer that fires only when the test calls fire(). Aborts the test if it detects a busy loop.
 class FakeTimer final : public AbstractTimer
 {
 public:
@@ -18,14 +18,14 @@ public:
         m_remainingTime = delay;
         m_zeroDelayCount = delay > Milliseconds(0) ? 0 : m_zeroDelayCount + 1;
         if (m_zeroDelayCount > maxZeroDelays)
-            qFatal("a busy loop: woken again and again, and no time passes");
+            qFatal("Busy loop: the timer is repeatedly started with a zero delay.");
     }
     void stop() override { m_remainingTime.reset(); }
 
-    /// The delay asked for; empty when nothing is scheduled.
+    /// Returns the time until the timeout, or std::nullopt if the timer is not running.
     std::optional<Milliseconds> remainingTime() const { return m_remainingTime; }
     int timeoutCount() const { return m_timeoutCount; }
-    /// Time passes before it is due.
+    /// Reduces the remaining time by \p duration without firing the timer.
     void advance(Milliseconds duration)
     {
         if (m_remainingTime)
@@ -44,7 +44,7 @@ private:
     std::function<void()> m_handler;
     std::optional<Milliseconds> m_remainingTime;
     int m_timeoutCount = 0;
-    int m_zeroDelayCount = 0; ///< scheduled in a row without a delay
+    int m_zeroDelayCount = 0; ///< Consecutive starts with a zero delay.
 };
 
 } // namespace daybook

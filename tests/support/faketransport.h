@@ -10,8 +10,7 @@
 
 namespace daybook {
 
-/// A network that only keeps what it is given; the test answers by hand, in any order. Answering calls the
-/// handler at once, as the event loop would.
+/// A transport that records requests. The test responds to them explicitly, in any order.
 class FakeTransport final : public Transport
 {
 public:
@@ -25,11 +24,11 @@ public:
     bool supportsBatches() const override { return isBatchingEnabled; }
     bool isBatchingEnabled = false;
 
-    /// All requests ever sent, in order.
+    /// Returns the number of requests sent so far, including finished requests.
     size_t requestCount() const { return m_exchanges->size(); }
     const TransportRequest &request(size_t index) const { return m_exchanges->at(index).request; }
     const TransportRequest &lastRequest() const { return m_exchanges->back().request; }
-    /// Neither answered nor aborted yet.
+    /// Returns true if the request at \p index has neither received a response nor been aborted.
     bool isInFlight(size_t index) const { return m_exchanges->at(index).handler != nullptr; }
     size_t inFlightCount() const
     {
@@ -38,9 +37,10 @@ public:
                           [](const auto &exchange) { return exchange.handler != nullptr; }));
     }
 
+    /// Completes the request at \p index and calls its handler synchronously.
     void respond(size_t index, const TransportReply &reply)
     {
-        QVERIFY2(isInFlight(index), "answered or aborted before");
+        QVERIFY2(isInFlight(index), "The request has already finished or was aborted.");
         const Handler handler = std::exchange(m_exchanges->at(index).handler, nullptr);
         handler(reply);
     }
@@ -77,7 +77,7 @@ inline QByteArray headerValue(const TransportRequest &request, const char *name)
     return request.header(name);
 }
 
-/// A complete reply as a Daybook server gives it.
+/// Returns a complete response with the headers that a Daybook server sends.
 inline TransportReply serverReply(int status, const QByteArray &body = {},
                                   QList<std::pair<QByteArray, QByteArray>> headers = {})
 {
@@ -93,7 +93,8 @@ inline TransportReply serverReply(int status, const QByteArray &body = {},
     return reply;
 }
 
-/// A refusal as a Daybook server gives it.
+/// Returns an RFC 9457 problem response from a Daybook server. \p extraMembers is raw JSON that starts with a
+/// comma.
 inline TransportReply problemReply(int status, const char *code,
                                    QList<std::pair<QByteArray, QByteArray>> headers = {},
                                    const QByteArray &extraMembers = {})
@@ -105,7 +106,7 @@ inline TransportReply problemReply(int status, const char *code,
     return serverReply(status, body, std::move(headers));
 }
 
-/// A complete reply of anybody else.
+/// Returns a complete response that lacks the Daybook headers, as sent by a proxy or captive portal.
 inline TransportReply foreignReply(int status, const QByteArray &body,
                                    QList<std::pair<QByteArray, QByteArray>> headers = {})
 {

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// Empty where it cannot be read.
+/// Returns the contents of the file at \p path, or an empty array if the file cannot be read.
 inline QByteArray fileContents(const QString &path)
 {
     QFile file(path);

@@ -7,8 +7,10 @@
 
 namespace daybook {
 
-/// No file of this process can grow any more, or beyond so many bytes, so that a COMMIT fails as on a full
-/// disk.
+/// Simulates a full disk for the lifetime of the object.
+///
+/// Limits the file size for the whole process (RLIMIT_FSIZE) to \p maxFileSize bytes, so that SQLite fails to
+/// commit.
 class FullDisk
 {
 public:

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int cliTimeoutMs = 60'000;
 
-/// A process that is killed leaves them in the system's memory for good.
+/// Removes the shared memory files of libfaketime when \p process finishes. A killed process would leak them.
 void removeFaketimeFiles(const QProcess &process)
 {
     const auto id = std::make_shared<qint64>();
@@ -46,7 +46,7 @@ std::unique_ptr<QProcess> Installation::createProcess() const
     environment.insert(QStringLiteral("XDG_CONFIG_HOME"), m_folder + QStringLiteral("/home/config"));
     environment.insert(QStringLiteral("TMPDIR"), m_folder + QStringLiteral("/home"));
     environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
-    environment.remove(QStringLiteral("DBUS_SESSION_BUS_ADDRESS")); // no keychain: sessions go to the file
+    environment.remove(QStringLiteral("DBUS_SESSION_BUS_ADDRESS")); // Disables the keychain.
     auto process = std::make_unique<QProcess>();
     process->setProcessEnvironment(environment);
     if (environment.contains(QStringLiteral("LD_PRELOAD")))

@@ -11,42 +11,46 @@
 
 namespace daybook {
 
-/// How a program that was run to its end ended.
+/// The exit code and output of a finished process.
 struct ProcessResult
 {
-    int exitCode = -1; ///< -1 where it was ended by a signal or did not end in time
+    int exitCode = -1; ///< -1 if the process was killed by a signal or timed out.
     QByteArray output;
     QByteArray errorOutput;
 
     QJsonObject json() const { return QJsonDocument::fromJson(output).object(); }
-    /// For messages of failed comparisons.
+    /// Returns the exit code and all output, for use in assertion messages.
     QByteArray description() const
     {
         return "exit " + QByteArray::number(exitCode) + "\n" + output + "\n" + errorOutput;
     }
 };
 
-/// The programs of the build that is tested, run as children on one data folder, with a home of their own.
+/// Runs the built `daybook` and `daybook-cli` executables with an isolated home folder and data folder.
 class Installation
 {
 public:
-    /// \p folder is made where it is missing and holds all that the programs write.
+    /// The processes write only below \p folder, which is created if necessary.
     explicit Installation(QString folder) : m_folder(std::move(folder)) {}
 
     QString dataFolder() const { return m_folder + QStringLiteral("/data"); }
-    /// For all programs started from now on.
+    /// Sets an environment variable for processes that are started later.
     void setEnvironment(const QString &name, const QString &value) { m_environment.insert(name, value); }
     void unsetEnvironment(const QString &name) { m_environment.remove(name); }
-    /// Lets the programs' wall clock run ahead of (or behind) the computer's; durations stay what they are.
-    /// Those that run follow if they were started after the first call.
+    /// Shifts the wall clock of the processes by \p offset, using libfaketime. The monotonic clock is not
+    /// affected.
+    ///
+    /// A running process follows a change of the offset only if it was started after the first call.
     void setClockOffset(std::chrono::seconds offset);
 
+    /// Runs `daybook-cli` with \p input on standard input and waits for it to exit.
     ProcessResult runCli(const QStringList &arguments, const QByteArray &input = {}) const;
-    /// Started, not waited for: the caller owns and ends it.
+    /// Starts `daybook-cli` and returns immediately.
     std::unique_ptr<QProcess> startCli(const QStringList &arguments) const;
     std::unique_ptr<QProcess> startApp(const QStringList &arguments = {}) const;
 
-    /// The session as the file holds it that is used where there is no keychain; empty where there is none.
+    /// Returns the session from the file that replaces the keychain, or an empty object if there is no such
+    /// file.
     QJsonObject storedSession() const;
 
 private:
@@ -56,7 +60,7 @@ private:
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
 };
 
-/// The folder the programs under test were built into.
+/// Returns the build folder that contains the executables under test.
 inline QString programFolder() { return QStringLiteral(DAYBOOK_PROGRAM_FOLDER); }
 
 } // namespace daybook

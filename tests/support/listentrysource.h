@@ -6,12 +6,11 @@
 
 namespace daybook {
 
-/// A short list of entries that are looked through one by one: what a filter shows is told apart as the real
-/// list does.
+/// An in-memory EntrySource for short lists. Applies filters with a linear scan.
 class ListEntrySource final : public EntrySource
 {
 public:
-    /// Replaces the one with its id.
+    /// Inserts \p entry, or replaces the entry with the same ID.
     void put(Entry entry)
     {
         m_entries.removeIf([&entry](const Entry &other) { return other.id == entry.id; });
@@ -78,7 +77,7 @@ private:
                (!filter.errorCode || *filter.errorCode == entry.sync.errorCode);
     }
 
-    QList<Entry> m_entries; ///< the newest first
+    QList<Entry> m_entries; ///< Newest first.
 };
 
 } // namespace daybook

@@ -7,16 +7,17 @@
 
 namespace daybook {
 
-/// Tokens in memory, shared by all stores made for the same place. Answers at once.
+/// An in-memory TokenStore that invokes its callbacks synchronously. Instances that are constructed with the
+/// same Storage share their tokens.
 class MemoryTokenStore final : public TokenStore
 {
 public:
     struct Storage
     {
         std::optional<TokenPair> tokens;
-        int storeCount = 0; ///< how often a pair was put there
+        int storeCount = 0; ///< Number of successful store() calls.
         QString lockPath;
-        std::optional<Error> error; ///< what every call ends with
+        std::optional<Error> error; ///< If set, load() and store() fail with this error.
     };
 
     explicit MemoryTokenStore(std::shared_ptr<Storage> storage) : m_storage(std::move(storage)) {}

@@ -12,10 +12,10 @@
 namespace daybook {
 namespace {
 
-constexpr int postgresqlTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
+constexpr int postgresqlTimeoutMs = 30'000;
 const QString databaseOwner = QStringLiteral("daybook");
 
-/// PostgreSQL refuses to be run by root.
+/// Returns the user to switch to, or null if no switch is needed. PostgreSQL does not run as root.
 const passwd *unprivilegedUser() { return geteuid() == 0 ? getpwnam("nobody") : nullptr; }
 
 } // namespace
@@ -28,7 +28,7 @@ PostgresqlServer::PostgresqlServer(const QStringList &options)
     const passwd *user = unprivilegedUser();
     if (user != nullptr &&
         chown(QFile::encodeName(m_folder.path()).constData(), user->pw_uid, user->pw_gid) != 0)
-        qFatal("PostgreSQL cannot be given a folder.");
+        qFatal("Cannot change the owner of the PostgreSQL folder.");
     run(QStringLiteral("initdb"),
         {QStringLiteral("--pgdata"), m_dataPath, QStringLiteral("--username"), databaseOwner,
          QStringLiteral("--auth=trust"), QStringLiteral("--encoding=UTF8"), QStringLiteral("--locale=C"),
@@ -62,7 +62,7 @@ void PostgresqlServer::start()
     while (!isReady()) {
         if (m_process.waitForFinished(10) || m_process.state() == QProcess::NotRunning) {
             QFile logFile(log);
-            qFatal("PostgreSQL does not start: %s",
+            qFatal("Cannot start PostgreSQL: %s",
                    logFile.open(QIODevice::ReadOnly) ? logFile.readAll().constData() : "no log");
         }
     }
@@ -70,7 +70,7 @@ void PostgresqlServer::start()
 
 void PostgresqlServer::prepare(QProcess &process, const QString &program, const QStringList &arguments) const
 {
-    process.setProgram(QStringLiteral("/usr/lib/postgresql/15/bin/") + program); // where Debian has them
+    process.setProgram(QStringLiteral("/usr/lib/postgresql/15/bin/") + program); // Debian's location
     process.setArguments(arguments);
     process.setWorkingDirectory(m_folder.path());
     process.setChildProcessModifier([user = unprivilegedUser()] {
@@ -94,7 +94,7 @@ void PostgresqlServer::run(const QString &program, const QStringList &arguments)
         qFatal("%ls: %s", qUtf16Printable(program), process.readAll().constData());
 }
 
-/// As it says in its own lock file; one that a crash has left bears the id of another process.
+/// Reads the status from postmaster.pid. The process ID is compared because a crash leaves a stale file.
 bool PostgresqlServer::isReady() const
 {
     QFile file(m_dataPath + QStringLiteral("/postmaster.pid"));
@@ -110,7 +110,7 @@ void PostgresqlServer::shutDown(int signal)
         return;
     ::kill(static_cast<pid_t>(m_process.processId()), signal);
     if (!m_process.waitForFinished(postgresqlTimeoutMs))
-        qFatal("PostgreSQL does not end.");
+        qFatal("Timed out waiting for PostgreSQL to exit.");
 }
 
 } // namespace daybook

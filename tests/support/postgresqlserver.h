@@ -7,25 +7,26 @@
 
 namespace daybook {
 
-/// A PostgreSQL of the test's own: in a temporary folder, on a free port that only this computer reaches, as
-/// an unprivileged user where the test is run by root. What is committed outlasts a crash of it, not a power
-/// cut.
-/// **Ends:** with this object, and with the test in whatever way that ends.
+/// Runs a private PostgreSQL server in a temporary folder, on a loopback port.
+///
+/// The server runs as `nobody` if the test runs as root. fsync is off by default, so commits survive a server
+/// crash but not a power failure. The server stops when this object is destroyed or the test process dies.
 class PostgresqlServer
 {
 public:
-    /// Running. \p options: more settings, such as `fsync=on`.
+    /// Starts the server. \p options lists additional settings, such as `fsync=on`.
     explicit PostgresqlServer(const QStringList &options = {});
     ~PostgresqlServer() { crash(); }
 
-    /// The URL of a new database: with nothing in it, or a copy of that at the URL \p like, which nobody
-    /// uses. It stays right over restarts.
+    /// Creates a database and returns its URL, which stays valid across restarts.
+    ///
+    /// The database is empty, or a copy of \p templateUrl. The template must have no open connections.
     QString createDatabase(const QString &templateUrl = {});
 
     void start();
-    /// As its operator ends it: clients lose their connections, and nothing is left to repair.
+    /// Performs a fast shutdown: disconnects all clients and exits cleanly.
     void stop() { shutDown(SIGINT); }
-    /// The next start() repairs what it finds.
+    /// Performs an immediate shutdown. The next start() runs crash recovery.
     void crash() { shutDown(SIGQUIT); }
 
 private:

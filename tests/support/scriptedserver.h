@@ -10,21 +10,22 @@
 
 namespace daybook {
 
-/// An HTTP server that does what a script says to each request in turn (the last step to all that follow),
-/// badly on purpose. Listens on a free loopback port.
+/// An HTTP server on a loopback port that sends scripted, possibly malformed responses.
+///
+/// Each request consumes one step of the script. The last step applies to all remaining requests.
 class ScriptedServer final : public QObject
 {
 public:
     struct Step
     {
-        QByteArray bytes = {};         ///< sent once a whole request is here
-        bool closeConnection = false;  ///< then the connection is closed
-        bool closeListener = false;    ///< and nobody can connect any more
-        QByteArray repeatedBytes = {}; ///< sent every 10 ms until the connection ends
-        bool respondEarly = false;     ///< does not wait for a whole request
+        QByteArray bytes = {};         ///< Sent when the request is complete.
+        bool closeConnection = false;  ///< Closes the connection after sending.
+        bool closeListener = false;    ///< Stops accepting new connections.
+        QByteArray repeatedBytes = {}; ///< Sent every 10 ms until the connection closes.
+        bool respondEarly = false;     ///< Responds before the request is complete.
     };
 
-    /// Instead of a script: what to do to this request.
+    /// Returns the step for a request. An alternative to a fixed script.
     using Handler = std::function<Step(const QByteArray &request)>;
 
     explicit ScriptedServer(Handler handler) : ScriptedServer(QList{Step{}})
@@ -46,7 +47,7 @@ public:
         return QUrl(QStringLiteral("http://127.0.0.1:%1%2").arg(m_port).arg(path));
     }
     void stopListening() { m_server.close(); }
-    /// On the same port as before.
+    /// Listens again on the same port.
     void resumeListening() { m_server.listen(QHostAddress::LocalHost, m_port); }
     void closeConnections()
     {
@@ -54,11 +55,11 @@ public:
             socket->disconnectFromHost();
     }
 
-    /// Every whole request that arrived, head and body.
+    /// Returns the received requests, each with its header and body.
     const QList<QByteArray> &requests() const { return m_requests; }
     int connectionCount() const { return m_connectionCount; }
 
-    /// A well-formed reply.
+    /// Returns a well-formed HTTP response.
     static QByteArray reply(int status, const QByteArray &body, const QByteArray &extraHeaders = {})
     {
         return "HTTP/1.1 " + QByteArray::number(status) +

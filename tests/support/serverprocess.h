@@ -11,13 +11,13 @@
 
 namespace daybook {
 
-/// The real `daybook-server` on a database of the test's, on a free port of this computer. What it says on
-/// standard error goes to the test's own.
-/// **Ends:** is killed with this object, as by a power cut, and with the test in whatever way that ends.
+/// Runs `daybook-server` on a loopback port and forwards its standard error.
+///
+/// The process is killed when this object is destroyed or the test process dies.
 class ServerProcess
 {
 public:
-    /// \p database: the path of an SQLite file, or a URL.
+    /// \p database is the absolute path of an SQLite file, or a database URL.
     explicit ServerProcess(const QString &database, const QStringList &extraOptions = {})
         : m_database(database.startsWith(QLatin1Char('/')) ? QStringLiteral("sqlite://") + database
                                                            : database),
@@ -28,7 +28,8 @@ public:
     }
     ~ServerProcess() { kill(); }
 
-    /// For all that is started from now on, such as `DAYBOOK_CRASH_AT`; an empty value takes it away again.
+    /// Sets an environment variable, such as `DAYBOOK_CRASH_AT`, for processes that are started later. An
+    /// empty \p value removes the variable.
     void setEnvironmentVariable(const QString &name, const QString &value)
     {
         if (value.isEmpty())
@@ -38,14 +39,14 @@ public:
         m_process.setProcessEnvironment(m_environment);
     }
 
-    /// From the next start() on: what it says on standard error, for a test that searches it.
+    /// Redirects standard error to \p path, beginning with the next start().
     void setErrorFile(const QString &path)
     {
         m_process.setProcessChannelMode(QProcess::SeparateChannels);
         m_process.setStandardErrorFile(path);
     }
 
-    /// True once the server answers, always on the same port.
+    /// Starts the server and waits until it listens. Returns false if it fails to start.
     bool start()
     {
         m_process.setArguments(QStringList{QStringLiteral("serve"), QStringLiteral("--database"), m_database,
@@ -63,35 +64,35 @@ public:
         return true;
     }
 
-    /// Such as `http://127.0.0.1:40123`; stays the same over restarts.
+    /// Returns the base URL, such as `http://127.0.0.1:20123`. The port does not change across restarts.
     QUrl url() const { return m_url; }
     qint64 processId() const { return m_process.processId(); }
 
-    /// As a power cut would end it.
+    /// Sends SIGKILL and waits for the process to exit.
     void kill()
     {
         m_process.kill();
         m_process.waitForFinished(timeoutMs);
     }
 
-    /// Keeps connections and answers nothing until resume(), as a server that hangs.
+    /// Simulates a hung server. Connections stay open, but receive no response until resume() is called.
     void suspend()
     {
         ::kill(static_cast<pid_t>(processId()), SIGSTOP);
-        siginfo_t stopped; // only then: until all its threads know, it may still answer
+        siginfo_t stopped; // The server can still respond until all of its threads have stopped.
         ::waitid(P_PID, static_cast<id_t>(processId()), &stopped, WSTOPPED);
     }
     void resume() { ::kill(static_cast<pid_t>(processId()), SIGCONT); }
 
-    /// As an operator would end it; gives its exit status.
+    /// Sends SIGTERM and returns the result of waitForExit().
     int terminate()
     {
         m_process.terminate();
         return waitForExit();
     }
 
-    /// The exit status of a server that ends by itself, for example at a crash point; -1 when a signal ended
-    /// it or it does not end.
+    /// Waits for the server to exit, for example at a failpoint.
+    /// \returns the exit code, or -1 if the server was killed by a signal or the wait timed out.
     int waitForExit()
     {
         const bool hasFinished =
@@ -99,8 +100,8 @@ public:
         return hasFinished && m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
     }
 
-    /// The exit status of another command on the same database, such as `check`; -1 when a signal ended it.
-    /// Works whether the server is running or not.
+    /// Runs another server command, such as `check`, on the same database. The server may be running.
+    /// \returns the exit code, or -1 if the command was killed by a signal or timed out.
     int run(const QStringList &command, const QByteArray &input = {}) const
     {
         ChildProcess process;
@@ -122,7 +123,7 @@ public:
     }
 
 private:
-    static constexpr int timeoutMs = 30'000; // milliseconds; only a failing test waits so long
+    static constexpr int timeoutMs = 30'000;
 
     ChildProcess m_process;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();

@@ -18,7 +18,7 @@
 
 namespace daybook {
 
-/// The value, or the end of the test program with the error's words.
+/// Returns the value of \p result, or aborts the test program with its error.
 template<typename T>
 T unwrap(Result<T> result)
 {
@@ -43,7 +43,6 @@ inline EntryFields fieldsWith(qint64 value, const QString &note = {}, const QStr
             note};
 }
 
-/// What the server has after it executed something.
 inline ServerState makeServerState(qint64 version, const EntryFields &fields, bool deleted = false)
 {
     return {QStringLiteral("server-side-id"), version, fields, deleted};
@@ -57,7 +56,7 @@ inline AttemptOutcome attemptOutcome(AttemptResult result, const QString &code =
     return outcome;
 }
 
-/// Oldest first.
+/// Returns the entry's revisions, oldest first.
 inline QList<Revision> historyOf(Connection &connection, AccountId account, const ClientEntryId &id)
 {
     const auto read = [](const Statement &row) -> Result<Revision> {
@@ -76,8 +75,8 @@ inline QList<Revision> historyOf(Connection &connection, AccountId account, cons
                             read, account, id));
 }
 
-/// How SQLite would run \p sql, a step a line. Its parameters stay what they are: an index of some rows only
-/// is used where the text itself says that no others are meant.
+/// Returns the query plan of \p sql, one step per item. Parameters are bound to NULL instead of being
+/// inlined, because literals could enable a partial index that the real statement cannot use.
 inline QStringList queryPlan(Connection &connection, const QString &sql)
 {
     static const QRegularExpression name(QStringLiteral("@\\w+"));
@@ -89,10 +88,10 @@ inline QStringList queryPlan(Connection &connection, const QString &sql)
                             QVariantList(sql.count(QLatin1Char('?')) + names.size())));
 }
 
-/// A store file of its own with one signed-in account, its window's side and its worker's side.
+/// Provides a temporary database with a signed-in account, an EntryStore and a SyncStore.
 struct StoreFixture
 {
-    /// \p existing is a store to go on with.
+    /// Uses the database file \p existing if it is not empty.
     explicit StoreFixture(const QString &existing = {})
         : path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook.sqlite")) : existing),
           connection(unwrap(Connection::open(path))),
@@ -121,7 +120,7 @@ struct StoreFixture
 
     ClientEntryId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }
 
-    /// As an editor does that was opened just now.
+    /// Edits the entry based on its current state.
     Result<void> edit(const ClientEntryId &id, const EntryFields &fields)
     {
         const Entry current = unwrap(store->entry(id));
@@ -134,7 +133,7 @@ struct StoreFixture
     {
         const auto leases = unwrap(syncStore->lease(1, AttemptTrigger::NewOperation)).leases;
         if (leases.isEmpty())
-            qFatal("nothing is ready");
+            qFatal("no operation is ready");
         return leases.first();
     }
 
@@ -144,7 +143,7 @@ struct StoreFixture
             syncStore->recordAcknowledged({{lease, attemptOutcome(AttemptResult::Acknowledged), server}}));
     }
 
-    /// An entry that the server has in version 1.
+    /// Adds an entry and acknowledges it with version 1.
     ClientEntryId addSynced(qint64 value)
     {
         const ClientEntryId id = add(value);
@@ -152,7 +151,7 @@ struct StoreFixture
         return id;
     }
 
-    /// The states of the entry's operations, in the order of intents: `C:done U:pending`.
+    /// Returns the types and states of the entry's operations in queue order, such as `C:done U:pending`.
     QString operations(const ClientEntryId &id) const
     {
         QStringList parts;
@@ -166,14 +165,14 @@ struct StoreFixture
 
     QList<Revision> history(const ClientEntryId &id) const { return historyOf(*connection, account.id, id); }
 
-    /// Whatever was known before.
+    /// Overwrites the account's backoff state.
     void setBackoffState(const BackoffState &state)
     {
         if (!unwrap(syncStore->setBackoffState(unwrap(syncStore->backoffState()), state)))
-            qFatal("the waits changed meanwhile");
+            qFatal("the backoff state changed concurrently");
     }
 
-    /// What `verify` has to say; empty where all holds.
+    /// Returns the violations that checkIntegrity() reports, one per line.
     QString integrityViolations() const
     {
         QStringList parts;

@@ -5,7 +5,7 @@
 
 namespace daybook {
 
-/// Plays what happens to one entry, a word a step, and looks after each whether all invariants hold.
+/// Plays a space-separated list of steps on one entry and checks the database's integrity after each step.
 class StoreScenario
 {
 public:
@@ -21,8 +21,9 @@ public:
     }
 
 private:
-    /// edit, delete, undelete, undo, redo, retry, discard, resend; mine, theirs and both end a conflict;
-    /// undo! and redo! where nothing may come of it.
+    /// Plays a user action: edit, delete, undelete, undo, redo, retry, discard or resend.
+    ///
+    /// "mine", "theirs" and "both" resolve a conflict. "undo!" and "redo!" are expected to fail with Stale.
     bool playUserStep(const QString &step)
     {
         EntryStore &store = *m_fixture.store;
@@ -66,9 +67,15 @@ private:
              step == QLatin1String("both") ? conflict.local : std::nullopt}));
     }
 
-    /// lease (due: once the wait is over), and how the attempt ends: ok, no-answer, later, busy (not
-    /// reachable), refuse, absent (what was given up), conflict, merge (the other side wrote another note),
-    /// vanished (the other side deleted it); quit gives the lease back.
+    /// Plays an action of the sync worker.
+    ///
+    /// - "lease" leases the operation; "due" first advances the clock past the retry delay.
+    /// - "ok", "refuse" and "later" acknowledge, reject and defer the operation.
+    /// - "no-answer" loses the response, and "busy" fails to reach the server.
+    /// - "absent" reports that a canceled operation was not executed.
+    /// - "conflict", "merge" and "vanished" report a remote change of the value, a remote change of the note,
+    /// and a remote deletion.
+    /// - "quit" releases the lease.
     bool playSyncStep(const QString &step)
     {
         SyncStore &syncStore = *m_fixture.syncStore;
@@ -139,7 +146,7 @@ inline void play(StoreFixture &fixture, const ClientEntryId &id, const QString &
     StoreScenario(fixture, id).play(steps);
 }
 
-/// Value and badge; "gone" where there is no such entry.
+/// Returns the entry's value and sync state, such as "100 waiting", or "gone" if it does not exist.
 inline QString describeEntry(const StoreFixture &fixture, const ClientEntryId &id)
 {
     static const QHash<SyncState, QString> stateNames = {
@@ -158,7 +165,8 @@ inline QString describeEntry(const StoreFixture &fixture, const ClientEntryId &i
     return value + QLatin1Char(' ') + stateNames.value(entry->sync.state);
 }
 
-/// For rows that say what becomes of an entry of 100: its operations, and what is shown().
+/// Adds the columns for scenarios that start with a new entry of value 100: the steps, the expected
+/// operations and the expected describeEntry() text.
 inline void addScenarioColumns()
 {
     QTest::addColumn<QString>("steps");

@@ -19,8 +19,8 @@
 
 namespace daybook {
 
-/// One account with a real store, a sync worker in the test's own thread, and time and network in the test's
-/// hands.
+/// Provides a signed-in account with a real database and a SyncWorker that runs on the test thread. The
+/// clock, timers and transports are fakes.
 class SyncFixture
 {
 public:
@@ -30,7 +30,7 @@ public:
     SeededRandom random{7};
     FakeServer server;
     std::shared_ptr<MemoryTokenStore::Storage> tokens = std::make_shared<MemoryTokenStore::Storage>();
-    /// What answers requests on entries, on the session, and for changes.
+    /// Handlers for entry, session and change feed requests. Tests may replace them.
     RequestHandler entryHandler = [this](const TransportRequest &request) {
         return server.handleCreate(request);
     };
@@ -53,7 +53,7 @@ public:
         account.signedIn = true;
         m_account = AccountRepository(*connection).signIn(transaction, account).value().id;
         if (!transaction.commit())
-            qFatal("the account cannot be made");
+            qFatal("Cannot create the account.");
         store = EntryStore::open(path(), m_account, clock, random).value();
     }
 
@@ -71,7 +71,7 @@ public:
         return ids;
     }
 
-    /// Makes the worker, as after a start of the program; the one before ends.
+    /// Creates and starts a worker, as on application startup. Destroys the previous worker.
     void start()
     {
         auto network = std::make_unique<FakeTransport>();
@@ -81,7 +81,7 @@ public:
         start(std::move(network), std::move(sessionNetwork));
     }
 
-    /// On a network of the test's own.
+    /// Starts a worker that uses the given transports for entry and session requests.
     void start(std::unique_ptr<Transport> network, std::unique_ptr<Transport> sessionNetwork)
     {
         worker.reset();
@@ -103,14 +103,14 @@ public:
         processSessionTimer();
     }
 
-    /// Lets the session do what it does without time passing.
+    /// Fires the token provider's timer for as long as it is due immediately.
     void processSessionTimer()
     {
         while (m_sessionTimer->remainingTime() == Milliseconds(0))
             m_sessionTimer->fire();
     }
 
-    /// Answers all requests until none is left but one that waits for changes; no time passes.
+    /// Responds to requests until only a long poll remains. Does not advance the clock.
     void serve()
     {
         do {
@@ -123,7 +123,7 @@ public:
         verifyTimerIsScheduled();
     }
 
-    /// Answers a question for changes, unless the answer is held back.
+    /// Responds to the in-flight change feed request, unless it is a long poll. Returns true if it responded.
     bool respondToPull()
     {
         const bool shouldRespond = hasImmediatePull();
@@ -131,7 +131,7 @@ public:
             pullTransport->respondToLast(changesHandler(pullTransport->lastRequest()));
         return shouldRespond;
     }
-    /// A question for changes is under way that the server is to answer at once.
+    /// Returns true if a change feed request is in flight and is not a long poll.
     bool hasImmediatePull() const
     {
         return pullTransport->inFlightCount() > 0 && !isLongPoll(pullTransport->lastRequest());
@@ -141,7 +141,7 @@ public:
         return !QUrlQuery(request.url).queryItemValue(QStringLiteral("wait")).startsWith(QLatin1Char('0'));
     }
 
-    /// Lets time pass, served and woken as scheduled.
+    /// Advances the clock by \p duration, firing the worker's timer and responding to requests along the way.
     void runFor(Milliseconds duration)
     {
         const Instant end = clock.now() + duration;
@@ -154,7 +154,7 @@ public:
         timer->advance(remaining);
     }
 
-    /// A queue that could be sent owns a wake-up, a minute away at most.
+    /// Verifies that the worker's timer fires within one minute if any operation can be sent.
     void verifyTimerIsScheduled() const
     {
         const auto remaining = timer->remainingTime();
@@ -166,7 +166,8 @@ public:
         const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations WHERE account_id = ? "
                                            "AND state <= 2 AND is_head = 1");
         const auto readyCount = selectFirst(*Connection::open(path()).value(), sql, readNumber, m_account);
-        QVERIFY2(needsUserAction || readyCount.value() == 0, "nothing wakes a queue that is not empty");
+        QVERIFY2(needsUserAction || readyCount.value() == 0,
+                 "Operations are pending, but no timer is scheduled.");
     }
 
     SyncState syncState(const ClientEntryId &id) const { return store->entry(id).value().sync.state; }
@@ -181,7 +182,7 @@ public:
     {
         return headerValue(transport->request(index), header::idempotencyKey);
     }
-    /// How many requests bore the operation id of this entry's operation.
+    /// Returns the number of requests sent for the latest operation of entry \p id.
     int sentCount(const ClientEntryId &id) const
     {
         int total = 0;
@@ -202,7 +203,7 @@ public:
     FakeTransport *transport = nullptr;
     FakeTransport *sessionTransport = nullptr;
     FakeTransport *pullTransport = nullptr;
-    std::chrono::seconds longPollTimeout{30}; ///< of the next start()
+    std::chrono::seconds longPollTimeout{30}; ///< Applies from the next start().
     FakeTimer *timer = nullptr;
     ServiceStatus status;
     int idleCount = 0;

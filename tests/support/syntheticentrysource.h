@@ -10,8 +10,9 @@
 
 namespace daybook {
 
-/// A list of any length that takes no memory: entry number n is made when it is asked for, one a minute,
-/// newest first. Entries can be put over it, changed and taken away; what was asked for is counted.
+/// An EntrySource of any length that generates its entries on demand, one per minute, newest first.
+///
+/// Tests can add, replace and remove entries. The public counters record how the source was queried.
 class SyntheticEntrySource final : public EntrySource
 {
 public:
@@ -26,7 +27,7 @@ public:
             QUuid(static_cast<uint>(number + 1), scatter, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
     }
 
-    /// Entry \p number as it was made; row \p number of the untouched list.
+    /// Returns the generated entry for row \p number of the unmodified list.
     static Entry entry(int number)
     {
         Entry result;
@@ -42,8 +43,10 @@ public:
 
     static Instant newest() { return fromEpochMilliseconds(1'768'291'200'000); } // 2026-01-13T08:00:00Z
 
-    /// Adds \p entry, or replaces the one with its id. Its place is that of its time, above others of the
-    /// same; it keeps it until it has another time.
+    /// Inserts \p entry, or replaces the entry with the same ID.
+    ///
+    /// The entry sorts above other entries with the same timestamp, and keeps its position until its
+    /// timestamp changes.
     void put(Entry entry)
     {
         const QList<Entry> previous = findByIds({entry.id});
@@ -62,7 +65,6 @@ public:
             m_removed.insert(number);
     }
 
-    /// How many entries there are.
     qint64 count() const { return m_count - static_cast<qint64>(m_removed.size()) + m_overrides.size(); }
 
     Result<QList<Entry>> entriesAfter(const EntryFilter &, const std::optional<EntryKey> &after, int limit,
@@ -107,21 +109,21 @@ public:
         return findByIds(ids);
     }
 
-    mutable qint64 fetchedCount = 0;     ///< entries handed out
-    mutable int skipCount = 0;           ///< reads that passed over entries
-    mutable int countCalls = 0;          ///< pieces counted
-    mutable qint64 maxScanLength = 0;    ///< the most entries that one call went through
-    mutable EntryFilter lastCountFilter; ///< of the last piece counted
+    mutable qint64 fetchedCount = 0;     ///< Entries returned by entriesAfter().
+    mutable int skipCount = 0;           ///< Reads that skipped entries.
+    mutable int countCalls = 0;          ///< Ranges counted.
+    mutable qint64 maxScanLength = 0;    ///< Most entries visited by one call.
+    mutable EntryFilter lastCountFilter; ///< Filter of the last range counted.
     bool shouldFail = false;
 
 private:
     static constexpr qint64 positionsPerMinute = 60'000LL * 32768;
 
-    /// The lowest position of an instant.
+    /// Returns the lowest position for \p instant.
     static qint64 positionOf(Instant instant) { return toEpochMilliseconds(instant) * 32768; }
-    static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("made to fail")}; }
+    static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("injected failure")}; }
 
-    /// The way through numbered and own entries together, newest first.
+    /// Merges the generated entries with the overrides, newest first.
     class Iterator
     {
     public:
@@ -177,10 +179,10 @@ private:
         const SyntheticEntrySource &m_source;
         qint64 m_number = 0;
         qsizetype m_overrideIndex = 0;
-        std::set<int>::const_iterator m_removed; ///< the next
+        std::set<int>::const_iterator m_removed; ///< The next removed entry.
     };
 
-    /// The first of the own entries behind \p key.
+    /// Returns the index of the first override that sorts after \p key.
     qsizetype firstOverrideAfter(const EntryKey &key) const
     {
         const auto position =
@@ -197,7 +199,7 @@ private:
                    : -1;
     }
 
-    /// What is named twice comes twice, as it may from the store.
+    /// Returns an entry twice if \p ids lists it twice, because the real store may do the same.
     QList<Entry> findByIds(const QList<ClientEntryId> &ids) const
     {
         QList<Entry> result;
@@ -212,9 +214,9 @@ private:
     }
 
     int m_count;
-    QList<Entry> m_overrides; ///< in the order of the list
+    QList<Entry> m_overrides; ///< Entries added by put(), in list order.
     std::set<int> m_removed;
-    int m_putCount = 0; ///< each gets a position of its own
+    int m_putCount = 0; ///< Makes the position of each override unique.
 };
 
 } // namespace daybook

@@ -9,17 +9,17 @@
 
 namespace daybook {
 
-/// In an order of their own, since an entry may come back under another id.
+/// Entry values in ascending order. Tests compare values because undo can restore an entry under a new id.
 using SortedValues = std::vector<qint64>;
 
-/// A server that executes each operation once, and says so again when asked again.
+/// A minimal model of the server that executes each operation once and replays its response.
 class InMemoryServer
 {
 public:
     struct Response
     {
-        bool accepted = false; ///< else it did not fit what is there
-        ServerState entry;     ///< what is there now; in version 0 where it was never heard of
+        bool accepted = false; ///< false if the precondition failed
+        ServerState entry;     ///< the current state; version 0 if the entry is unknown
     };
 
     Response execute(const Operation &operation)
@@ -45,14 +45,14 @@ public:
         return cached != m_responses.end() && cached->second.accepted;
     }
 
-    /// What an attempt does there, whoever hears of it: of what was given up only the receipt is asked for.
+    /// Handles the arrival of an attempt. A canceled operation only queries its receipt and is not executed.
     void receive(const Operation &operation)
     {
         if (!operation.cancelRequested)
             execute(operation);
     }
 
-    /// Another device writes a note, where the entry is there.
+    /// Simulates another device that edits the note of an existing entry.
     void editRemotely(const ClientEntryId &id)
     {
         ServerState &entry = m_entries[id];
@@ -73,7 +73,7 @@ public:
     }
 
 private:
-    /// An edit that knows the tombstone brings the entry back.
+    /// An update based on the tombstone's version restores the entry.
     static bool meetsPrecondition(const Operation &operation, const ServerState &entry)
     {
         const bool isCurrent = entry.version > 0 && entry.version == operation.baseVersion;
@@ -89,7 +89,7 @@ private:
     std::map<OperationId, Response> m_responses;
 };
 
-/// An attempt whose answer comes and is written down.
+/// Delivers the leased operation to \p server and records the response in \p syncStore.
 inline void completeAttempt(InMemoryServer &server, SyncStore &syncStore, const Lease &lease)
 {
     server.receive(lease.operation);

@@ -26,8 +26,8 @@ inline EntryFields sampleFields(const QString &category)
             QStringLiteral("secret note")};
 }
 
-/// Builds a store with one entry in each situation. An entry's category names its situation, and an
-/// operation's seq is how the rows below refer to it.
+/// Builds a database with raw SQL. Each entry's category names the state that it represents, and operations
+/// are referred to by their sequence number.
 class StoreBuilder
 {
 public:
@@ -79,7 +79,7 @@ VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?, 1, 1, ?))"),
         QVERIFY2(done.has_value(), qPrintable(done ? QString() : done.error().detail));
     }
 
-    /// The next attempt of operation \p seq; without a result it is still under way.
+    /// Adds an attempt to operation \p seq. Without a \p result, the attempt is in flight.
     void addAttempt(int seq, std::optional<AttemptResult> result)
     {
         run(QStringLiteral("UPDATE offline_operations SET attempt_count = attempt_count + 1, "
@@ -114,7 +114,7 @@ VALUES (2, 'https://a.example', 'a2', 'ann', '', 1, 'c1'), (3, 'https://a.exampl
     store.addEntry(3, 3, "others-waiting", SyncState::Pending, {});
 }
 
-/// One account with an entry in every situation there is.
+/// Adds an entry in every sync state to account 2.
 inline void buildQueue(StoreBuilder &store)
 {
     using enum OperationType;

@@ -42,7 +42,7 @@ QList<Widget *> visibleIn(const QWidget &window)
     return widgets;
 }
 
-/// What a screen reader could not tell anything about, all the way down but for the cells of lists.
+/// Reports focusable widgets without an accessible name or role. Skips the cells of item views.
 void checkAccessibleNames(QAccessibleInterface *accessible, QStringList &problems)
 {
     const QAccessible::State state = accessible->state();
@@ -55,13 +55,13 @@ void checkAccessibleNames(QAccessibleInterface *accessible, QStringList &problem
     const auto *widget = qobject_cast<const QWidget *>(object);
     if (state.focusable && !isDescribed && widget && !widget->focusProxy() &&
         !object->objectName().startsWith(QLatin1StringView("qt_")))
-        problems << QStringLiteral("has no name: ") + describeObject(object);
+        problems << QStringLiteral("no accessible name: ") + describeObject(object);
     if (!accessible->tableInterface())
         for (int i = 0; i < accessible->childCount(); ++i)
             checkAccessibleNames(accessible->child(i), problems);
 }
 
-/// Of buttons of which one is chosen, Tab leads to one and the arrows to the others.
+/// In a group of exclusive buttons, Tab reaches one button and the arrow keys reach the others.
 bool isInSameTabStop(const QWidget *widget, const QWidget *reached)
 {
     const auto *first = qobject_cast<const QAbstractButton *>(widget);
@@ -88,7 +88,7 @@ void checkTabOrder(const QWidget &window, QStringList &problems)
         if (isControl && std::none_of(reached.begin(), reached.end(), [widget](const QWidget *other) {
                 return isInSameTabStop(widget, other);
             }))
-            problems << QStringLiteral("Tab misses ") + describeObject(widget) +
+            problems << QStringLiteral("not reachable with Tab: ") + describeObject(widget) +
                             QAccessible::queryAccessibleInterface(const_cast<QWidget *>(widget))
                                 ->text(QAccessible::Name);
     }
@@ -102,7 +102,8 @@ void checkUniqueMnemonics(const QStringList &texts, QStringList &problems)
         if (key.isEmpty())
             continue;
         if (textByKey.contains(key))
-            problems << QStringLiteral("%1 is for both %2 and %3").arg(key, textByKey.value(key), text);
+            problems << QStringLiteral("%1 is the mnemonic of both %2 and %3")
+                            .arg(key, textByKey.value(key), text);
         textByKey.insert(key, text);
     }
 }
@@ -117,7 +118,7 @@ void checkMnemonics(const QWidget &window, QStringList &problems)
             continue;
         texts << label->text();
         if (label->buddy()->focusPolicy() != Qt::NoFocus && QKeySequence::mnemonic(label->text()).isEmpty())
-            problems << QStringLiteral("no key leads to %1").arg(label->text());
+            problems << QStringLiteral("no mnemonic: %1").arg(label->text());
     }
     for (const QMenuBar *bar : visibleIn<QMenuBar>(window)) {
         for (const QAction *menu : bar->actions())
@@ -132,12 +133,12 @@ void checkMnemonics(const QWidget &window, QStringList &problems)
     checkUniqueMnemonics(texts, problems);
 }
 
-/// On the smallest screen; an ElidedLabel says by itself that there is more.
+/// Reports clipped labels on a 640x480 screen. An ElidedLabel may be shortened.
 void checkSmallScreen(QWidget &window, QStringList &problems)
 {
     const QSize minimum = window.minimumSizeHint();
     if (minimum.width() > 640 || minimum.height() > 480)
-        problems << QStringLiteral("needs %1x%2").arg(minimum.width()).arg(minimum.height());
+        problems << QStringLiteral("minimum size is %1x%2").arg(minimum.width()).arg(minimum.height());
     window.resize(window.size().boundedTo({640, 480}));
     QCoreApplication::processEvents();
     for (const QLabel *label : visibleIn<QLabel>(window)) {
@@ -145,13 +146,14 @@ void checkSmallScreen(QWidget &window, QStringList &problems)
                                             : label->sizeHint().width() <= label->width();
         const bool isScrolledAway = !label->size().isEmpty() && label->visibleRegion().isEmpty();
         if (!fits && !isScrolledAway && !qobject_cast<const ElidedLabel *>(label))
-            problems << QStringLiteral("cut off: ") + label->text();
+            problems << QStringLiteral("clipped: ") + label->text();
     }
 }
 
 } // namespace
 
-/// Every window in every language, as it is to those who hear it, who use no mouse, or whose screen is small.
+/// Checks every window in every language for screen reader support, keyboard access and fit on a small
+/// screen.
 class TestAccessibility : public QObject
 {
     Q_OBJECT
@@ -190,7 +192,7 @@ private Q_SLOTS:
                                      local, SyntheticEntrySource::entry(1).fields, 4});
         });
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
-        add("sign in to an account that is no more", SignInDialog::staticMetaObject, [](WindowFixture &f) {
+        add("sign in with a deleted account", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
             dialogs(f).signInDialog()->setUnsyncedAccounts(
                 {{WindowFixture::signedInState().account, 3, true,
@@ -204,7 +206,7 @@ private Q_SLOTS:
         });
         add("sign out", SignOutDialog::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).openSignOut(f.crowdedState()); });
-        add("entries without an account", QMessageBox::staticMetaObject, [](WindowFixture &f) {
+        add("local entries prompt", QMessageBox::staticMetaObject, [](WindowFixture &f) {
             dialogs(f).askAboutLocalEntries(WindowFixture::signedInState().account, 3, false);
         });
         add("about", QMessageBox::staticMetaObject, [](WindowFixture &f) {
@@ -212,7 +214,7 @@ private Q_SLOTS:
         });
         add("certificate", QMessageBox::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
-        add("damaged data file", DatabaseErrorDialog::staticMetaObject, [](WindowFixture &f) {
+        add("database error", DatabaseErrorDialog::staticMetaObject, [](WindowFixture &f) {
             (new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))
                 ->open();
         });
@@ -263,7 +265,7 @@ private:
     static void openSignIn(const WindowFixture &fixture)
     {
         Account account = WindowFixture::signedInState().account;
-        account.serverOrigin = QStringLiteral("http://sync.example"); // which is warned of
+        account.serverOrigin = QStringLiteral("http://sync.example"); // Shows the plain HTTP warning.
         dialogs(fixture).openSignIn(account, true);
         dialogs(fixture).signInDialog()->setUnsyncedAccounts({{account, 3}});
         dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));

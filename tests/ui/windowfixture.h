@@ -17,11 +17,11 @@
 
 namespace daybook {
 
-/// The main window as `app` uses it, with entries of the test's: details are answered at once.
+/// A shown and active MainWindow with a given entry source. Responds to detailsRequested() synchronously.
 class WindowFixture
 {
 public:
-    /// To be called before any test: times and numbers look the same everywhere.
+    /// Sets a fixed time zone and locale and registers metatypes. Call this from initTestCase().
     static void initEnvironment()
     {
         qputenv("TZ", "UTC");
@@ -50,7 +50,7 @@ public:
 
     ~WindowFixture() { window.setEntryModel(nullptr); }
 
-    /// Nobody does it where there is no window manager.
+    /// Activates the window, which does not happen automatically without a window manager.
     void activate()
     {
         window.activateWindow();
@@ -67,7 +67,7 @@ public:
         return viewState;
     }
 
-    /// All the window has to find room for.
+    /// Returns a state that shows as many banners and status labels as possible, for layout tests.
     ViewState crowdedState() const
     {
         using namespace std::chrono_literals;
@@ -84,7 +84,7 @@ public:
         return viewState;
     }
 
-    /// The operation that makes an entry's badge what it is.
+    /// Returns details with one operation whose state matches the sync state of \p entry.
     static EntryDetails detailsOf(const Entry &entry)
     {
         EntryDetails details{entry, {}};
@@ -117,7 +117,7 @@ public:
         window.setDetails(entries->isEmpty() ? std::nullopt : std::optional(detailsOf(entries->first())));
     }
 
-    /// As the store and the session would tell.
+    /// Stores \p entry in \p list and notifies the model and the window, as the application would.
     template<typename Source>
     void putEntry(Source &list, const Entry &entry)
     {
@@ -127,7 +127,7 @@ public:
             sendDetails();
     }
 
-    /// Whatever keys were pressed last.
+    /// Focuses the table and selects only \p row, regardless of the keyboard modifiers.
     void select(int row)
     {
         table().setFocus();
@@ -136,6 +136,8 @@ public:
                                                       QItemSelectionModel::Rows);
     }
 
+    /// Clicks the button with the QDialogButtonBox::ButtonRole \p role and waits until the message box is
+    /// closed.
     void clickMessageBoxButton(int role)
     {
         QVERIFY(messageBox());

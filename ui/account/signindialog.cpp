@@ -78,7 +78,7 @@ void SignInDialog::setupUi(bool hasLocalEntries)
         label->setForegroundRole(QPalette::PlaceholderText);
         return label;
     };
-    // No QFormLayout: there a text that wraps and is hidden takes the height of another row.
+    // In a QFormLayout, a hidden word-wrapped label takes the height of another row.
     auto *grid = new QGridLayout(this);
     const auto addRow = [grid](QWidget *field, const QString &text) {
         auto *caption = new QLabel(text);
@@ -94,7 +94,7 @@ void SignInDialog::setupUi(bool hasLocalEntries)
     };
     const auto addAlone = [grid](QWidget *widget) { grid->addWidget(widget, grid->rowCount(), 1); };
     m_keptCaption = addRow(m_kept, tr("Waiting here"));
-    m_keptCaption->setMinimumHeight(m_server->sizeHint().height()); // in line with the first button
+    m_keptCaption->setMinimumHeight(m_server->sizeHint().height()); // Align with the first button.
     grid->setAlignment(m_keptCaption, Qt::AlignTop);
     m_keptCaption->hide();
     m_kept->hide();
@@ -116,11 +116,11 @@ void SignInDialog::setupUi(bool hasLocalEntries)
         addAlone(label);
     }
     grid->addWidget(m_error, grid->rowCount(), 0, 1, 2);
-    grid->setRowStretch(grid->rowCount(), 1); // the buttons stay below
+    grid->setRowStretch(grid->rowCount(), 1); // Keep the buttons at the bottom.
     auto *buttons = new QDialogButtonBox;
     m_submit = buttons->addButton(tr("Sign in"), QDialogButtonBox::AcceptRole);
     m_submit->setObjectName(QStringLiteral("signInButton"));
-    buttons->addButton(QDialogButtonBox::Cancel); // second, or Tab would pass it by
+    buttons->addButton(QDialogButtonBox::Cancel); // Add it last, or Tab skips it.
     grid->addWidget(buttons, grid->rowCount(), 0, 1, 2);
     connect(buttons, &QDialogButtonBox::accepted, this, &SignInDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -179,7 +179,7 @@ void SignInDialog::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summ
         auto *button = new QPushButton(text);
         button->setAutoDefault(false);
         column->addWidget(button);
-        button->show(); // now: growToFit() counts only what is shown
+        button->show(); // growToFit() counts only visible widgets.
         return button;
     };
     QStringList commands;

@@ -13,23 +13,25 @@ namespace daybook {
 
 class InlineMessage;
 
-/// Asks for a server, a name and a password, to sign in or to sign up. It stays open, with all that was
-/// typed, until it is told that it worked.
+/// Asks for a server address, username and password to sign in or to create an account.
+///
+/// The dialog emits a request and stays open. The owner closes it on success, or calls showError().
 class SignInDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// Filled in from \p known where that has a server. \p hasLocalEntries: some were recorded without an
-    /// account.
+    /// Prefills the form from \p account. If \p hasLocalEntries is true, the dialog explains that entries
+    /// created without an account can be moved later.
     explicit SignInDialog(const Account &account, bool hasLocalEntries = false, QWidget *parent = nullptr);
     void showError(const QString &text);
-    /// Lists what waits here for its account; choosing one fills in whose it is. Where nobody can sign in to
-    /// that any more, it tells what to do instead.
+    /// Lists the accounts that have unsynced entries on this device. Clicking an account prefills the form.
+    /// For an account that no longer exists, the dialog explains how to export the entries.
     void setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summaries);
-    /// Fills in the server that was used last, and whose account it was unless that is still signed in.
+    /// Prefills an empty form with the server of \p account, and with its username unless it is still signed
+    /// in.
     void setLastAccount(const Account &account);
-    /// Asks for what was typed, as its button does.
+    /// Validates the form and emits signInRequested() or signUpRequested().
     void submit();
 
 Q_SIGNALS:
@@ -51,7 +53,7 @@ private:
 
     QLabel *m_keptCaption = nullptr;
     QWidget *m_kept;
-    QPushButton *m_cannotSignIn = nullptr; ///< gives way to its answer
+    QPushButton *m_cannotSignIn = nullptr; ///< Hidden while the export hint is visible.
     QLabel *m_export;
     QLineEdit *m_server;
     QLabel *m_serverWarning;
@@ -66,8 +68,9 @@ private:
     QString m_allowedPlainHttpOrigin;
 };
 
-/// The origin a person means by \p text: `https://` where no scheme was typed, `http://` for this computer.
-/// Empty where it is no server address.
+/// Converts the address \p text to an origin, or returns an empty string if the address is invalid.
+///
+/// The default scheme is `http` for loopback hosts and `https` for all other hosts.
 QString serverOriginFromText(const QString &text);
 
 } // namespace daybook

@@ -22,10 +22,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// So long what waits is tried before somebody has to decide about it.
+/// How long the dialog shows sync progress after it opens.
 constexpr auto initialSyncDuration = 2s;
 
-/// For a text in which & marks a letter for the keyboard.
+/// Escapes ampersands, which would otherwise mark a mnemonic.
 QString escapeMnemonics(QString name) { return name.replace(QLatin1Char('&'), QLatin1String("&&")); }
 
 } // namespace
@@ -103,7 +103,7 @@ void SignOutDialog::setupUi()
     auto *buttons = new QDialogButtonBox;
     m_submit = buttons->addButton(tr("Sign out"), QDialogButtonBox::AcceptRole);
     m_submit->setObjectName(QStringLiteral("signOutButton"));
-    buttons->addButton(QDialogButtonBox::Cancel); // second, or Tab would pass it by
+    buttons->addButton(QDialogButtonBox::Cancel); // Add it last, or Tab skips it.
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &SignOutDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &SignOutDialog::reject);
@@ -131,7 +131,8 @@ void SignOutDialog::setHint(QRadioButton *choice, const QString &hint)
     m_hints.value(choice)->setText(hint);
 }
 
-/// What is refused or in conflict is not sent by itself, and what got no answer may have arrived.
+/// Rejected and conflicting changes are not sent automatically, and unacknowledged changes may already be on
+/// the server. The hints mention these cases only if they apply.
 void SignOutDialog::updateHints()
 {
     const QString &name = m_viewState.account.username;
@@ -252,7 +253,7 @@ void SignOutDialog::updateControls()
 void SignOutDialog::showEvent(QShowEvent *event)
 {
     QDialog::showEvent(event);
-    resize(width(), layout()->totalHeightForWidth(width())); // texts that wrap ask for more than they need
+    resize(width(), layout()->totalHeightForWidth(width())); // The size hint of wrapped labels is too tall.
 }
 
 void SignOutDialog::submit()
@@ -282,7 +283,7 @@ void SignOutDialog::chooseExportFile()
                        });
 }
 
-/// While it syncs, giving up leads back to the choices.
+/// While syncing, returns to the choices instead of closing the dialog.
 void SignOutDialog::reject()
 {
     if (m_phase == Phase::Syncing)

@@ -17,9 +17,10 @@ namespace daybook {
 
 class InlineMessage;
 
-/// Asks what becomes of unsynced work when somebody signs out, with exact numbers. It never waits for the
-/// network: meanwhile every choice can be made. Where all gets synced while it is open, there is nothing left
-/// to ask.
+/// Asks how to handle unsynced changes when the user signs out.
+///
+/// The choices are available immediately, without waiting for the network. If all changes are synced while
+/// the dialog is open, it emits signOutRequested() without user input.
 class SignOutDialog final : public QDialog
 {
     Q_OBJECT
@@ -35,8 +36,9 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void syncRequested();
-    void signOutRequested(); ///< sign out, and leave here what is unsynced
-    /// Give up what is unsynced, once it is written to this file (nowhere where that is empty), and sign out.
+    void signOutRequested(); ///< Requests a sign-out that keeps the unsynced changes on this device.
+    /// Requests a sign-out that discards the unsynced changes. Unless \p exportPath is empty, the changes
+    /// must be exported to that file first.
     void discardRequested(const QString &exportPath);
 
 protected:
@@ -57,7 +59,7 @@ private:
 
     ViewState m_viewState;
     Phase m_phase = Phase::InitialSync;
-    qint64 m_syncTotal = 0; ///< how much waited when syncing began
+    qint64 m_syncTotal = 0; ///< The number of pending changes when syncing started; the progress maximum.
     QTimer m_initialSyncTimer;
 
     QLabel *m_counts;
@@ -68,7 +70,7 @@ private:
     QRadioButton *m_export;
     QRadioButton *m_discard;
     QLabel *m_confirmationLabel;
-    QHash<QRadioButton *, QLabel *> m_hints; ///< what each choice means for what is unsynced by now
+    QHash<QRadioButton *, QLabel *> m_hints; ///< The explanation below each radio button.
     QLineEdit *m_confirmation;
     InlineMessage *m_error;
     QPushButton *m_submit;

@@ -11,7 +11,7 @@ namespace daybook {
 
 namespace {
 
-/// A step of the calendar; one of the three is not 0.
+/// A tick interval. Exactly one member is nonzero.
 struct CalendarStep
 {
     int hours = 0;
@@ -29,7 +29,7 @@ constexpr std::array calendarSteps = {
 
 QDateTime toLocalDateTime(Instant at) { return toUtcDateTime(at).toLocalTime(); }
 
-/// The last round time that is not after \p time.
+/// Rounds \p time down to a multiple of \p step.
 QDateTime floorToStep(const QDateTime &time, const CalendarStep &step)
 {
     const QDate date = time.date();
@@ -51,7 +51,7 @@ QDateTime nextStep(const QDateTime &time, const CalendarStep &step)
         .startOfDay();
 }
 
-/// The locale's short date without its year.
+/// Returns the locale's short date format without the year.
 QString dayMonthFormat(const QLocale &locale)
 {
     static const QRegularExpression year(QStringLiteral(R"(^y+\W*|[^\w.]*y+.*$)"));
@@ -135,7 +135,7 @@ Milliseconds maxConnectedGap(const QList<TrendPoint> &points)
     QList<Milliseconds> gaps;
     for (qsizetype i = 1; i < points.size(); ++i)
         if (const Milliseconds gap = points[i].recordedAt.instant - points[i - 1].recordedAt.instant;
-            gap > Milliseconds(0)) // without times of day many stand at midnight
+            gap > Milliseconds(0)) // Entries that were imported without a time of day all fall on midnight.
             gaps.append(gap);
     if (gaps.isEmpty())
         return {};

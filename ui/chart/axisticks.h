@@ -6,24 +6,24 @@
 
 namespace daybook {
 
-/// How far back a chart looks from the end of today.
+/// The period of a chart. Every period except All ends at the end of today.
 enum class TrendSpan { Week, Month, Year, All };
 
 TrendRange trendRange(const QString &category, TrendSpan span, QDate today);
 
-/// What the axis of values shows, in thousandths.
+/// The range of the value axis, in thousandths.
 struct ValueRange
 {
     qint64 from = 0;
     qint64 until = 0;
 };
 
-/// From the lowest to the highest value, with some room.
+/// Returns the range from \p lowest to \p highest with a 5% margin on both sides.
 ValueRange valueRange(Decimal lowest, Decimal highest);
-/// The round values in it at equal steps, \p most of them (at least 3) or fewer.
+/// Returns at most \p maxTicks evenly spaced round values in \p range. \p maxTicks must be at least 3.
 QList<Decimal> valueTicks(const ValueRange &range, int maxTicks);
 
-/// Where on the axis of time a day, a month or a year begins, or an hour of a single day.
+/// A labeled position on the time axis: the start of an hour, day, month or year.
 struct TimeTick
 {
     Instant time;
@@ -32,11 +32,12 @@ struct TimeTick
     bool operator==(const TimeTick &) const = default;
 };
 
-/// At equal steps of the calendar here, \p most of them or fewer. A tick that begins a longer unit names
-/// that: midnight its date, January its year.
+/// Returns at most \p maxTicks ticks at regular calendar intervals in local time.
+///
+/// A tick at midnight shows the date, and a month tick in January shows the year.
 QList<TimeTick> timeTicks(Instant from, Instant until, int maxTicks, const QLocale &locale);
 
-/// Between two values farther apart no line is drawn: three times as long as three in four of the pauses
+/// Returns the longest gap that the chart bridges with a line: three times the upper quartile of the gaps
 /// between \p points.
 Milliseconds maxConnectedGap(const QList<TrendPoint> &points);
 

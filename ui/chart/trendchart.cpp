@@ -15,7 +15,7 @@ namespace daybook {
 
 namespace {
 
-/// From how far away a click means a point.
+/// The maximum distance in pixels between a click and the point that it activates.
 constexpr qreal hitRadius = 16;
 constexpr qreal pointRadius = 3;
 
@@ -31,7 +31,7 @@ QDate localDateOf(const TrendPoint &point)
     return toUtcDateTime(point.recordedAt.instant).toLocalTime().date();
 }
 
-/// The lowest and the highest; there must be one.
+/// Returns the minimum and maximum value. \p points must not be empty.
 std::pair<Decimal, Decimal> valueBounds(const QList<TrendPoint> &points)
 {
     const auto [lowest, highest] =
@@ -43,12 +43,12 @@ std::pair<Decimal, Decimal> valueBounds(const QList<TrendPoint> &points)
 
 } // namespace
 
-/// Where values and times stand on the widget.
+/// Maps times and values to widget coordinates.
 struct TrendChart::Scale
 {
     QRectF plot;
     ValueRange values;
-    QList<Decimal> ticks; ///< of the axis of values
+    QList<Decimal> ticks; ///< The ticks of the value axis.
     Instant from;
     Instant until;
 
@@ -67,7 +67,7 @@ struct TrendChart::Scale
 
 TrendChart::TrendChart(QWidget *parent) : QWidget(parent)
 {
-    QAccessible::installFactory(createChartInterface); // a second time does nothing
+    QAccessible::installFactory(createChartInterface); // Repeated calls have no effect.
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
@@ -157,7 +157,7 @@ void TrendChart::paintEvent(QPaintEvent *)
     if (m_trend.points.isEmpty()) {
         painter.setPen(palette().color(QPalette::PlaceholderText));
         painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                         tr("No values here.\nChoose a longer time or another category."));
+                         tr("No values to show.\nChoose a longer period or another category."));
     } else {
         const Scale currentScale = scale();
         paintAxes(painter, currentScale);
@@ -196,11 +196,11 @@ void TrendChart::paintAxes(QPainter &painter, const Scale &scale) const
     }
 }
 
-/// Each value has a dot where there is room for dots, and where no line leads to it.
+/// Draws a dot for every point if the dots fit, and otherwise only for unconnected points.
 void TrendChart::paintValues(QPainter &painter, const Scale &scale) const
 {
     const QList<TrendPoint> &points = m_trend.points;
-    const auto isConnected = [&](qsizetype i) { // with the one before
+    const auto isConnected = [&](qsizetype i) { // Whether point i is connected to its predecessor.
         return i > 0 && i < points.size() &&
                points[i].recordedAt.instant - points[i - 1].recordedAt.instant <= m_maxConnectedGap;
     };
@@ -215,7 +215,7 @@ void TrendChart::paintValues(QPainter &painter, const Scale &scale) const
     }
     const QColor color = palette().color(QPalette::Link);
     painter.setPen(QPen(color, 1.5));
-    painter.drawLines(lines); // one by one: as a single stroke, thousands take half a second
+    painter.drawLines(lines); // A single polyline with thousands of points takes about 500 ms.
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
     for (const QPointF &dot : dots)
@@ -246,7 +246,7 @@ void TrendChart::keyPressEvent(QKeyEvent *event)
     }
 }
 
-/// The nearest one within reach; -1 for none.
+/// Returns the index of the nearest point within hitRadius, or -1.
 qsizetype TrendChart::pointAt(const QPointF &position) const
 {
     if (m_trend.points.isEmpty())

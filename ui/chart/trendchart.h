@@ -6,8 +6,9 @@
 
 namespace daybook {
 
-/// Paints values over time. The arrows lead from one to the next, Home and End to the first and the last; a
-/// click or Enter chooses the entry. A long stretch without values stays without a line.
+/// A line chart of values over time. Points that are unusually far apart are not connected.
+///
+/// The arrow keys, Home and End move the current point. Enter or a click emits entryActivated().
 class TrendChart final : public QWidget
 {
     Q_OBJECT
@@ -15,10 +16,11 @@ class TrendChart final : public QWidget
 public:
     explicit TrendChart(QWidget *parent = nullptr);
 
-    /// Whatever is marked stays so, where it still is.
+    /// Replaces the data. The current point stays current if \p trend still contains its entry.
     void setTrend(const TrendRange &range, const Trend &trend);
+    /// Highlights the point of the entry \p key, or no point if the chart does not contain that entry.
     void setCurrentEntry(const std::optional<EntryKey> &key);
-    /// What is seen, in words: the marked value, or how many there are between which two.
+    /// Describes the current point or, if there is none, the number and range of the values.
     QString summary() const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -45,10 +47,10 @@ private:
     void updateSummary();
 
     Trend m_trend;
-    Instant m_from; ///< the ends of the axis
+    Instant m_from; ///< The start of the time axis.
     Instant m_until;
     Milliseconds m_maxConnectedGap{};
-    qsizetype m_currentIndex = -1; ///< index of a point; -1 for none
+    qsizetype m_currentIndex = -1; ///< -1 if no point is current.
 };
 
 } // namespace daybook

@@ -25,10 +25,10 @@ TrendPanel::TrendPanel(const Clock &clock, QWidget *parent)
     auto *header = new QHBoxLayout;
     header->addWidget(m_title);
     header->addWidget(m_summary, 1);
-    const std::array labels{tr("Week"), tr("Month"), tr("Year"), tr("All time")};
+    const std::array labels{tr("Week"), tr("Month"), tr("Year"), tr("All Time")};
     for (size_t i = 0; i < labels.size(); ++i) {
         m_spanChips[i] = new Chip(labels[i]);
-        m_spanChips[i]->setToolTip(tr("How far back the chart goes (+ and − in the chart)"));
+        m_spanChips[i]->setToolTip(tr("Chart period (press + or − in the chart to change it)"));
         header->addWidget(m_spanChips[i]);
         connect(m_spanChips[i], &Chip::toggled, this, [this, i](bool on) {
             if (on)
@@ -82,7 +82,7 @@ void TrendPanel::setTrend(const TrendRange &range, const Trend &trend)
 {
     if (range != m_requestedRange)
         return;
-    m_title->setText(range.category.isEmpty() ? tr("Without category") : range.category);
+    m_title->setText(range.category.isEmpty() ? tr("No category") : range.category);
     m_chart->setAccessibleName(tr("Chart of %1").arg(m_title->text()));
     m_chart->setTrend(range, trend);
 }

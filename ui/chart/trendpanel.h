@@ -14,7 +14,8 @@ class Chip;
 class DateWatcher;
 class TrendChart;
 
-/// The values of one category as a picture, over a time to choose. While it is seen it asks for them.
+/// Shows the chart of a category with buttons for the period. The panel requests data only while it is
+/// visible.
 class TrendPanel final : public QWidget
 {
     Q_OBJECT
@@ -23,16 +24,18 @@ public:
     /// \p clock must outlive the panel.
     explicit TrendPanel(const Clock &clock, QWidget *parent = nullptr);
 
-    /// An empty text for the values without one; nothing where there is nobody's to show.
+    /// Selects the category. An empty string selects entries without a category; \c std::nullopt clears the
+    /// chart.
     void setCategory(const std::optional<QString> &category);
     void setSpan(TrendSpan span);
     TrendSpan span() const { return m_span; }
-    /// The answer to trendRequested(), and again whenever it changed.
+    /// Shows the result of trendRequested() or a later update. Ignores data for any other range.
     void setTrend(const TrendRange &range, const Trend &trend);
     void setCurrentEntry(const std::optional<EntryKey> &key);
 
 Q_SIGNALS:
-    void trendRequested(const std::optional<daybook::TrendRange> &range); ///< empty: nobody looks any more
+    /// An empty \p range cancels updates.
+    void trendRequested(const std::optional<daybook::TrendRange> &range);
     void spanChanged(daybook::TrendSpan span);
     void entryActivated(const daybook::EntryKey &key);
 

@@ -23,10 +23,10 @@ using Side = ConflictGrid::Side;
 
 namespace {
 
-/// More than that is reached by scrolling, so that the dialog fits a small screen.
+/// A taller grid scrolls, so that the dialog fits a small screen.
 constexpr int maxVisibleGridLines = 11;
 
-/// No higher than it has to be, as long as nobody makes the dialog larger.
+/// A scroll area that prefers its minimum size.
 class CompactScrollArea final : public QScrollArea
 {
 public:
@@ -86,7 +86,7 @@ void ConflictDialog::setupUi()
     m_scrollArea->setWidgetResizable(true);
     m_scrollArea->setFrameShape(QFrame::NoFrame);
     m_scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scrollArea->setFocusPolicy(Qt::NoFocus); // its choices come into view as they are reached
+    m_scrollArea->setFocusPolicy(Qt::NoFocus); // The area scrolls to the focused option.
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
     m_saveButton = buttons->button(QDialogButtonBox::Save);
@@ -145,7 +145,8 @@ void ConflictDialog::setConflict(const std::optional<EntryConflict> &conflict)
 {
     const bool isResolved = !conflict || conflict->id != m_conflict.id;
     const bool wasResolved = std::exchange(m_isResolved, isResolved);
-    if (isResolved != wasResolved) { // also back: the list loses sight of an entry while much is imported
+    // The conflict can reappear: a large import briefly drops the entry from the list.
+    if (isResolved != wasResolved) {
         m_message->clear();
         updateControls();
     }
@@ -162,7 +163,7 @@ void ConflictDialog::setConflict(const std::optional<EntryConflict> &conflict)
         tr("The entry has changed again meanwhile. What you chose is still chosen; please look again."));
 }
 
-/// Which side each line takes says nothing then.
+/// Keeping both versions clears the per-field selection, which no longer applies.
 void ConflictDialog::setKeepBoth(bool enabled)
 {
     if (enabled)
@@ -190,7 +191,7 @@ void ConflictDialog::updateControls()
     updateGridHeight();
 }
 
-/// What saving would do, before it is done.
+/// Describes the result of saving the current selection.
 QString ConflictDialog::outcomeText() const
 {
     if (m_isResolved)

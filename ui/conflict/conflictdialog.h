@@ -14,8 +14,10 @@ namespace daybook {
 class ConflictGrid;
 class InlineMessage;
 
-/// Lets a person decide a conflict: that goes in, a decision comes out. It stays open, with all that was
-/// chosen, until it is told that the decision was saved.
+/// Lets the user resolve a conflict between the local and the server version of an entry.
+///
+/// The dialog emits resolveRequested() and stays open. The owner closes it after saving, or calls
+/// showError().
 class ConflictDialog final : public QDialog
 {
     Q_OBJECT
@@ -24,7 +26,8 @@ public:
     explicit ConflictDialog(const EntryConflict &conflict, QWidget *parent = nullptr);
 
     const ClientEntryId &entryId() const { return m_conflict.id; }
-    /// A side has changed meanwhile; what was chosen stays so. Empty: there is nothing to decide any more.
+    /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
+    /// entry, the conflict counts as resolved and the controls are disabled.
     void setConflict(const std::optional<EntryConflict> &conflict);
     void showError(const QString &text);
 
@@ -46,7 +49,7 @@ private:
     void submit();
 
     EntryConflict m_conflict;
-    bool m_isResolved = false; ///< somebody else decided it
+    bool m_isResolved = false; ///< The conflict was resolved outside this dialog.
     QLabel *m_headline;
     QLabel *m_description;
     ConflictGrid *m_grid;

@@ -28,14 +28,16 @@ QLabel *createColumnHeader(const QString &text)
 
 } // namespace
 
-ConflictGrid::ConflictGrid(QWidget *parent) : QWidget(parent), m_baseHeader(createColumnHeader(tr("Before")))
+ConflictGrid::ConflictGrid(QWidget *parent)
+    : QWidget(parent),
+      m_baseHeader(createColumnHeader(tr("Original")))
 {
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(fontMetrics().averageCharWidth() * 2);
     grid->addWidget(m_baseHeader, 0, 1);
-    grid->addWidget(createColumnHeader(tr("Here")), 0, 2);
-    grid->addWidget(createColumnHeader(tr("On the server")), 0, 3);
+    grid->addWidget(createColumnHeader(tr("This Device")), 0, 2);
+    grid->addWidget(createColumnHeader(tr("Server")), 0, 3);
     for (Row &row : m_fieldRows)
         addRow(grid, row);
     addRow(grid, m_deletionRow);
@@ -52,7 +54,7 @@ void ConflictGrid::addRow(QGridLayout *grid, Row &row)
     row.base->setTextFormat(Qt::PlainText);
     row.base->setWordWrap(true);
     row.base->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    // In one line with the texts of the choices, which have room around them.
+    // Align the labels with the padded text of the radio buttons.
     const int margin = fontMetrics().height() / 3;
     for (QLabel *label : {row.name, row.base})
         label->setContentsMargins(0, margin, 0, margin);
@@ -89,8 +91,8 @@ void ConflictGrid::showFieldRows()
         const QString serverText = fieldText(server, field, locale());
         row.name->setText(name);
         row.base->setText(m_conflict.base ? fieldText(*m_conflict.base, field, locale()) : QString());
-        row.local->setPlainText(localText, tr("%1 as it is here: %2").arg(name, localText));
-        row.server->setPlainText(serverText, tr("%1 as it is on the server: %2").arg(name, serverText));
+        row.local->setPlainText(localText, tr("%1 on this device: %2").arg(name, localText));
+        row.server->setPlainText(serverText, tr("%1 on the server: %2").arg(name, serverText));
         std::optional<Side> changedSide;
         if (m_conflict.base && !differingFields(*m_conflict.base, server).contains(field))
             changedSide = Side::Local;
@@ -110,9 +112,8 @@ void ConflictGrid::showDeletionRow()
     const QString localText = describe(m_conflict.local);
     const QString serverText = describe(m_conflict.remote);
     m_deletionRow.base->setText(m_conflict.base ? describe(m_conflict.base) : QString());
-    m_deletionRow.local->setPlainText(localText, tr("The entry as it is here: %1").arg(localText));
-    m_deletionRow.server->setPlainText(serverText,
-                                       tr("The entry as it is on the server: %1").arg(serverText));
+    m_deletionRow.local->setPlainText(localText, tr("Entry on this device: %1").arg(localText));
+    m_deletionRow.server->setPlainText(serverText, tr("Entry on the server: %1").arg(serverText));
     setRowActive(m_deletionRow, true);
 }
 
@@ -126,7 +127,7 @@ void ConflictGrid::setRowActive(Row &row, bool isActive, std::optional<Side> ini
 
 void ConflictGrid::setRowSelection(const Row &row, std::optional<Side> side)
 {
-    row.group->setExclusive(false); // else one of them stays chosen
+    row.group->setExclusive(false); // An exclusive group does not allow unchecking both buttons.
     row.local->setChecked(side == Side::Local);
     row.server->setChecked(side == Side::Server);
     row.group->setExclusive(true);

@@ -15,8 +15,10 @@ namespace daybook {
 
 class WrappingRadioButton;
 
-/// Both sides of a conflict beside what was before, a line for each field in which they differ and a choice
-/// in each line. Where one side deleted the entry there is one line, for the whole of it.
+/// Shows the merge base, the local version and the server version of an entry side by side.
+///
+/// Each differing field has a row in which the user selects a side. If one side deleted the entry, a single
+/// row stands for the whole entry.
 class ConflictGrid final : public QWidget
 {
     Q_OBJECT
@@ -26,13 +28,14 @@ public:
 
     explicit ConflictGrid(QWidget *parent = nullptr);
 
-    /// Choices already made stay. A new line begins with the side that alone changed it, or with none.
+    /// Shows \p conflict and keeps the existing selection. In a new row, a side is preselected if only that
+    /// side changed the field.
     void setConflict(const EntryConflict &conflict);
     void selectAll(Side side);
     void clearSelection();
     bool isAllSelected(Side side) const;
-    bool isComplete() const; ///< a side is chosen in each line
-    /// What the entry becomes; empty: it shall be gone.
+    bool isComplete() const; ///< Returns true if every row has a selected side.
+    /// Returns the merged fields, or nothing if the user selected the deletion.
     std::optional<EntryFields> selectedFields() const;
 
 Q_SIGNALS:
@@ -60,7 +63,7 @@ private:
 
     EntryConflict m_conflict;
     QLabel *m_baseHeader;
-    std::array<Row, 4> m_fieldRows; ///< in the order of EntryField
+    std::array<Row, 4> m_fieldRows; ///< Indexed by EntryField.
     Row m_deletionRow;
 };
 

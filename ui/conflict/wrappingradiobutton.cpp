@@ -9,7 +9,7 @@ namespace daybook {
 
 namespace {
 
-/// How much of the palette's highlight shows through where a choice is made.
+/// The opacity (0 to 255) of the highlight color behind a checked button.
 constexpr int checkedTintAlpha = 28;
 
 } // namespace
@@ -31,7 +31,7 @@ void WrappingRadioButton::setPlainText(const QString &text, const QString &name)
     update();
 }
 
-/// What stands before the text: room, the circle, and what the style has between the two.
+/// Returns the offset of the text: the padding, the indicator and the style's label spacing.
 int WrappingRadioButton::indent() const
 {
     return padding() + style()->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth, nullptr, this) +
@@ -55,7 +55,7 @@ int WrappingRadioButton::heightForWidth(int width) const
            2 * padding();
 }
 
-/// Paints where there is a painter; gives the height. Words that are too long for a line are broken.
+/// Wraps the text to \p width and returns its height. Also draws the text if \p painter is not null.
 int WrappingRadioButton::layoutText(int width, QPainter *painter, QPoint position) const
 {
     QTextOption option(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));
@@ -93,7 +93,7 @@ void WrappingRadioButton::paintEvent(QPaintEvent *)
     layoutText(text.width(), &painter, text.topLeft());
 }
 
-/// The choice stands on it, framed where it is made or has the keys.
+/// Paints the background, with a highlighted frame if the button is checked or has the focus.
 void WrappingRadioButton::paintCard(QPainter &painter) const
 {
     const QPalette::ColorGroup group = isEnabled() ? QPalette::Active : QPalette::Disabled;

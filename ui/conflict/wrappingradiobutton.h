@@ -4,14 +4,14 @@
 
 namespace daybook {
 
-/// A radio button for what people wrote: of any length, wrapped to the width there is, with `&` as it stands.
+/// A radio button that wraps plain text of any length. Ampersands are shown literally.
 class WrappingRadioButton final : public QRadioButton
 {
     Q_OBJECT
 
 public:
     explicit WrappingRadioButton(QWidget *parent = nullptr);
-    /// \p name is for screen readers, since the text alone does not say what it is of.
+    /// Sets the displayed \p text and the accessible \p name.
     void setPlainText(const QString &text, const QString &name);
     const QString &plainText() const { return m_plainText; }
 

@@ -15,12 +15,11 @@ QVariant operationData(const Operation &operation, Instant now, int role)
     case Qt::AccessibleTextRole: return operationSummary(operation, now);
     case Qt::DecorationRole: return operationTypeIcon(operation.type);
     case Qt::ToolTipRole: {
-        const QString id =
-            AttemptProxyModel::tr("Operation %1, the same in every attempt").arg(operation.id.toString());
+        const QString id = AttemptProxyModel::tr("Operation ID: %1").arg(operation.id.toString());
         return operation.lastErrorDetail.isEmpty()
                    ? id
                    : plainToolTip(
-                         AttemptProxyModel::tr("%1\nLast told: %2").arg(id, operation.lastErrorDetail));
+                         AttemptProxyModel::tr("%1\nLast error: %2").arg(id, operation.lastErrorDetail));
     }
     default: return {};
     }

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// The attempt model as people meet it: shapes and words, see attempttext.h. An attempt is two lines.
+/// Adds translated text, icons and tooltips to the rows of an AttemptModel.
 class AttemptProxyModel final : public QIdentityProxyModel
 {
     Q_OBJECT

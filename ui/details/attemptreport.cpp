@@ -13,19 +13,20 @@ QString orHyphen(const QString &text) { return text.isEmpty() ? QStringLiteral("
 QString operationReport(const Operation &operation)
 {
     QStringList parts{QStringLiteral("Operation %1").arg(operation.id.toString()), name(operation.type),
-                      name(operation.state), QStringLiteral("made %1").arg(isoTimestamp(operation.createdAt)),
+                      name(operation.state),
+                      QStringLiteral("created %1").arg(isoTimestamp(operation.createdAt)),
                       QStringLiteral("error %1").arg(orHyphen(operation.lastErrorCode))};
     if (operation.cancelRequested)
-        parts << QStringLiteral("given up");
+        parts << QStringLiteral("cancel requested");
     if (operation.baseVersion)
         parts << QStringLiteral("base version %1").arg(*operation.baseVersion);
     if (operation.backoffStartedAt)
-        parts << QStringLiteral("waits until %1")
+        parts << QStringLiteral("next attempt %1")
                      .arg(isoTimestamp(*operation.backoffStartedAt + operation.backoffDuration));
     if (operation.supersededBy)
         parts << QStringLiteral("superseded by %1").arg(operation.supersededBy->toString());
     if (operation.completedAt)
-        parts << QStringLiteral("ended %1").arg(isoTimestamp(*operation.completedAt));
+        parts << QStringLiteral("completed %1").arg(isoTimestamp(*operation.completedAt));
     return parts.join(QStringLiteral(", "));
 }
 
@@ -34,7 +35,7 @@ QString attemptReport(const Attempt &attempt)
     QStringList parts{
         QStringLiteral("  Attempt %1: %2").arg(attempt.number).arg(isoTimestamp(attempt.startedAt)),
         attempt.finishedAt ? QStringLiteral("%1 ms").arg((*attempt.finishedAt - attempt.startedAt).count())
-                           : QStringLiteral("under way"),
+                           : QStringLiteral("in flight"),
         name(attempt.trigger)};
     if (attempt.result)
         parts << name(*attempt.result);

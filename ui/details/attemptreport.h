@@ -4,9 +4,10 @@
 
 namespace daybook {
 
-/// Operations and attempts of an entry as plain text for somebody who helps: ids, times (UTC) and codes, as
-/// they are stored, in no language. Nothing of what the person wrote is in it, nor what a server said in
-/// words.
+/// Returns the operations and attempts of an entry as plain text for a support request.
+///
+/// The report is not translated. It contains IDs, UTC timestamps and error codes, but no entry contents and
+/// no error details from the server.
 QString attemptReport(const EntryDetails &details, Instant now);
 
 } // namespace daybook

@@ -35,18 +35,16 @@ struct OperationStateRow
 };
 
 constexpr std::array operationStateRows = {
-    OperationStateRow{OperationState::Pending, QT_TRANSLATE_NOOP("AttemptText", "waiting to be sent")},
-    OperationStateRow{OperationState::Sending, QT_TRANSLATE_NOOP("AttemptText", "being sent")},
-    OperationStateRow{OperationState::RetryWaiting,
-                      QT_TRANSLATE_NOOP("AttemptText", "waiting for its next try")},
-    OperationStateRow{OperationState::PermanentFailed, QT_TRANSLATE_NOOP("AttemptText", "refused")},
-    OperationStateRow{OperationState::Conflict, QT_TRANSLATE_NOOP("AttemptText", "in conflict")},
+    OperationStateRow{OperationState::Pending, QT_TRANSLATE_NOOP("AttemptText", "Pending")},
+    OperationStateRow{OperationState::Sending, QT_TRANSLATE_NOOP("AttemptText", "Sending")},
+    OperationStateRow{OperationState::RetryWaiting, QT_TRANSLATE_NOOP("AttemptText", "Waiting to retry")},
+    OperationStateRow{OperationState::PermanentFailed, QT_TRANSLATE_NOOP("AttemptText", "Rejected")},
+    OperationStateRow{OperationState::Conflict, QT_TRANSLATE_NOOP("AttemptText", "In conflict")},
     OperationStateRow{OperationState::Quarantined,
-                      QT_TRANSLATE_NOOP("AttemptText", "kept for a newer Daybook")},
-    OperationStateRow{OperationState::Done, QT_TRANSLATE_NOOP("AttemptText", "done")},
-    OperationStateRow{OperationState::Superseded,
-                      QT_TRANSLATE_NOOP("AttemptText", "a later one took its place")},
-    OperationStateRow{OperationState::Discarded, QT_TRANSLATE_NOOP("AttemptText", "discarded")},
+                      QT_TRANSLATE_NOOP("AttemptText", "Requires a newer version of Daybook")},
+    OperationStateRow{OperationState::Done, QT_TRANSLATE_NOOP("AttemptText", "Synced")},
+    OperationStateRow{OperationState::Superseded, QT_TRANSLATE_NOOP("AttemptText", "Superseded")},
+    OperationStateRow{OperationState::Discarded, QT_TRANSLATE_NOOP("AttemptText", "Discarded")},
 };
 
 struct AttemptTriggerRow
@@ -56,17 +54,16 @@ struct AttemptTriggerRow
 };
 
 constexpr std::array attemptTriggerRows = {
-    AttemptTriggerRow{AttemptTrigger::NewOperation,
-                      QT_TRANSLATE_NOOP("AttemptText", "as soon as it was saved")},
-    AttemptTriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "by itself, after a wait")},
-    AttemptTriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "you asked for it")},
-    AttemptTriggerRow{AttemptTrigger::SignIn, QT_TRANSLATE_NOOP("AttemptText", "after signing in")},
-    AttemptTriggerRow{AttemptTrigger::Reconnected, QT_TRANSLATE_NOOP("AttemptText", "back online")},
+    AttemptTriggerRow{AttemptTrigger::NewOperation, QT_TRANSLATE_NOOP("AttemptText", "After saving")},
+    AttemptTriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "Automatic retry")},
+    AttemptTriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "Manual retry")},
+    AttemptTriggerRow{AttemptTrigger::SignIn, QT_TRANSLATE_NOOP("AttemptText", "After sign-in")},
+    AttemptTriggerRow{AttemptTrigger::Reconnected, QT_TRANSLATE_NOOP("AttemptText", "After reconnecting")},
     AttemptTriggerRow{AttemptTrigger::LeaseRecovered,
-                      QT_TRANSLATE_NOOP("AttemptText", "after a try that broke off")},
-    AttemptTriggerRow{AttemptTrigger::Start, QT_TRANSLATE_NOOP("AttemptText", "Daybook was started")},
+                      QT_TRANSLATE_NOOP("AttemptText", "After an interrupted attempt")},
+    AttemptTriggerRow{AttemptTrigger::Start, QT_TRANSLATE_NOOP("AttemptText", "At startup")},
     AttemptTriggerRow{AttemptTrigger::ExternalChange,
-                      QT_TRANSLATE_NOOP("AttemptText", "another program asked for it")},
+                      QT_TRANSLATE_NOOP("AttemptText", "Requested by another process")},
 };
 
 struct AttemptResultRow
@@ -74,40 +71,44 @@ struct AttemptResultRow
     AttemptResult result;
     QLatin1StringView icon;
     Severity severity;
-    bool showsCause; ///< the code says more than the words
+    bool showsCause; ///< Whether to append the text of the error code.
     const char *text;
 };
 
 constexpr std::array attemptResultRows = {
     AttemptResultRow{AttemptResult::Acknowledged, QLatin1StringView("synced"), Severity::Information, false,
-                     QT_TRANSLATE_NOOP("AttemptText", "Confirmed")},
+                     QT_TRANSLATE_NOOP("AttemptText", "Succeeded")},
     AttemptResultRow{AttemptResult::NotReachable, QLatin1StringView("unreachable"), Severity::Warning, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Not sent")},
-    AttemptResultRow{AttemptResult::Unknown, QLatin1StringView("awaiting-reply"), Severity::Warning, false,
-                     QT_TRANSLATE_NOOP("AttemptText", "No complete answer came; the server may have it")},
-    AttemptResultRow{AttemptResult::Unexpected, QLatin1StringView("unexpected-reply"), Severity::Warning,
-                     false, QT_TRANSLATE_NOOP("AttemptText", "No valid answer came; the server may have it")},
+    AttemptResultRow{
+        AttemptResult::Unknown, QLatin1StringView("awaiting-reply"), Severity::Warning, false,
+        QT_TRANSLATE_NOOP("AttemptText", "No complete response; the server may have received the change")},
+    AttemptResultRow{
+        AttemptResult::Unexpected, QLatin1StringView("unexpected-reply"), Severity::Warning, false,
+        QT_TRANSLATE_NOOP("AttemptText", "Invalid response; the server may have received the change")},
     AttemptResultRow{AttemptResult::Deferred, QLatin1StringView("retry-waiting"), Severity::Warning, true,
-                     QT_TRANSLATE_NOOP("AttemptText", "Put off")},
+                     QT_TRANSLATE_NOOP("AttemptText", "Deferred")},
     AttemptResultRow{AttemptResult::ServerError, QLatin1StringView("server-error"), Severity::Warning, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Failed")},
     AttemptResultRow{AttemptResult::AuthenticationFailed, QLatin1StringView("session"), Severity::Warning,
-                     true, QT_TRANSLATE_NOOP("AttemptText", "Not let in")},
+                     true, QT_TRANSLATE_NOOP("AttemptText", "Authentication failed")},
     AttemptResultRow{AttemptResult::Rejected, QLatin1StringView("needs-attention"), Severity::Error, true,
-                     QT_TRANSLATE_NOOP("AttemptText", "Refused")},
+                     QT_TRANSLATE_NOOP("AttemptText", "Rejected")},
     AttemptResultRow{AttemptResult::Conflict, QLatin1StringView("conflict"), Severity::Conflict, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Conflict")},
     AttemptResultRow{
         AttemptResult::Aborted, QLatin1StringView("interrupted"), Severity::Warning, false,
-        QT_TRANSLATE_NOOP("AttemptText", "Interrupted on this computer; the server may have it")},
-    AttemptResultRow{AttemptResult::LeaseExpired, QLatin1StringView("lease-expired"), Severity::Warning,
-                     false,
-                     QT_TRANSLATE_NOOP("AttemptText", "Broke off on this computer; the server may have it")},
+        QT_TRANSLATE_NOOP("AttemptText",
+                          "Interrupted on this device; the server may have received the change")},
+    AttemptResultRow{
+        AttemptResult::LeaseExpired, QLatin1StringView("lease-expired"), Severity::Warning, false,
+        QT_TRANSLATE_NOOP("AttemptText",
+                          "Did not finish on this device; the server may have received the change")},
     AttemptResultRow{AttemptResult::NotExecuted, QLatin1StringView("discard"), Severity::Information, false,
-                     QT_TRANSLATE_NOOP("AttemptText", "The server was asked, and has not done it")},
+                     QT_TRANSLATE_NOOP("AttemptText", "Not applied by the server")},
 };
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct AttemptText
 {
     Q_DECLARE_TR_FUNCTIONS(AttemptText)
@@ -148,16 +149,16 @@ QString attemptTriggerText(AttemptTrigger trigger)
 QString attemptResultText(const Attempt &attempt)
 {
     if (!attempt.result)
-        return AttemptText::tr("Under way…");
+        return AttemptText::tr("In progress…");
     const AttemptResultRow &row = attemptResultRow(*attempt.result);
     const bool isErrorStatus = attempt.httpStatus >= 400;
     QString text = AttemptText::tr(row.text);
     if (*attempt.result == AttemptResult::Acknowledged && isErrorStatus)
-        text = AttemptText::tr("Confirmed: there was nothing left to do");
+        text = AttemptText::tr("Succeeded; no change was necessary");
     else if (row.showsCause && !attempt.errorCode.isEmpty())
         text = AttemptText::tr("%1: %2").arg(text, problemText(attempt.errorCode).reason);
     if (attempt.replayed)
-        text = AttemptText::tr("%1; the server replayed its stored answer").arg(text);
+        text = AttemptText::tr("%1 (replayed response)").arg(text);
     return attempt.httpStatus > 0 ? AttemptText::tr("%1 (HTTP %2)").arg(text).arg(attempt.httpStatus) : text;
 }
 
@@ -176,11 +177,11 @@ QString operationSummary(const Operation &operation, Instant now)
 {
     QString state = operationStateText(operation.state);
     if (operation.cancelRequested && isUnfinished(operation.state))
-        state = AttemptText::tr("given up, the server will be asked");
+        state = AttemptText::tr("Discarding; checking the server first");
     else if (operation.cancelRequested && operation.state == OperationState::Done)
-        state = AttemptText::tr("given up, but the server had done it");
+        state = AttemptText::tr("Synced before it could be discarded");
     else if (operation.state == OperationState::Superseded && !operation.supersededBy)
-        state = AttemptText::tr("not needed any more");
+        state = AttemptText::tr("No longer needed");
     return AttemptText::tr("%1 %2 · %3")
         .arg(operationTypeText(operation.type), preciseTimeText(operation.createdAt, now), state);
 }

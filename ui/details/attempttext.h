@@ -7,24 +7,24 @@
 
 namespace daybook {
 
-// Operations and attempts in the words of people: one table for each kind of fact.
+// Translated text and icons for operations and their attempts.
 
-/// What an operation does to its entry, done: "Edited".
+/// Returns the name of the change that an operation makes, for example "Edited".
 QString operationTypeText(OperationType type);
-/// Where it stands, to follow what it is: "waiting to be sent".
+/// Returns the name of an operation's state, for example "Pending".
 QString operationStateText(OperationState state);
-/// Why an attempt was made, to stand between commas: "you asked for it".
+/// Returns the reason why an attempt was started, for example "Manual retry".
 QString attemptTriggerText(AttemptTrigger trigger);
-/// How it ended and why, with the HTTP status in brackets where one came; without a full stop.
+/// Returns the result of \p attempt with its cause and HTTP status, if known. The text has no final period.
 QString attemptResultText(const Attempt &attempt);
 
 QIcon operationTypeIcon(OperationType type);
-/// Each result has a shape of its own, a replay too.
+/// Returns the icon for the result of \p attempt. Each result, and a replayed success, has a distinct shape.
 QIcon attemptResultIcon(const Attempt &attempt);
 
-/// `Created 14:02:11 · done`
+/// Returns a one-line summary such as "Created 14:02:11 · Synced".
 QString operationSummary(const Operation &operation, Instant now);
-/// `2 · 14:02:15 · by itself, after a wait · 0.3 s`
+/// Returns a one-line summary such as "2 · 14:02:15 · Automatic retry · 0.3 s".
 QString attemptSummary(const Attempt &attempt, Instant now);
 
 } // namespace daybook

@@ -5,17 +5,20 @@
 
 namespace daybook {
 
-/// What the person can do about a change that is not synced, in the menus and in the Why? panel alike.
+/// The actions that apply to an entry, given its unfinished operations. Used by the menus and the Sync
+/// Details panel.
 struct AvailableActions
 {
-    bool canRetry = false;   ///< also while it is tried: a button that comes and goes is missed
-    bool canResend = false;  ///< edited, or as new
-    bool canResolve = false; ///< a conflict, which nothing else ends before both sides were seen
+    bool canRetry = false;  ///< Stays true during an attempt, so that the button does not flicker.
+    bool canResend = false; ///< The change was rejected and can be edited or sent as new.
+    bool canResolve = false;
     bool canDiscard = false;
-    bool canEdit = true; ///< or delete: there is nothing to change where the refused change deletes it
+    bool canEdit = true; ///< Also applies to deleting. False if the entry is deleted locally.
     bool canUndoDeletion = false;
 };
 
+/// Returns the actions for the entry in \p details. Retrying a pending change is unavailable while \p blocker
+/// needs user action.
 AvailableActions availableActionsFor(const EntryDetails &details, const SyncBlocker &blocker);
 
 } // namespace daybook

@@ -21,14 +21,14 @@ namespace {
 QString historyReasonText(RevisionReason reason)
 {
     switch (reason) {
-    case RevisionReason::Edited: return HistoryView::tr("Until edited here");
-    case RevisionReason::Deleted: return HistoryView::tr("Until deleted here");
-    case RevisionReason::Merged: return HistoryView::tr("Until merged with a change from elsewhere");
-    case RevisionReason::ChangedRemotely: return HistoryView::tr("Until changed elsewhere");
-    case RevisionReason::Discarded: return HistoryView::tr("Until discarded here");
+    case RevisionReason::Edited: return HistoryView::tr("Edited on this device");
+    case RevisionReason::Deleted: return HistoryView::tr("Deleted on this device");
+    case RevisionReason::Merged: return HistoryView::tr("Merged with a change from another device");
+    case RevisionReason::ChangedRemotely: return HistoryView::tr("Changed on another device");
+    case RevisionReason::Discarded: return HistoryView::tr("Discarded on this device");
     case RevisionReason::ConflictResolved: break;
     }
-    return HistoryView::tr("Not kept in a conflict");
+    return HistoryView::tr("Replaced when resolving a conflict");
 }
 
 QLatin1StringView historyReasonIcon(RevisionReason reason)
@@ -51,16 +51,17 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
       m_clock(clock),
       m_model(new QStandardItemModel(this)),
       m_view(new WrappingTreeView),
-      m_restoreButton(createIconButton(QLatin1StringView("undo"), tr("Put this back"),
-                                       tr("Make the entry again what is selected; that can be undone"))),
-      m_copyButton(createIconButton(QLatin1StringView("copy"), tr("Copy text"), tr("Copy what is selected")))
+      m_restoreButton(createIconButton(QLatin1StringView("undo"), tr("Restore"),
+                                       tr("Restore the selected version of the entry"))),
+      m_copyButton(
+          createIconButton(QLatin1StringView("copy"), tr("Copy"), tr("Copy the selected version as text")))
 {
     m_view->setObjectName(QStringLiteral("revisionView"));
     m_restoreButton->setObjectName(QStringLiteral("restoreButton"));
     m_copyButton->setObjectName(QStringLiteral("copyRevisionButton"));
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
-    m_view->setAccessibleName(tr("Earlier values"));
+    m_view->setAccessibleName(tr("Earlier versions"));
     m_view->setMinimumHeight(fontMetrics().height() * 5);
     auto *mainLayout = new QVBoxLayout(this);
     mainLayout->setContentsMargins(0, 0, 0, 0);

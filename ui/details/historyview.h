@@ -12,8 +12,7 @@ namespace daybook {
 
 class WrappingTreeView;
 
-/// What an entry was before, the latest first, to be put back or copied. What is selected stays so while the
-/// past grows.
+/// Lists the earlier revisions of an entry, newest first, with buttons to restore or copy a revision.
 class HistoryView final : public QWidget
 {
     Q_OBJECT
@@ -22,9 +21,9 @@ public:
     /// \p clock must outlive the view.
     explicit HistoryView(const Clock &clock, QWidget *parent = nullptr);
 
-    /// \p shown is what the entry is now: that alone cannot be put back.
+    /// Updates the list and keeps the selection. A revision that equals \p currentFields cannot be restored.
     void setRevisions(const QList<Revision> &revisions, const EntryFields &currentFields);
-    /// Nothing can be put back while the entry is in conflict, which is to be decided first.
+    /// Sets whether revisions can be restored. Restoring is disabled during a conflict, for example.
     void setRestoreEnabled(bool enabled);
 
 Q_SIGNALS:

@@ -34,7 +34,7 @@ void setTextOrHide(QLabel *label, const QString &text)
     label->setHidden(text.isEmpty());
 }
 
-/// As much of a note as leaves room for the rest; the editor shows all of it.
+/// Shortens \p note so that it does not push the lists out of the panel.
 QString truncatedNote(const QString &note)
 {
     constexpr int maxLines = 6;
@@ -73,20 +73,20 @@ struct SyncDetailsPanel::Private
     QLabel *adviceLabel = createWrappingLabel();
     QPushButton *undoDeletionButton =
         createIconButton(QLatin1StringView("undo"), tr("Undo Deletion"), tr("Restore the deleted entry"));
-    QPushButton *retryButton = createIconButton(QLatin1StringView("sync-now"), tr("Retry now"),
-                                                tr("Send it now, whatever it waits for"));
+    QPushButton *retryButton =
+        createIconButton(QLatin1StringView("sync-now"), tr("Retry Now"), tr("Send the change immediately"));
     QPushButton *editButton =
-        createIconButton(QLatin1StringView("edit"), tr("Edit and resend…"),
-                         tr("Correct the entry; what you save is sent in the place of this change"));
-    QPushButton *resolveButton = createIconButton(QLatin1StringView("conflict"), tr("Decide…"),
-                                                  tr("See both sides and choose what stays"));
-    QPushButton *sendAsNewButton = createIconButton(QLatin1StringView("send-as-new"), tr("Send as new"),
-                                                    tr("Send what is shown once more, as a new operation"));
-    QPushButton *discardButton = createIconButton(QLatin1StringView("discard"), tr("Discard this change…"),
-                                                  tr("Give up what the server does not have; asks first"));
+        createIconButton(QLatin1StringView("edit"), tr("Edit and Resend…"),
+                         tr("Correct the entry and send it in place of the rejected change"));
+    QPushButton *resolveButton = createIconButton(QLatin1StringView("conflict"), tr("Resolve Conflict…"),
+                                                  tr("Compare both versions and choose which to keep"));
+    QPushButton *sendAsNewButton = createIconButton(QLatin1StringView("send-as-new"), tr("Send as New"),
+                                                    tr("Send the entry again as a new operation"));
+    QPushButton *discardButton = createIconButton(QLatin1StringView("discard"), tr("Discard Change…"),
+                                                  tr("Discard the unsynced change"));
     QPushButton *copyButton =
-        createIconButton(QLatin1StringView("copy"), tr("Copy details"),
-                         tr("Copy ids, times and codes for somebody who helps; none of what you wrote"));
+        createIconButton(QLatin1StringView("copy"), tr("Copy Details"),
+                         tr("Copy IDs, times and error codes, without the contents of the entry"));
     WrappingTreeView *attemptView = new WrappingTreeView;
     QLabel *noOperationsLabel = createWrappingLabel();
     HistoryView *historyView;
@@ -130,7 +130,7 @@ void SyncDetailsPanel::Private::setupUi()
     headlineLabel->setFont(boldFont);
     timeLabel->setForegroundRole(QPalette::PlaceholderText);
     noOperationsLabel->setForegroundRole(QPalette::PlaceholderText);
-    noOperationsLabel->setText(tr("No operation of it is on record here."));
+    noOperationsLabel->setText(tr("No sync history on this device"));
     placeholderLabel->setForegroundRole(QPalette::PlaceholderText);
     placeholderLabel->setAlignment(Qt::AlignCenter);
     placeholderLabel->setMargin(q->fontMetrics().height());
@@ -146,13 +146,13 @@ void SyncDetailsPanel::Private::setupUi()
                                 discardButton, copyButton})
         buttonLayout->addWidget(button);
     auto *pageLayout = new QVBoxLayout(page);
-    // In line with the table on one side and the edge of the window on the other.
+    // Align the contents with the table and with the right edge of the window.
     pageLayout->setContentsMargins(pageLayout->contentsMargins().left(), 0, 0, 0);
     pageLayout->addWidget(headlineLabel);
     pageLayout->addWidget(timeLabel);
     pageLayout->addLayout(stateLayout);
     pageLayout->addLayout(buttonLayout);
-    pageLayout->addWidget(noteLabel); // may be long, and is in the list as well
+    pageLayout->addWidget(noteLabel); // Below the buttons, because the note may be long.
     pageLayout->addWidget(tabBar);
     pageLayout->addWidget(stack, 1);
     stack->setMinimumHeight(q->fontMetrics().height() * 8);
@@ -165,21 +165,21 @@ void SyncDetailsPanel::Private::setupUi()
     stack->addWidget(operationsPage);
     stack->addWidget(historyView);
     for (QWidget *widget :
-         {operationsPage, static_cast<QWidget *>(historyView)}) // take what is left, and scroll
+         {operationsPage, static_cast<QWidget *>(historyView)}) // The lists fill the remaining height.
         widget->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    tabBar->setAccessibleName(tr("What is listed"));
+    tabBar->setAccessibleName(tr("Entry history"));
     tabBar->setExpanding(false);
     tabBar->setElideMode(Qt::ElideRight);
     tabBar->setUsesScrollButtons(false);
     tabBar->addTab(tr("Operations"));
-    tabBar->addTab(tr("Earlier values"));
+    tabBar->addTab(tr("Earlier Versions"));
     connect(tabBar, &QTabBar::currentChanged, stack, &QStackedWidget::setCurrentIndex);
-    // Not stacked, since then the empty one would be as high as the other and have to be scrolled.
+    // A QStackedLayout would make the placeholder as tall as the details page and add a scroll bar.
     auto *mainLayout = new QVBoxLayout(q);
     mainLayout->setContentsMargins(0, 0, 0, 0);
     mainLayout->addWidget(placeholderLabel);
     mainLayout->addWidget(page);
-    page->hide(); // else all of it is laid out before an entry is selected
+    page->hide(); // Avoids laying out the page before an entry is selected.
 }
 
 void SyncDetailsPanel::Private::connectButtons()
@@ -215,7 +215,8 @@ void SyncDetailsPanel::Private::showDetails(const EntryDetails &newDetails)
     const EntryFields &fields = newDetails.entry.fields;
     setTextOrHide(headlineLabel, headlineText(fields, q->locale()));
     const QString recorded = dateTimeText(fields.recordedAt, q->locale());
-    setTextOrHide(timeLabel, newDetails.entry.deleted ? tr("%1, deleted here").arg(recorded) : recorded);
+    setTextOrHide(timeLabel,
+                  newDetails.entry.deleted ? tr("%1 (deleted on this device)").arg(recorded) : recorded);
     setTextOrHide(noteLabel,
                   fields.note.isEmpty() ? QString() : tr("Note: %1").arg(truncatedNote(fields.note)));
     attemptView->saveScrollPosition();
@@ -230,7 +231,7 @@ void SyncDetailsPanel::Private::showDetails(const EntryDetails &newDetails)
         tabBar->setCurrentIndex(0);
 }
 
-/// What depends on the time; it goes on by itself only while that can be seen.
+/// Updates the time-dependent parts. The countdown timer runs only while the panel is visible.
 void SyncDetailsPanel::Private::refresh()
 {
     if (!details) {
@@ -252,7 +253,8 @@ void SyncDetailsPanel::Private::refresh()
 
 void SyncDetailsPanel::Private::updateButtons(const AvailableActions &available)
 {
-    // Nobody's key press is to hit another button because the one below it went away.
+    // If the focused button is hidden, focus a harmless button so that a key press cannot trigger another
+    // action.
     const auto setAvailable = [this](QPushButton *button, bool isAvailable) {
         if (!isAvailable && button->hasFocus())
             copyButton->setFocus();
@@ -271,7 +273,7 @@ SyncDetailsPanel::SyncDetailsPanel(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       d(std::make_unique<Private>(this, clock))
 {
-    setAccessibleName(tr("Why?"));
+    setAccessibleName(tr("Sync Details"));
     setSelectedCount(0);
 }
 
@@ -294,7 +296,7 @@ void SyncDetailsPanel::setSelectedCount(int count)
     d->placeholderLabel->setText(
         count > 1 ? tr("%1 entries are selected.\nSelect one to see why it is, or is not, synced.")
                         .arg(locale().toString(count))
-                  : tr("Select an entry to see why it is, or is not, synced."));
+                  : tr("Select an entry to see its sync details."));
 }
 
 void SyncDetailsPanel::setBlocker(const SyncBlocker &blocker)

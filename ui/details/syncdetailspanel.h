@@ -9,9 +9,8 @@
 
 namespace daybook {
 
-/// Why the selected entry is, or is not, synced: its badge as a sentence that counts down, what can be done
-/// about it, its operations with every attempt, and what it was before. It follows what happens while it is
-/// open.
+/// Shows the sync state of the selected entry, the available actions, its operations with their attempts, and
+/// its earlier revisions.
 class SyncDetailsPanel final : public QWidget
 {
     Q_OBJECT
@@ -21,23 +20,23 @@ public:
     explicit SyncDetailsPanel(const Clock &clock, QWidget *parent = nullptr);
     ~SyncDetailsPanel() override;
 
-    /// Empty: nothing, or more than one entry, is selected. The same entry again keeps selection and scroll
-    /// position.
+    /// Shows \p details, or a placeholder if they are empty. Updating the same entry keeps the selection and
+    /// scroll position.
     void setDetails(const std::optional<EntryDetails> &details);
-    /// What the panel says while there are no details depends on it.
+    /// Sets the number of selected entries, which determines the placeholder text.
     void setSelectedCount(int count);
     void setBlocker(const SyncBlocker &blocker);
-    /// The whole of it as text for somebody who helps: ids, times, codes; no value, note or category.
+    /// Returns the attemptReport() for the current entry, or an empty string if there is no entry.
     QString detailsText() const;
 
 Q_SIGNALS:
-    void retryRequested(const daybook::ClientEntryId &id); ///< refused, or still to be sent
+    void retryRequested(const daybook::ClientEntryId &id);
     void editRequested(const daybook::ClientEntryId &id);
-    void resolveRequested(const daybook::ClientEntryId &id); ///< in conflict
+    void resolveRequested(const daybook::ClientEntryId &id);
     void undoDeletionRequested(const daybook::ClientEntryId &id);
     void sendAsNewRequested(const daybook::ClientEntryId &id);
-    void discardRequested(const daybook::ClientEntryId &id); ///< not confirmed yet
-    void restoreRequested(const daybook::EntryEdit &edit);   ///< what the entry was before
+    void discardRequested(const daybook::ClientEntryId &id); ///< Not yet confirmed by the user.
+    void restoreRequested(const daybook::EntryEdit &edit);   ///< \p edit restores an earlier revision.
 
 protected:
     void showEvent(QShowEvent *event) override;

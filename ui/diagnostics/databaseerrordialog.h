@@ -7,8 +7,9 @@
 
 namespace daybook {
 
-/// Why the data file cannot be used, and what the person can do about it: in place of the window, or over it
-/// where it has one for a parent.
+/// Explains why the database cannot be used and offers the possible actions.
+///
+/// Without a parent, the dialog replaces the main window at startup and offers to quit.
 class DatabaseErrorDialog final : public QMessageBox
 {
     Q_OBJECT
@@ -17,7 +18,7 @@ public:
     enum class Action { None, Retry, Recover };
 
     DatabaseErrorDialog(const Error &error, const QString &folder, QWidget *parent = nullptr);
-    /// What was chosen, once it is closed.
+    /// Returns the action that the user chose. Call this function after the dialog has closed.
     Action selectedAction() const;
 
 private:
@@ -25,7 +26,7 @@ private:
     QPushButton *m_recoverButton = nullptr;
 };
 
-/// What a rescue brought, and where the damaged file is.
+/// Summarizes a database recovery, including the location of the damaged file.
 QString recoveryReportText(const RecoveryReport &report);
 
 } // namespace daybook

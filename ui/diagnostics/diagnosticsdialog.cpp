@@ -130,7 +130,7 @@ QLayout *DiagnosticsDialog::Private::outcomeRow()
     busy->setMaximumHeight(dialog->fontMetrics().height());
     busy->setAccessibleName(tr("Verifying"));
     QSizePolicy policy = busy->sizePolicy();
-    policy.setRetainSizeWhenHidden(true); // so that nothing moves when it comes
+    policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
     busy->setSizePolicy(policy);
     auto *row = new QHBoxLayout;
     row->addWidget(outcomeIcon);
@@ -214,7 +214,7 @@ void DiagnosticsDialog::Private::copy() const
         QStringList cells;
         for (int column = LabelColumn; column < MetricColumnCount; ++column)
             cells.append((*it)->text(column));
-        while (cells.last().isEmpty()) // the name of a group
+        while (cells.last().isEmpty()) // Group rows have only a label.
             cells.removeLast();
         text += cells.join(QLatin1Char('\t')) + QLatin1Char('\n');
     }

@@ -7,27 +7,29 @@
 
 namespace daybook {
 
-/// One figure of the diagnostics.
+/// A row in the diagnostics dialog.
 struct DiagnosticMetric
 {
-    QString group; ///< figures of one group stand together
-    QString label; ///< "Waiting to be sent"
-    QString value; ///< for people, in their locale; empty where it is not known
-    QString name;  ///< as in Prometheus text: `offline_queue_depth{state="pending"}`
+    QString group; ///< The heading under which the metric is listed.
+    QString label; ///< The translated name, such as "Pending".
+    QString value; ///< The localized value; empty if unknown.
+    QString name;  ///< The Prometheus name, such as `offline_queue_depth{state="pending"}`.
 
     bool operator==(const DiagnosticMetric &) const = default;
 };
 
-/// What *Verify* found in the whole data file.
+/// The result of a database integrity check.
 struct VerificationResult
 {
     bool isClean = false;
-    QString summary;        ///< one sentence with numbers
-    QStringList violations; ///< ids and numbers, never values or notes
+    QString summary;        ///< A single translated sentence.
+    QStringList violations; ///< Contains ids and counts, but never values or notes.
 };
 
-/// The figures of queue and store, *Verify* and *Save report*. Not modal; opens empty and is filled when the
-/// answers come.
+/// Shows queue and database metrics, and lets the user verify the database and save a support report.
+///
+/// The dialog is modeless. It emits a request for each action, and the owner supplies the result through a
+/// setter.
 class DiagnosticsDialog final : public QDialog
 {
     Q_OBJECT
@@ -39,10 +41,10 @@ public:
     void setMetrics(const QList<DiagnosticMetric> &metrics);
     void setVerificationResult(const VerificationResult &result);
     void showReportSaved(const QString &path);
-    void showError(const QString &text); ///< of whatever was asked for last
+    void showError(const QString &text); ///< Reports that the last request failed.
 
 Q_SIGNALS:
-    void metricsRequested(); ///< when it opens, and by *Refresh*
+    void metricsRequested(); ///< Emitted when the dialog opens and when the user clicks Refresh.
     void verifyRequested();
     void saveReportRequested(const QString &path);
 

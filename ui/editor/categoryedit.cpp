@@ -19,9 +19,10 @@ CategoryEdit::CategoryEdit(QWidget *parent) : QLineEdit(parent), m_categories(ne
 
 void CategoryEdit::setCategories(const QStringList &categories)
 {
-    if (categories.isEmpty()) // of nobody who is still here
+    if (categories.isEmpty()) // The account changed; hide the previous account's categories.
         completer()->popup()->hide();
-    const bool isPopupOpen = completer()->popup()->isVisible(); // who is not to lose the place in the list
+    // Resetting the model would lose the selection.
+    const bool isPopupOpen = completer()->popup()->isVisible();
     if (!isPopupOpen && categories != m_categories->stringList())
         m_categories->setStringList(categories);
 }

@@ -6,14 +6,17 @@ class QStringListModel;
 
 namespace daybook {
 
-/// A line for the category that offers the earlier ones while one types. Enter takes an offer only where one
-/// was chosen; otherwise it means what it means in the rest of the form.
+/// A line edit that completes previously used categories.
+///
+/// Enter accepts a completion only if the user has selected it. Otherwise the key goes to the surrounding
+/// form.
 class CategoryEdit final : public QLineEdit
 {
     Q_OBJECT
 
 public:
     explicit CategoryEdit(QWidget *parent = nullptr);
+    /// Sets the completions. The call has no effect while the popup is open, unless \p categories is empty.
     void setCategories(const QStringList &categories);
 
 protected:

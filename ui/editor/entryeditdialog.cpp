@@ -62,7 +62,8 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categori
     form->addRow(m_error);
     form->addRow(buttons);
     m_value->selectAll();
-    for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter}) // which alone begins a line in the note
+    // A plain Enter starts a new line in the note.
+    for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter})
         new QShortcut(Qt::CTRL | enter, this, this, &EntryEditDialog::save);
 }
 

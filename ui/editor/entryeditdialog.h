@@ -13,8 +13,9 @@ class CategoryEdit;
 class InlineMessage;
 class TimestampEdit;
 
-/// Edits one entry: a value goes in, an EntryEdit comes out. It stays open, with all that was typed, until it
-/// is told that the edit was saved.
+/// A dialog for editing an entry.
+///
+/// The dialog emits saveRequested() and stays open. The owner closes it after saving, or calls showError().
 class EntryEditDialog final : public QDialog
 {
     Q_OBJECT

@@ -18,7 +18,7 @@ struct FieldReader
 
 qsizetype codePointCount(const QString &text) { return text.toUcs4().size(); }
 
-/// What stands there without the unit before or behind it, as in "72.4 kg" and "€ 12.30".
+/// Removes a leading or trailing unit, as in "72.4 kg" and "€ 12.30".
 QString withoutUnit(const QString &text)
 {
     const auto isUnitCharacter = [](QChar c) {
@@ -34,25 +34,25 @@ QString withoutUnit(const QString &text)
 FieldError invalidValueError(const QString &text, const QList<Decimal> &candidates, const QLocale &locale)
 {
     if (text.trimmed().isEmpty())
-        return {EntryField::Value, FieldReader::tr("Type a value first.")};
+        return {EntryField::Value, FieldReader::tr("Enter a value.")};
     if (candidates.size() == 2) {
         const QStringList suggestions{candidates[0].toUserText(locale), candidates[1].toUserText(locale)};
         return {EntryField::Value,
-                FieldReader::tr("“%1” can be read as %2 and as %3. Which one is it?")
+                FieldReader::tr("“%1” can mean %2 or %3. Choose the correct value.")
                     .arg(text.trimmed(), suggestions[0], suggestions[1]),
                 suggestions};
     }
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
         return {EntryField::Value,
-                FieldReader::tr("Decimals begin with “%1” here. Do you mean %2?")
+                FieldReader::tr("The decimal separator is “%1”. Did you mean %2?")
                     .arg(locale.decimalPoint(), suggestion),
                 {suggestion}};
     }
     if (const auto unitless = Decimal::parseCandidates(withoutUnit(text), locale); unitless.size() == 1) {
         const QString suggestion = unitless.first().toUserText(locale);
         return {EntryField::Value,
-                FieldReader::tr("A value is a number without a unit. Do you mean %1?").arg(suggestion),
+                FieldReader::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
     const QString example = Decimal::fromThousandths(72'500)->toUserText(locale);
@@ -74,8 +74,8 @@ std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, con
     if (!input.recordedAt)
         return FieldError{
             EntryField::RecordedAt,
-            FieldReader::tr("There is no such time here: the clocks were put forward over it. Choose "
-                            "another time.")};
+            FieldReader::tr(
+                "This time does not exist because the clocks move forward. Choose another time.")};
     const QString category = removeUnstorableCharacters(input.category);
     if (const auto length = codePointCount(category); length > maximumCategoryCodePoints)
         return FieldError{EntryField::Category,

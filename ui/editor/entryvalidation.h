@@ -7,15 +7,15 @@
 
 namespace daybook {
 
-/// Which field of a form cannot be taken, and the sentence that says why and what to do.
+/// Identifies an invalid form field and explains how to correct it.
 struct FieldError
 {
     EntryField field;
     QString text;
-    QStringList suggestions{}; ///< what the value may be meant to be, as it is to be written
+    QStringList suggestions{}; ///< Values that the user may have meant, formatted for the locale.
 };
 
-/// What stands in a form, as it was typed or pasted.
+/// The unvalidated contents of an entry form.
 struct EntryInput
 {
     QString value;
@@ -24,8 +24,9 @@ struct EntryInput
     QString note;
 };
 
-/// The fields of an entry out of a form. Characters that can never be stored are left out; a text that is too
-/// long is refused, not cut.
+/// Converts \p input to entry fields, or returns the first error.
+///
+/// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
 std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, const QLocale &locale);
 
 } // namespace daybook

@@ -39,7 +39,7 @@ QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
     addField(1, tr("&Category"), m_category, tr("Category of the new entry"));
     addField(2, tr("&Time"), m_time, tr("Time of the new entry"));
     addField(3, tr("&Note"), m_note, tr("Note of the new entry"));
-    // Found by these names in tests and by the guided tour.
+    // The tests and the guided tour look up these names.
     m_value->setObjectName(QStringLiteral("quickEntryValue"));
     m_category->setObjectName(QStringLiteral("quickEntryCategory"));
     m_time->setObjectName(QStringLiteral("quickEntryTime"));
@@ -48,7 +48,7 @@ QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
     m_time->setEditorAccessibleName(m_time->accessibleName());
     m_value->setAlignment(Qt::AlignRight);
     m_value->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("0000000000000")));
-    m_value->setPlaceholderText(tr("such as %1").arg(Decimal::fromThousandths(72'400)->toUserText(locale())));
+    m_value->setPlaceholderText(tr("e.g. %1").arg(Decimal::fromThousandths(72'400)->toUserText(locale())));
     m_saveButton->setToolTip(tr("Save the entry (Enter)"));
     grid->addWidget(m_saveButton, 1, 4);
     grid->addWidget(m_error, 2, 0, 1, 5);
@@ -70,7 +70,8 @@ void QuickEntryBar::setCategories(const QStringList &categories) { m_category->s
 void QuickEntryBar::clear()
 {
     for (QLineEdit *line : {m_value, static_cast<QLineEdit *>(m_category), m_note})
-        line->setText({}); // unlike clear(), not to be undone: that would bring back what is saved
+        // Unlike clear(), this resets the undo history, so Undo cannot restore saved input.
+        line->setText({});
     m_error->clear();
     m_time->followClock();
     m_value->setFocus();
@@ -107,7 +108,7 @@ void QuickEntryBar::save()
     Q_EMIT saveRequested(std::get<EntryFields>(result));
 }
 
-/// Fields hand on the Enter they have no use for.
+/// Handles the Enter and Escape keys that the fields ignore.
 void QuickEntryBar::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)

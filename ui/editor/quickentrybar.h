@@ -14,21 +14,22 @@ class CategoryEdit;
 class InlineMessage;
 class TimestampEdit;
 
-/// The row an entry is typed into. Enter in any field saves; until the answer is success everything typed
-/// stays.
+/// A row of fields for adding an entry.
+///
+/// Enter in any field emits saveRequested(). The input stays until the owner calls clear() after saving.
 class QuickEntryBar final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the row.
+    /// \p clock must outlive the widget.
     explicit QuickEntryBar(const Clock &clock, QWidget *parent = nullptr);
 
     void setCategories(const QStringList &categories);
-    /// Ready for the next entry: everything empty, the time follows the clock again.
+    /// Clears all fields and resets the time to follow the clock.
     void clear();
     void showError(const QString &text);
-    /// Whether a value or a note stands there that is not saved.
+    /// Returns true if the value or the note is not empty.
     bool hasUnsavedChanges() const;
 
 Q_SIGNALS:

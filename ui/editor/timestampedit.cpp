@@ -17,17 +17,17 @@ namespace daybook {
 
 namespace {
 
-/// Tab leaves it, as any other field; from part to part lead the arrows.
+/// A QDateTimeEdit that is a single tab stop. The arrow keys move between its sections.
 class SingleTabStopDateTimeEdit final : public QDateTimeEdit
 {
 protected:
     bool focusNextPrevChild(bool next) override
     {
-        // That of QDateTimeEdit goes from part to part: it is left out on purpose.
+        // Bypass QDateTimeEdit, which moves between sections.
         return QAbstractSpinBox::focusNextPrevChild(next); // NOLINT(bugprone-parent-virtual-call)
     }
 
-    /// Its line never lets go of undo and redo, though the window could do something about them.
+    /// Leaves Undo and Redo to the window's shortcuts if the line edit has nothing to undo or redo.
     bool event(QEvent *event) override
     {
         const auto *key =
@@ -41,7 +41,7 @@ protected:
     }
 };
 
-/// The wall clock in a calendar without summer time, so that the editor never jumps over an hour.
+/// Returns the wall-clock time as a UTC value, so that daylight saving time does not affect the editor.
 QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 {
     const QDateTime wallClock = recordedAt.wallClock();
@@ -65,23 +65,24 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
 #else
     m_edit->setTimeSpec(Qt::UTC);
 #endif
-    // The field is as wide as its last time. Dates alone would end east of Greenwich before 10 o'clock.
+    // The maximum determines the field's width. setDateRange() uses local time, which would cut the last day
+    // short in zones east of UTC.
     m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(utcZone), QDate(9999, 12, 31).endOfDay(utcZone));
     m_edit->setDisplayFormat(dateTimeFormat(locale()));
     m_edit->setCalendarPopup(true);
     connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::stopFollowingClock);
     connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::updateCandidates);
     connect(m_occurrence, &QComboBox::activated, this, &TimestampEdit::stopFollowingClock);
-    m_occurrence->setToolTip(tr("The clocks are put back here: this time comes twice"));
+    m_occurrence->setToolTip(tr("This time occurs twice because the clocks move back"));
     m_occurrence->setAccessibleName(m_occurrence->toolTip());
-    // Half a number is no new time yet, but must not be overwritten by the clock either.
+    // Partial input does not emit dateTimeChanged(), but the clock must not overwrite it.
     connect(m_edit->findChild<QLineEdit *>(), &QLineEdit::textEdited, this,
             &TimestampEdit::stopFollowingClock);
 
     m_nowButton->setIcon(themedIcon(QLatin1StringView("waiting")));
     m_nowButton->setCheckable(true);
     m_nowButton->setAutoRaise(true);
-    m_nowButton->setToolTip(tr("Use the time of saving"));
+    m_nowButton->setToolTip(tr("Use the current time"));
     m_nowButton->setAccessibleName(m_nowButton->toolTip());
     connect(m_nowButton, &QToolButton::clicked, this,
             [this](bool on) { on ? followClock() : stopFollowingClock(); });
@@ -132,8 +133,7 @@ void TimestampEdit::display(const OffsetDateTime &recordedAt)
     const QSignalBlocker blocker(m_edit);
     m_initial = recordedAt;
     m_edit->setDateTime(toEditorDateTime(recordedAt));
-    m_initialDateTime =
-        m_edit->dateTime(); // not quite what was set where the editor's calendar does not reach back
+    m_initialDateTime = m_edit->dateTime(); // The editor clamps dates before its minimum.
     updateCandidates();
     m_occurrence->setCurrentIndex(static_cast<int>(m_candidates.indexOf(recordedAt)));
 }
@@ -144,7 +144,7 @@ void TimestampEdit::updateCandidates()
     const bool isUnchanged = edited == m_initialDateTime;
     const bool isLocalZone = hasLocalOffset(m_initial);
     const Instant wallClock = fromEpochMilliseconds(edited.toMSecsSinceEpoch());
-    if (isLocalZone) // what was not edited keeps its seconds
+    if (isLocalZone) // An unedited time keeps its seconds.
         m_candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : edited);
     else
         m_candidates = {{wallClock - m_initial.utcOffset, m_initial.utcOffset}};
@@ -156,10 +156,10 @@ void TimestampEdit::updateCandidates()
     m_occurrence->clear();
     if (isAmbiguous)
         m_occurrence->addItems({tr("%1 (first)").arg(offsetText(m_candidates.first())),
-                                tr("%1 (again)").arg(offsetText(m_candidates.last()))});
+                                tr("%1 (second)").arg(offsetText(m_candidates.last()))});
     m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
     m_occurrence->setVisible(isAmbiguous);
-    m_offset->setText(isLocalZone ? tr("does not exist") : offsetText(m_initial));
+    m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(m_initial));
     m_offset->setVisible(!isLocalZone || m_candidates.isEmpty());
 }
 
@@ -168,7 +168,8 @@ Result<OffsetDateTime> TimestampEdit::recordedAt() const
     if (m_nowButton->isChecked())
         return withLocalOffset(m_clock.now());
     if (m_candidates.isEmpty())
-        return Error{ErrorKind::InvalidTime, QStringLiteral("the clocks here skip this time")};
+        return Error{ErrorKind::InvalidTime,
+                     QStringLiteral("the time does not exist in the local time zone")};
     return m_candidates.at(std::max(m_occurrence->currentIndex(), 0));
 }
 

@@ -12,9 +12,11 @@ class QToolButton;
 
 namespace daybook {
 
-/// The time of an entry as its wall clock. Either it follows the clock ("now") until somebody types in it, or
-/// it shows a given time, which stays as it is to the millisecond and with its offset unless it is edited. In
-/// the hour that comes again when the clocks are put back it lets choose which one is meant.
+/// Edits the time of an entry as wall-clock time.
+///
+/// The widget either follows the clock until the user edits it, or shows a given time. An unedited time keeps
+/// its milliseconds and UTC offset. If a time occurs twice at the end of daylight saving time, the user can
+/// select the occurrence.
 class TimestampEdit final : public QWidget
 {
     Q_OBJECT
@@ -23,9 +25,11 @@ public:
     /// \p clock must outlive the widget.
     explicit TimestampEdit(const Clock &clock, QWidget *parent = nullptr);
 
+    /// Shows the current time and updates it every minute until the user edits the field.
     void followClock();
+    /// Shows \p recordedAt and hides the button that selects the current time.
     void setRecordedAt(const OffsetDateTime &recordedAt);
-    /// InvalidTime where the clocks here skip what was typed (the start of summer time).
+    /// Returns the time. Fails with InvalidTime if the time is skipped at the start of daylight saving time.
     Result<OffsetDateTime> recordedAt() const;
 
     void setEditorAccessibleName(const QString &name);
@@ -39,12 +43,12 @@ private:
     const Clock &m_clock;
     QDateTimeEdit *m_edit;
     QLabel *m_offset;
-    QComboBox *m_occurrence; ///< of m_moments
+    QComboBox *m_occurrence; ///< Selects an element of m_candidates.
     QToolButton *m_nowButton;
     QTimer *m_tickTimer;
     OffsetDateTime m_initial;
     QDateTime m_initialDateTime;
-    QList<OffsetDateTime> m_candidates; ///< that the time can mean
+    QList<OffsetDateTime> m_candidates; ///< The instants that match the wall-clock time: none, one or two.
 };
 
 } // namespace daybook

@@ -4,8 +4,7 @@
 
 namespace daybook {
 
-/// Where a value is typed: the decimal key of the keypad gives the separator of the person's language,
-/// whatever is printed on it.
+/// A line edit for numbers. The keypad's decimal key always inserts the locale's decimal separator.
 class ValueEdit final : public QLineEdit
 {
     Q_OBJECT

@@ -19,7 +19,6 @@ namespace {
 
 using Columns = EntryTableModel::Column;
 
-/// From left to right: when, what, and what became of it.
 constexpr std::array<int, EntryTableModel::ColumnCount> defaultColumnOrder = {
     Columns::Day, Columns::Time, Columns::Value, Columns::Category, Columns::Note, Columns::Badge};
 
@@ -34,7 +33,7 @@ ColumnLayout::ColumnLayout(QTableView *table)
       m_order(defaultColumnOrder)
 {
     for (const int column : defaultColumnOrder) {
-        if (column == Columns::Value) // an entry without it is none
+        if (column == Columns::Value) // The value column cannot be hidden.
             continue;
         auto *action = new QAction(columnTitle(static_cast<Column>(column)), this);
         action->setCheckable(true);
@@ -46,8 +45,8 @@ ColumnLayout::ColumnLayout(QTableView *table)
     auto *separator = new QAction(this);
     separator->setSeparator(true);
     m_actions =
-        m_visibilityActions + QList<QAction *>{separator, createMoveMenu(tr("Move &left"), -1)->menuAction(),
-                                               createMoveMenu(tr("Move &right"), 1)->menuAction()};
+        m_visibilityActions + QList<QAction *>{separator, createMoveMenu(tr("Move &Left"), -1)->menuAction(),
+                                               createMoveMenu(tr("Move &Right"), 1)->menuAction()};
     m_header->addActions(m_actions);
     m_header->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_header->setHighlightSections(false);
@@ -60,7 +59,7 @@ ColumnLayout::ColumnLayout(QTableView *table)
     });
 }
 
-/// What dragging their names does with a mouse.
+/// Creates a submenu that moves a column by \p step, as a keyboard alternative to dragging its header.
 QMenu *ColumnLayout::createMoveMenu(const QString &title, int step)
 {
     auto *menu = new QMenu(title, m_table);
@@ -77,7 +76,8 @@ QMenu *ColumnLayout::createMoveMenu(const QString &title, int step)
     return menu;
 }
 
-/// Of the next column that is seen; -1 where there is none, or this one is not seen.
+/// Returns the visual index of the next visible column in the direction of \p step, or -1 if there is none or
+/// \p column is hidden.
 int ColumnLayout::neighborIndex(int column, int step) const
 {
     int position = m_header->visualIndex(column) + step;
@@ -142,7 +142,7 @@ void ColumnLayout::reset()
     applyOrder();
 }
 
-/// Sections are new, in the model's order, whenever there were none in between.
+/// Applies m_order to the header, which loses its order whenever the model has no columns.
 void ColumnLayout::applyOrder()
 {
     if (!hasColumns())
@@ -170,8 +170,10 @@ void ColumnLayout::updateFontMetrics()
     updateWidths();
 }
 
-/// Day, time, value and badge get what they need, category and note what is left: the category all of it, and
-/// the badge only its shape, where there is no room for both.
+/// Sizes the day, time, value and badge columns to their contents, and gives the rest to the category and
+/// note.
+///
+/// A narrow table hides the note and shows the badge without its label.
 void ColumnLayout::updateWidths()
 {
     if (!hasColumns())
@@ -203,7 +205,7 @@ void ColumnLayout::updateWidths()
              isNarrow);
 }
 
-/// What was given in a wide window does not fill a narrow one.
+/// Uses the width set by the user instead of \p width. In a narrow table, \p width is the upper limit.
 void ColumnLayout::setWidth(Column column, int width, bool isNarrow)
 {
     const int userWidth = m_userWidths[column];
@@ -212,7 +214,7 @@ void ColumnLayout::setWidth(Column column, int width, bool isNarrow)
                                                    : userWidth);
 }
 
-/// What a fitted column has before anything wider was seen.
+/// Returns the width that a typical value of \p column needs.
 int ColumnLayout::minWidth(Column column) const
 {
     const QLocale locale;

@@ -15,8 +15,9 @@ class QTableView;
 
 namespace daybook {
 
-/// The columns of the list of entries: which are shown, in which order and how wide. As the person arranged
-/// them, and else by what they hold and the room there is. **Owner:** the table.
+/// Manages the visibility, order and widths of the entry table's columns.
+///
+/// Columns that the user has not resized are sized from their contents and the available width.
 class ColumnLayout final : public QObject
 {
     Q_OBJECT
@@ -24,18 +25,21 @@ class ColumnLayout final : public QObject
 public:
     explicit ColumnLayout(QTableView *table);
 
-    /// For menus: which are shown, and moving one of them.
+    /// Returns the menu actions that show, hide and move columns.
     const QList<QAction *> &actions() const { return m_actions; }
-    /// As a settings file keeps it; what makes no sense is left out of account.
+    /// Returns one "column width visible" string per column, from left to right.
     QStringList saveState() const;
+    /// Restores a \p state from saveState(). An invalid state is ignored.
     void restoreState(const QStringList &state);
 
-    /// The model has other sections, or other rows in all of them.
+    /// Clears the measured content widths and applies the column order. Call this after a model reset.
     void reset();
     void updateFontMetrics();
     void updateWidths();
-    /// Columns of short texts grow with the widest one seen until the list changes as a whole: they never cut
-    /// a number, and never become narrower under the eyes of somebody who scrolls.
+    /// Widens the day, time and value columns to fit the rows from \p firstRow up to, but excluding, \p
+    /// endRow.
+    ///
+    /// The columns do not shrink until reset(), so they stay steady during scrolling.
     void fitToRows(int firstRow, int endRow);
 
 private:
@@ -52,13 +56,13 @@ private:
 
     QTableView *m_table;
     QHeaderView *m_header;
-    QList<QAction *> m_visibilityActions; ///< one for each column that can be hidden
+    QList<QAction *> m_visibilityActions; ///< One action for each column that can be hidden.
     QList<QAction *> m_actions;
-    std::array<int, EntryTableModel::ColumnCount> m_order;           ///< from left to right
-    std::array<int, EntryTableModel::ColumnCount> m_userWidths{};    ///< that the person gave them; else 0
-    std::array<int, EntryTableModel::ColumnCount> m_contentWidths{}; ///< by the widest text seen in a column
-    int m_badgeLabelWidth = 0; ///< what the widest badge takes beside its shape
-    bool m_isUpdating = false; ///< not the person
+    std::array<int, EntryTableModel::ColumnCount> m_order;           ///< Logical indexes from left to right.
+    std::array<int, EntryTableModel::ColumnCount> m_userWidths{};    ///< 0 if not resized by the user.
+    std::array<int, EntryTableModel::ColumnCount> m_contentWidths{}; ///< The widest text measured so far.
+    int m_badgeLabelWidth = 0;                                       ///< The width of the widest badge label.
+    bool m_isUpdating = false; ///< True while this class, not the user, changes the header.
 };
 
 } // namespace daybook

@@ -17,7 +17,7 @@ namespace daybook {
 
 namespace {
 
-/// More at once would be read, and asked about, entry by entry.
+/// Limits deleting and copying, which read every selected entry on the GUI thread.
 constexpr int maxEntriesPerAction = 10'000;
 
 QString confirmationSummary(const Entry &entry)
@@ -77,7 +77,7 @@ void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const Clien
         Q_EMIT(this->*signal)(entry->id);
 }
 
-/// An editor shows only one side of a conflict.
+/// Opens the conflict dialog for an entry in conflict, because the editor would show only the local version.
 void EntryActions::edit()
 {
     if (m_browser.conflict())
@@ -96,14 +96,14 @@ QList<Entry> EntryActions::selectedEntries()
 {
     const QList<Entry> entries = m_browser.selectedEntries();
     if (entries.isEmpty())
-        Q_EMIT failed(tr("The list has just changed. Select the entries again."));
+        Q_EMIT failed(tr("The list has changed. Select the entries again."));
     return entries;
 }
 
 void EntryActions::remove()
 {
     if (const auto conflict = m_browser.conflict();
-        conflict && !conflict->local) { // it is deleted here already
+        conflict && !conflict->local) { // The entry is already deleted locally.
         resolveConflict();
         return;
     }
@@ -136,9 +136,9 @@ void EntryActions::discard()
     if (!entry)
         return;
     const bool existsOnServer = entry->server && !entry->server->deleted;
-    const QString outcome = existsOnServer
-                                ? tr("The entry becomes what the server has.")
-                                : tr("The entry disappears, also from the server if it arrived there.");
+    const QString outcome =
+        existsOnServer ? tr("The entry will be reverted to the version on the server.")
+                       : tr("The entry will be deleted, including any copy that has reached the server.");
     m_dialogs.confirm(tr("Discard this change?"), confirmationSummary(*entry) + QLatin1Char('\n') + outcome,
                       tr("&Discard"), [this, id = entry->id] { Q_EMIT discardRequested(id); });
 }

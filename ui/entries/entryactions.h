@@ -12,8 +12,10 @@ class EntryBrowser;
 class DialogController;
 struct MainWindowActions;
 
-/// What can be done with the selected entries, from menu, keys and Why? panel alike: asks the person first
-/// where it cannot be taken back. **Owner:** the window, which owns all that is borrowed here.
+/// Performs the actions on the selected entries, whether they come from a menu, a shortcut or the Sync
+/// Details panel.
+///
+/// Asks for confirmation before deleting or discarding. The constructor's arguments must outlive this object.
 class EntryActions final : public QObject
 {
     Q_OBJECT
@@ -21,9 +23,9 @@ class EntryActions final : public QObject
 public:
     EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
                  const Clock &clock, QObject *parent);
-    /// What the editor offers.
+    /// Sets the categories that the edit dialog suggests.
     void setCategories(const QStringList &categories) { m_categories = categories; }
-    void resolveConflict(); ///< of the selected entry, where it is in conflict
+    void resolveConflict(); ///< Opens the conflict dialog if the selected entry has a conflict.
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::ClientEntryId> &ids);
@@ -34,7 +36,7 @@ Q_SIGNALS:
     void resolveRequested(const daybook::ConflictResolution &resolution);
     void restoreRequested(const daybook::EntryEdit &edit);
     void pasteRequested(const QString &rows);
-    void failed(const QString &reason); ///< what was asked for is not done
+    void failed(const QString &reason); ///< \p reason is a message for the user.
 
 private:
     void connectDetailsPanel();

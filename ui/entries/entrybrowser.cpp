@@ -33,7 +33,7 @@ EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
       m_detailsSplitter(new QSplitter(Qt::Horizontal)),
       m_chartSplitter(new QSplitter(Qt::Vertical))
 {
-    // Before the table hears it, and lets go.
+    // Connect before the table does, because the table drops the selection on these signals.
     connect(m_proxyModel, &QAbstractItemModel::rowsAboutToBeRemoved, this,
             [this](const QModelIndex &, int first, int last) { saveSelection(first, last); });
     connect(m_proxyModel, &QAbstractItemModel::modelAboutToBeReset, this,
@@ -128,7 +128,8 @@ void EntryBrowser::setViewState(const ViewState &viewState)
 void EntryBrowser::setDetails(const std::optional<EntryDetails> &details)
 {
     m_details = details;
-    // Its buttons go, and the next key is not to be typed into a field that happens to come after them.
+    // The panel's buttons are about to be hidden. Move the focus explicitly, or Qt would pass it to an input
+    // field.
     if (!details && m_detailsPanel->isAncestorOf(window()->focusWidget()))
         m_table->setFocus();
     m_detailsPanel->setDetails(details);
@@ -148,7 +149,7 @@ void EntryBrowser::setCategories(const QStringList &categories)
     updateTrendCategory();
 }
 
-/// The chart is of the category that is chosen above the list, else of the one that was recorded last.
+/// Shows the filtered category in the chart, or the category of the newest entry if there is no filter.
 void EntryBrowser::updateTrendCategory()
 {
     const QString newestCategory = m_categories.value(0);
@@ -160,7 +161,8 @@ bool EntryBrowser::revealAddedEntry(const ClientEntryId &id)
 {
     const auto key = m_model ? m_model->visibleKey(id) : std::nullopt;
     if (!key)
-        return m_filterBar->filter() == EntryFilter(); // else it could not be read, which is told
+        // Without a filter, this is a read error, which is reported separately.
+        return m_filterBar->filter() == EntryFilter();
     m_chartSelection.reset();
     m_savedSelection.reset();
     m_isSeekingAddedEntry = true;
@@ -177,12 +179,13 @@ void EntryBrowser::revealEntry(const EntryKey &key)
         m_model->seek(key);
 }
 
-/// The model forgets rows that it cannot follow, and all of them for another filter. Where the selected entry
-/// is still among the new ones, nobody is to notice.
+/// Remembers the selected entry if its row is about to be removed, and schedules a search for its new row.
+///
+/// The model replaces rows when the filter changes and when it cannot compute a row diff.
 void EntryBrowser::saveSelection(int firstRow, int lastRow)
 {
     const QModelIndex current = m_table->currentIndex();
-    if (!m_detailsEntryId && m_savedSelection) // it is looked for already, in a list that is gone again
+    if (!m_detailsEntryId && m_savedSelection) // Restart a search that the model change interrupted.
         QMetaObject::invokeMethod(this, &EntryBrowser::findSavedSelection, Qt::QueuedConnection);
     if (!m_detailsEntryId || current.row() < firstRow || current.row() > lastRow)
         return;
@@ -202,7 +205,8 @@ void EntryBrowser::findSavedSelection()
         m_savedSelection.reset();
 }
 
-/// Where search or chips hide the entry, they go.
+/// Selects the \p row that the model found. If a filter hides an entry selected in the chart, clears the
+/// filter and searches again.
 void EntryBrowser::handleSeekResult(const std::optional<int> &row)
 {
     if (std::exchange(m_savedSelection, {})) {
@@ -223,7 +227,7 @@ void EntryBrowser::handleSeekResult(const std::optional<int> &row)
                m_filterBar->filter() != EntryFilter{EntryFilter::Sync::All, {}, category}) {
         m_failureSummary->selectCause({});
         m_filterBar->reset(category);
-        m_savedSelection.reset(); // that was selected before
+        m_savedSelection.reset(); // The filter change saved the previous selection.
         m_model->seek(*std::exchange(m_chartSelection, {}));
     }
 }
@@ -234,7 +238,7 @@ void EntryBrowser::showEvent(QShowEvent *event)
     initSplitterSizes();
 }
 
-/// Once, when both are seen for the first time; from then on each keeps what it was given.
+/// Sets the default width of the Sync Details panel when the panel is first shown.
 void EntryBrowser::initSplitterSizes()
 {
     if (m_hasSplitterSizes || !m_detailsScrollArea->isVisible())
@@ -313,7 +317,6 @@ void EntryBrowser::handleSelectionChange()
     Q_EMIT selectionChangedOrUpdated();
 }
 
-/// What an empty list means under this filter, and the way back from it.
 void EntryBrowser::updatePlaceholderText()
 {
     const EntryFilter &filter = m_filterBar->filter();
@@ -321,21 +324,21 @@ void EntryBrowser::updatePlaceholderText()
     const bool isSyncOnly = filter.search.isEmpty() && !filter.category && !filter.errorCode;
     const auto text = [&]() -> QString {
         if (!isFiltered && m_hasAccount && !m_hasPulled)
-            return (tr("The entries of this account have not been fetched from the server yet.") +
-                    QLatin1Char('\n') + m_blocker.advice)
+            return (tr("The entries of this account have not been downloaded yet.") + QLatin1Char('\n') +
+                    m_blocker.advice)
                 .trimmed();
         if (!isFiltered && m_hasAccount)
             return tr("No entries yet.\nType a value above and press Enter.");
         if (!isFiltered)
-            return tr("No entries yet.\nType a value above and press Enter.\n\nSign in to have your entries "
-                      "synced, and to see those of your account.");
+            return tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
+                      "with other devices.");
         if (isSyncOnly && filter.sync == EntryFilter::Sync::NotSynced)
-            return tr("No entry waits to be synced.");
+            return tr("All entries are synced.");
         if (isSyncOnly && filter.sync == EntryFilter::Sync::NeedsAttention)
-            return m_hasFailures ? tr("No entry was refused.") : tr("Nothing needs you.");
+            return m_hasFailures ? tr("No rejected entries.") : tr("No sync errors.");
         if (isSyncOnly && filter.sync == EntryFilter::Sync::Conflicts)
             return tr("No conflicts.");
-        return tr("Nothing matches.");
+        return tr("No matching entries.");
     };
     const QString localEntriesHint =
         m_localEntryCount > 0 && !isFiltered

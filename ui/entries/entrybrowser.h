@@ -24,8 +24,7 @@ class FilterBar;
 class TrendPanel;
 class SyncDetailsPanel;
 
-/// The entries of an account to look through: which ones, the list of them, and why the selected one is or is
-/// not synced.
+/// Combines the filter bar, failure summary, entry table, chart and Sync Details panel for one account.
 class EntryBrowser final : public QWidget
 {
     Q_OBJECT
@@ -34,39 +33,42 @@ public:
     /// \p clock must outlive the widget.
     explicit EntryBrowser(const Clock &clock, QWidget *parent = nullptr);
 
-    /// Another account's entries; nothing of the former one stays. Null for none.
+    /// Shows \p model and resets the filter and selection. \p model may be null and is not owned.
     void setEntryModel(EntryTableModel *model);
     void setViewState(const ViewState &viewState);
+    /// Sets the details of the selected entry, in response to detailsRequested().
     void setDetails(const std::optional<EntryDetails> &details);
     void setDetailsVisible(bool visible);
-    /// How the person shared the room out between list, chart and Why? panel.
+    /// Returns the sizes of the table, chart and Sync Details panel for restoreSplitterState().
     QVariantMap splitterState() const;
     void restoreSplitterState(const QVariantMap &state);
-    /// Those in use, the one of the newest entry first.
+    /// Sets the categories in use, ordered by their newest entry.
     void setCategories(const QStringList &categories);
 
-    /// Whoever saves an entry sees it: the list goes to it where it is out of sight. False where the filter
-    /// hides it.
+    /// Selects and scrolls to the new entry \p id, unless its row is already visible.
+    /// \returns false if the current filter hides the entry.
     bool revealAddedEntry(const ClientEntryId &id);
 
     FilterBar &filterBar() { return *m_filterBar; }
     EntryTableView &table() { return *m_table; }
     SyncDetailsPanel &detailsPanel() { return *m_detailsPanel; }
     TrendPanel &trendPanel() { return *m_trendPanel; }
-    /// The selected entry, where exactly one is.
+    /// Returns the selected entry if exactly one is selected.
     std::optional<Entry> selectedEntry() const;
-    /// To be acted upon. Nothing where others came in unheard between them, since it is not known then which
-    /// were meant.
+    /// Returns the selected entries, newest first, for an action on all of them.
+    ///
+    /// Returns an empty list if the selected range turns out to contain entries that were added unnoticed,
+    /// because the user may not have meant to select them.
     QList<Entry> selectedEntries();
-    /// Nothing where the selected entry is not in conflict.
+    /// Returns the conflict of the selected entry, if it has one.
     std::optional<EntryConflict> conflict() const;
-    /// What can be done about it; empty as long as its details are not known.
+    /// Returns the actions for the selected entry, or std::nullopt until its details are set.
     std::optional<AvailableActions> availableActions() const;
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
-    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< of the selected entry
-    void readFailed(const daybook::Error &error); ///< entries may be missing until the next change
+    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< Answer with setDetails().
+    void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
     void retryCauseRequested(const QString &errorCode);
 
 protected:
@@ -91,21 +93,21 @@ private:
     EntryTableView *m_table;
     SyncDetailsPanel *m_detailsPanel;
     TrendPanel *m_trendPanel;
-    QScrollArea *m_detailsScrollArea; ///< a low window shows the panel piece by piece
+    QScrollArea *m_detailsScrollArea; ///< Scrolls the panel if the window is too short for it.
     QSplitter *m_detailsSplitter;
-    QSplitter *m_chartSplitter; ///< list and chart
+    QSplitter *m_chartSplitter; ///< Holds the table and the chart.
     QStringList m_categories;
-    std::optional<EntryKey> m_chartSelection; ///< in the chart, and to be selected in the list
+    std::optional<EntryKey> m_chartSelection; ///< The entry selected in the chart, to select in the table.
     bool m_isSeekingAddedEntry = false;
-    std::optional<ClientEntryId> m_savedSelection; ///< was selected in rows that went
-    std::optional<int> m_savedSelectionTop;        ///< where it stood on the screen
-    bool m_hasAccount = false;                     ///< there is an account
-    qint64 m_localEntryCount = 0;                  ///< that belong to no account, while somebody is signed in
+    std::optional<ClientEntryId> m_savedSelection; ///< The selected entry while its row is being replaced.
+    std::optional<int> m_savedSelectionTop;        ///< Its y position in the viewport, if it was visible.
+    bool m_hasAccount = false;
+    qint64 m_localEntryCount = 0;
     bool m_hasPulled = true;
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;
-    std::optional<ClientEntryId> m_detailsEntryId; ///< the entry details were asked for
+    std::optional<ClientEntryId> m_detailsEntryId; ///< The argument of the last detailsRequested().
     std::optional<EntryDetails> m_details;
     SyncBlocker m_blocker;
 };

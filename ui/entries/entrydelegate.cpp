@@ -11,7 +11,7 @@ namespace daybook {
 
 namespace {
 
-/// At both sides of a cell, so that a number at the right edge does not touch the text that follows.
+/// Returns the horizontal padding that separates a right-aligned number from the text of the next column.
 int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() / 2; }
 
 QFont columnFont(int column, const QFont &font)
@@ -21,7 +21,7 @@ QFont columnFont(int column, const QFont &font)
     return result;
 }
 
-/// Where the keys are, which is not seen already by the row being selected.
+/// Returns true for the current row if the view has focus and no selection highlight marks that row.
 bool needsFocusIndicator(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
@@ -44,8 +44,9 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
     QStyledItemDelegate::initStyleOption(option, index);
     option->font = columnFont(index.column(), option->font);
     option->fontMetrics = QFontMetrics(option->font);
-    option->state.setFlag(QStyle::State_HasFocus, false); // the whole row shows it
-    if (option->text.isRightToLeft()) { // read from its own side, and still at the left of its column
+    // paint() draws the focus indicator across the whole row.
+    option->state.setFlag(QStyle::State_HasFocus, false);
+    if (option->text.isRightToLeft()) { // Use right-to-left order, but keep the column's alignment.
         option->direction = Qt::RightToLeft;
         option->displayAlignment |= Qt::AlignAbsolute;
     }
@@ -55,11 +56,11 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
     if (index.column() == EntryTableModel::Badge) {
         const int textWidth = option->rect.width() - option->decorationSize.width();
         if (textWidth < option->fontMetrics.averageCharWidth() * 6)
-            option->text.clear(); // three letters and dots say less than the shape alone
+            option->text.clear(); // Show only the icon if too little of the label would fit.
     }
 }
 
-/// As plain text, whatever it looks like, and in lines that fit on the screen.
+/// Shows the tooltip with markup escaped and long lines wrapped.
 bool EntryDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
                               const QModelIndex &index)
 {

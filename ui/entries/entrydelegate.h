@@ -4,8 +4,10 @@
 
 namespace daybook {
 
-/// Paints the cells of the entry table: roomy, the value emphasised, a line above each day and its name only
-/// where it begins or the list does. **Owner:** the table.
+/// Paints the cells of EntryTableView.
+///
+/// Draws the day and value in bold and a line between days. The day appears only in its first row and in the
+/// top visible row.
 class EntryDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
@@ -13,10 +15,10 @@ class EntryDelegate final : public QStyledItemDelegate
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    /// The first row that is seen whole: it names its day wherever that began.
+    /// Sets the first fully visible row, which always shows its day.
     void setTopRow(int row) { m_topRow = row; }
     int topRow() const { return m_topRow; }
-    /// How wide a cell with \p text has to be.
+    /// Returns the width in pixels that \p text needs in \p column, including margins.
     static int cellWidth(const QString &text, int column, const QFont &font);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,

@@ -25,7 +25,7 @@ EntryTableView::EntryTableView(QWidget *parent)
       m_columnLayout(new ColumnLayout(this)),
       m_placeholder(new QWidget),
       m_placeholderLabel(new QLabel),
-      m_showAllButton(new QPushButton(tr("Show all entries"))),
+      m_showAllButton(new QPushButton(tr("Show All Entries"))),
       m_countdownTimer(new QTimer(this)),
       m_fitColumnsTimer(new QTimer(this))
 {
@@ -80,7 +80,7 @@ void EntryTableView::setupPlaceholder()
 void EntryTableView::setModel(QAbstractItemModel *model)
 {
     QTableView::setModel(model);
-    // After the view's own connections, so that its geometry is that of the changed rows already.
+    // Connect after the base class, so that the row geometry is up to date when these slots run.
     for (const auto beforeSignal :
          {&QAbstractItemModel::rowsAboutToBeInserted, &QAbstractItemModel::rowsAboutToBeRemoved})
         connect(model, beforeSignal, this, &EntryTableView::saveScrollPosition);
@@ -129,7 +129,7 @@ void EntryTableView::selectRowAt(int row, const std::optional<int> &top)
     const int scrollValue = verticalScrollBar()->value();
     selectionModel()->setCurrentIndex(model()->index(row, EntryTableModel::Time),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    updateGeometries(); // the scroll bar's range may still be that of other rows
+    updateGeometries(); // The scroll range may be out of date.
     verticalScrollBar()->setValue(top ? verticalHeader()->sectionPosition(row) - *top : scrollValue);
 }
 
@@ -171,14 +171,14 @@ void EntryTableView::selectionChanged(const QItemSelection &selected, const QIte
     Q_EMIT selectionChangedOrUpdated();
 }
 
-/// Home and End lead to the first and the last entry, since from cell to cell nobody can see.
+/// Makes Home and End move to the first and last row, because the table has no visible current cell.
 QModelIndex EntryTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
 {
     const bool isHomeOrEnd = action == MoveHome || action == MoveEnd;
     return QTableView::moveCursor(action, isHomeOrEnd ? modifiers | Qt::ControlModifier : modifiers);
 }
 
-/// The delegate marks the whole row.
+/// Repaints both rows completely, because the focus indicator spans the row.
 void EntryTableView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     QTableView::currentChanged(current, previous);
@@ -210,7 +210,7 @@ void EntryTableView::restoreScrollPosition()
     m_fitColumnsTimer->start();
     if (!m_topIndex.isValid())
         return;
-    updateGeometries(); // the scroll bar's range is otherwise still that of before
+    updateGeometries(); // The scroll range is out of date.
     verticalScrollBar()->setValue(verticalHeader()->sectionPosition(m_topIndex.row()) + m_topOffset);
     m_topIndex = QModelIndex();
 }
@@ -236,7 +236,7 @@ void EntryTableView::paintEvent(QPaintEvent *event)
 void EntryTableView::scrollContentsBy(int dx, int dy)
 {
     QTableView::scrollContentsBy(dx, dy);
-    updateColumn(EntryTableModel::Day); // another row names its day now
+    updateColumn(EntryTableModel::Day); // The top visible row has changed.
     m_fitColumnsTimer->start();
 }
 

@@ -13,9 +13,10 @@ namespace daybook {
 class EntryDelegate;
 class ColumnLayout;
 
-/// The list of entries, grouped by day. While entries come and go above what is looked at, that stays where
-/// it is on the screen; at the top new entries come into view. Badges that count down do so while they are
-/// seen.
+/// Shows entries grouped by day.
+///
+/// The visible rows keep their position when rows are inserted or removed above them, unless the view is
+/// scrolled to the top. Badges with a countdown are repainted every second while they are visible.
 class EntryTableView final : public QTableView
 {
     Q_OBJECT
@@ -24,26 +25,27 @@ public:
     explicit EntryTableView(QWidget *parent = nullptr);
 
     void setModel(QAbstractItemModel *model) override;
-    /// What an empty list says, and whether it offers to show all entries.
+    /// Sets the text shown while the table is empty. If \p isFiltered is true, a button offers to show all
+    /// entries.
     void setPlaceholderText(const QString &text, bool isFiltered);
 
     ColumnLayout &columnLayout() { return *m_columnLayout; }
     int selectedCount() const;
-    /// So many pixels below the top of the list; without them nothing is scrolled.
+    /// Selects \p row and scrolls it to \p top pixels below the top of the viewport. Keeps the scroll
+    /// position if \p top is empty.
     void selectRowAt(int row, const std::optional<int> &top);
-    int firstSelectedRow() const; ///< -1 where there is none
-    /// The row that stands there by now, or the last one, for the next key to have an entry. Nothing where
-    /// one is selected.
+    int firstSelectedRow() const; ///< Returns -1 if no row is selected.
+    /// Selects \p row, or the last row if there are fewer rows. Does nothing if there is a selection.
     void selectNearestRow(int row);
-    /// The selected entries, newest first; reads those that are not in memory.
+    /// Returns the selected entries, newest first. Reads uncached entries from the database.
     QList<Entry> selectedEntries() const;
 
-    /// Nothing: it would read the whole list to find what begins with a letter.
+    /// Disables keyboard search, which would load every row.
     void keyboardSearch(const QString &) override {}
 
 Q_SIGNALS:
-    void openRequested(); ///< double click or Enter on an entry
-    void badgeClicked();  ///< a badge was clicked
+    void openRequested(); ///< Emitted on double-click or Enter.
+    void badgeClicked();
     void showAllRequested();
     void selectionChangedOrUpdated();
 
@@ -74,9 +76,9 @@ private:
     QWidget *m_placeholder;
     QLabel *m_placeholderLabel;
     QPushButton *m_showAllButton;
-    QTimer *m_countdownTimer; ///< from one painting of a countdown to the next
+    QTimer *m_countdownTimer;
     QTimer *m_fitColumnsTimer;
-    QPersistentModelIndex m_topIndex; ///< the row at the top while rows change above it
+    QPersistentModelIndex m_topIndex; ///< The top visible row while rows are changing.
     int m_topOffset = 0;
 };
 

@@ -21,9 +21,10 @@ constexpr size_t maxVisibleCauseRows = 3;
 QString causeText(const FailureGroup &cause)
 {
     const ProblemText description =
-        cause.errorCode.isEmpty() ? ProblemText{FailureSummary::tr("made by a newer version of Daybook"),
-                                                FailureSummary::tr("Install the latest version of Daybook.")}
-                                  : problemText(cause.errorCode);
+        cause.errorCode.isEmpty()
+            ? ProblemText{FailureSummary::tr("the change was made by a newer version of Daybook"),
+                          FailureSummary::tr("Install the latest version of Daybook.")}
+            : problemText(cause.errorCode);
     const QString summary = cause.entryCount == 1
                                 ? FailureSummary::tr("1 entry: %1.").arg(description.reason)
                                 : FailureSummary::tr("%1 entries: %2.")
@@ -38,7 +39,7 @@ QPushButton *createSummaryButton(const QString &text)
     return button;
 }
 
-/// An icon and a sentence, which buttons can follow.
+/// Lays out \p icon and \p label in \p row. The caller can append buttons to the returned layout.
 QHBoxLayout *createSummaryRowLayout(QWidget *row, const QIcon &icon, QLabel *label)
 {
     auto *layout = new QHBoxLayout(row);
@@ -65,9 +66,9 @@ struct FailureSummary::Row
         showButton->setObjectName(QStringLiteral("showCauseButton"));
         retryButton->setObjectName(QStringLiteral("retryCauseButton"));
         showButton->setCheckable(true);
-        showButton->setToolTip(tr("List only the entries with this cause"));
-        retryButton->setToolTip(tr("Send all entries with this cause once more as they are"));
-        retryButton->setHidden(errorCode.isEmpty()); // nobody refused it
+        showButton->setToolTip(tr("Show only the entries with this error"));
+        retryButton->setToolTip(tr("Send all entries with this error again"));
+        retryButton->setHidden(errorCode.isEmpty()); // Quarantined operations cannot be retried.
     }
 
     void setCause(const FailureGroup &cause)
@@ -76,7 +77,7 @@ struct FailureSummary::Row
         if (text == label->text())
             return;
         label->setText(text);
-        showButton->setAccessibleName(tr("Show these: %1").arg(text));
+        showButton->setAccessibleName(tr("Show entries: %1").arg(text));
         retryButton->setAccessibleName(tr("Retry all: %1").arg(text));
     }
 
@@ -85,8 +86,8 @@ struct FailureSummary::Row
     QString errorCode;
     std::unique_ptr<QWidget> widget = std::make_unique<QWidget>();
     QLabel *label = new QLabel;
-    QPushButton *showButton = createSummaryButton(tr("Show these"));
-    QPushButton *retryButton = createSummaryButton(tr("Retry all"));
+    QPushButton *showButton = createSummaryButton(tr("Show Entries"));
+    QPushButton *retryButton = createSummaryButton(tr("Retry All"));
 };
 
 FailureSummary::FailureSummary(QWidget *parent)
@@ -96,7 +97,7 @@ FailureSummary::FailureSummary(QWidget *parent)
 {
     setAccessibleName(tr("Needs attention"));
     setFrameShape(NoFrame);
-    setFocusPolicy(Qt::NoFocus); // its buttons are reached one by one, and come into view then
+    setFocusPolicy(Qt::NoFocus); // Only the buttons take focus.
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setWidgetResizable(true);
     setWidget(new QWidget);
@@ -138,10 +139,10 @@ void FailureSummary::addConflictsRow()
 {
     auto *rowLayout = createSummaryRowLayout(
         m_conflictsRow, themedIcon(QLatin1StringView("conflict"), Severity::Conflict), m_conflictsLabel);
-    QPushButton *showButton = createSummaryButton(tr("Show conflicts"));
+    QPushButton *showButton = createSummaryButton(tr("Show Conflicts"));
     showButton->setObjectName(QStringLiteral("showConflictsButton"));
     m_conflictsLabel->setObjectName(QStringLiteral("conflictsLabel"));
-    showButton->setToolTip(tr("List only the entries in conflict, each of which can be decided there"));
+    showButton->setToolTip(tr("Show only the entries that have a conflict"));
     rowLayout->addWidget(showButton);
     connect(showButton, &QPushButton::clicked, this, &FailureSummary::conflictsRequested);
     widget()->layout()->addWidget(m_conflictsRow);

@@ -11,8 +11,10 @@ class QLabel;
 
 namespace daybook {
 
-/// What needs the person, by its cause, in plain words with what to do about it. Shown above the list while
-/// that shows what needs attention; takes no more height than three causes do.
+/// Lists the causes of sync failures, each with advice and buttons to filter or retry its entries.
+///
+/// Appears above the entry list while the Needs Attention filter is active. At most three rows are visible
+/// without scrolling.
 class FailureSummary final : public QScrollArea
 {
     Q_OBJECT
@@ -21,12 +23,14 @@ public:
     explicit FailureSummary(QWidget *parent = nullptr);
     ~FailureSummary() override;
 
-    /// A cause that stays keeps its place, its focus and whether it is the chosen one. Where the chosen one
-    /// is gone, all are chosen again.
+    /// Updates the rows. Rows whose cause remains keep their position, focus and selection.
+    ///
+    /// If the selected cause is removed, the selection is cleared.
     void setCauses(const QList<FailureGroup> &causes);
-    void setConflictCount(qint64 count); ///< which have a list of their own
+    void setConflictCount(qint64 count); ///< Shows a row that links to the Conflicts filter if \p count > 0.
+    /// Selects the cause with \p errorCode, or clears the selection, and emits causeSelected().
     void selectCause(const std::optional<QString> &errorCode);
-    /// The cause whose entries alone are listed; empty for all.
+    /// Returns the error code that the entry list is filtered by, if any.
     const std::optional<QString> &selectedCause() const { return m_selectedCause; }
 
 Q_SIGNALS:

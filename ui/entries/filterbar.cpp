@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// From the last key to the search: shorter than anybody notices, longer than a burst of keys.
+/// The debounce interval of the search field.
 constexpr auto searchDelay = 60ms;
 
 } // namespace
@@ -43,8 +43,7 @@ struct FilterBar::Private
     QComboBox *categoryCombo;
     QLineEdit *searchEdit;
     QTimer *searchTimer;
-    QString preeditText; ///< what an input method has not put into the search field yet, as the last syllable
-                         ///< of Korean
+    QString preeditText; ///< Uncommitted input method text, which the search includes.
     QStringList categories;
     std::optional<QString> cause;
     EntryFilter filter;
@@ -70,11 +69,11 @@ void FilterBar::Private::setupUi()
     chipLayout->setContentsMargins(0, 0, 0, 0);
     chipLayout->setSpacing(q->fontMetrics().averageCharWidth() * 3 / 4);
     addChip(EntryFilter::Sync::All, tr("All"), tr("Show all entries"));
-    addChip(EntryFilter::Sync::NotSynced, tr("Not synced"), tr("Only entries the server does not have yet"));
-    addChip(EntryFilter::Sync::NeedsAttention, tr("Needs attention"),
-            tr("Only entries that wait for you to decide something"));
+    addChip(EntryFilter::Sync::NotSynced, tr("Not Synced"), tr("Show only entries with unsynced changes"));
+    addChip(EntryFilter::Sync::NeedsAttention, tr("Needs Attention"),
+            tr("Show only entries that could not be synced"));
     addChip(EntryFilter::Sync::Conflicts, tr("Conflicts"),
-            tr("Only entries that were changed elsewhere at the same time"));
+            tr("Show only entries that were also changed on another device"));
     chipLayout->addStretch(1);
     chip(EntryFilter::Sync::All)->setObjectName(QStringLiteral("allChip"));
     chip(EntryFilter::Sync::NotSynced)->setObjectName(QStringLiteral("notSyncedChip"));
@@ -84,16 +83,16 @@ void FilterBar::Private::setupUi()
 
     categoryCombo->setObjectName(QStringLiteral("categoryFilterCombo"));
     categoryCombo->setAccessibleName(tr("Category"));
-    categoryCombo->setToolTip(tr("Only entries of this category"));
+    categoryCombo->setToolTip(tr("Show only entries in this category"));
     categoryCombo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     categoryCombo->setMinimumContentsLength(14);
-    categoryCombo->addItem(tr("All categories"));
+    categoryCombo->addItem(tr("All Categories"));
     connect(categoryCombo, &QComboBox::currentIndexChanged, q, [this] { apply(); });
 
     searchEdit->setObjectName(QStringLiteral("searchEdit"));
     searchEdit->setAccessibleName(tr("Search"));
     searchEdit->setPlaceholderText(tr("Search categories and notes"));
-    searchEdit->setToolTip(tr("Only entries with words that begin like these (Ctrl+F)"));
+    searchEdit->setToolTip(tr("Search for words that start with this text (Ctrl+F)"));
     searchEdit->setClearButtonEnabled(true);
     searchEdit->addAction(themedIcon(QLatin1StringView("search"), Severity::Muted),
                           QLineEdit::LeadingPosition);
@@ -144,7 +143,7 @@ void FilterBar::Private::apply()
         Q_EMIT q->filterChanged(filter);
 }
 
-/// Two rows where there is no room for one.
+/// Uses two rows if the controls do not fit in one.
 void FilterBar::Private::updateLayoutDirection()
 {
     const int chipsWidth = chipRow->isHidden() ? 0 : chipRow->sizeHint().width() + mainLayout->spacing();
@@ -167,7 +166,8 @@ void FilterBar::reset(const std::optional<QString> &category)
     {
         const QSignalBlocker blocker(d->categoryCombo);
         d->preeditText.clear();
-        d->searchEdit->setText({}); // unlike clear(), not to be undone by whoever signs in next
+        // Unlike clear(), this erases the undo history, which the next user must not see.
+        d->searchEdit->setText({});
         d->categoryCombo->setCurrentIndex(
             category ? d->categoryCombo->findText(*category, Qt::MatchExactly | Qt::MatchCaseSensitive) : 0);
         d->cause.reset();
@@ -194,9 +194,9 @@ void FilterBar::setSyncFiltersVisible(bool visible)
 
 void FilterBar::setCategories(const QStringList &categories)
 {
-    if (categories.isEmpty()) // of nobody who is still here
+    if (categories.isEmpty()) // The account may have changed.
         d->categoryCombo->hidePopup();
-    if (d->categoryCombo->view()->isVisible()) // nothing moves under the hand of who chooses
+    if (d->categoryCombo->view()->isVisible()) // Do not reorder the items while the user is choosing.
         return;
     QStringList items = categories;
     const QString selected = d->filter.category.value_or(QString());

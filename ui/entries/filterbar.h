@@ -9,8 +9,9 @@
 
 namespace daybook {
 
-/// Which entries the list shows: chips with live counts, the category, the search line. What is typed is
-/// searched for a moment later, so that no key waits for the list.
+/// Edits the EntryFilter with sync state chips, a category combo box and a search field.
+///
+/// The search is debounced, so that typing does not wait for queries.
 class FilterBar final : public QWidget
 {
     Q_OBJECT
@@ -20,23 +21,24 @@ public:
     ~FilterBar() override;
 
     const EntryFilter &filter() const;
-    /// All entries again, or all of a category; nothing of another account's filter stays.
+    /// Clears the filter except for \p category, and clears the undo history of the search field.
     void reset(const std::optional<QString> &category = {});
     void setCounts(const EntryCounts &counts);
-    /// Without an account nothing is ever unsynced: no chips then.
+    /// Shows or hides the sync state chips, which apply only with an account. Hiding them selects All.
     void setSyncFiltersVisible(bool visible);
+    /// Sets the categories to offer. The selected category stays. Ignored while the popup is open.
     void setCategories(const QStringList &categories);
-    /// Chooses the chip.
+    /// Checks the chip for \p sync.
     void setSyncFilter(EntryFilter::Sync sync);
-    /// Only those entries of the ones needing attention; empty for all of them.
+    /// Restricts the Needs Attention filter to \p errorCode, or removes the restriction.
     void setCause(const std::optional<QString> &errorCode);
     void focusSearch();
-    /// As narrow as its two rows allow.
+    /// Returns the minimum width of the two-row layout.
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void filterChanged(const daybook::EntryFilter &filter);
-    void tableFocusRequested(); ///< somebody goes on from the search to what it found
+    void tableFocusRequested(); ///< Emitted when Down is pressed in the search field.
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -61,7 +61,7 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
     default: break;
     }
     const QString sentence = badgeToolTip(status, m_clock.now(), m_blocker);
-    return isDeleted ? tr("The deletion of this entry is not synced. %1").arg(sentence) : sentence;
+    return isDeleted ? tr("The deletion of this entry has not been synced. %1").arg(sentence) : sentence;
 }
 
 } // namespace daybook

@@ -8,17 +8,20 @@
 
 namespace daybook {
 
-/// The entry table as people meet it: its sync status as shape, words and sentence.
-/// The sentence is made when it is asked for, so that "next try in 40 s" is true then.
+/// Adds the sync badge's icon, label and tooltip to an EntryTableModel.
+///
+/// The text is computed in data(), so countdowns are current whenever the view repaints.
 class SyncBadgeProxyModel final : public QIdentityProxyModel
 {
     Q_OBJECT
 
 public:
     enum Role {
-        HasCountdownRole = EntryTableModel::DayStartRole + 1, ///< bool: the badge speaks of a time to come
+        /// bool: whether the next attempt is in the future.
+        HasCountdownRole = EntryTableModel::DayStartRole + 1,
     };
 
+    /// \p clock must outlive the model.
     SyncBadgeProxyModel(const Clock &clock, QObject *parent);
     void setBlocker(const SyncBlocker &blocker);
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;

@@ -36,25 +36,26 @@ CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
     m_grid->setContentsMargins(0, 0, 0, 0);
     const auto value = [](auto enumerator) { return QVariant(static_cast<int>(enumerator)); };
     m_encoding =
-        addComboBox(tr("&Characters"), {{QStringLiteral("UTF-8"), value(TextEncoding::Utf8)},
-                                        {QStringLiteral("UTF-16 LE"), value(TextEncoding::Utf16LittleEndian)},
-                                        {QStringLiteral("UTF-16 BE"), value(TextEncoding::Utf16BigEndian)},
-                                        {QStringLiteral("Windows-1252"), value(TextEncoding::Windows1252)},
-                                        {QStringLiteral("Windows-949"), value(TextEncoding::Windows949)}});
-    m_separator = addComboBox(tr("Se&parator"), {{tr("comma"), QChar(u',')},
-                                                 {tr("semicolon"), QChar(u';')},
-                                                 {tr("tab"), QChar(u'\t')},
-                                                 {tr("vertical line"), QChar(u'|')}});
+        addComboBox(tr("En&coding:"), {{QStringLiteral("UTF-8"), value(TextEncoding::Utf8)},
+                                       {QStringLiteral("UTF-16 LE"), value(TextEncoding::Utf16LittleEndian)},
+                                       {QStringLiteral("UTF-16 BE"), value(TextEncoding::Utf16BigEndian)},
+                                       {QStringLiteral("Windows-1252"), value(TextEncoding::Windows1252)},
+                                       {QStringLiteral("Windows-949"), value(TextEncoding::Windows949)}});
+    m_separator = addComboBox(tr("Se&parator:"), {{tr("Comma"), QChar(u',')},
+                                                  {tr("Semicolon"), QChar(u';')},
+                                                  {tr("Tab"), QChar(u'\t')},
+                                                  {tr("Vertical bar"), QChar(u'|')}});
     m_decimalPoint =
-        addComboBox(tr("N&umbers"), {{tr("as 1,234.5"), QChar(u'.')}, {tr("as 1.234,5"), QChar(u',')}});
-    m_dateOrder = addComboBox(tr("&Dates"), {{tr("day, month, year"), value(DateOrder::DayFirst)},
-                                             {tr("month, day, year"), value(DateOrder::MonthFirst)},
-                                             {tr("year, month, day"), value(DateOrder::YearFirst)}});
+        addComboBox(tr("N&umbers:"), {{tr("1,234.5"), QChar(u'.')}, {tr("1.234,5"), QChar(u',')}});
+    m_dateOrder = addComboBox(tr("&Dates:"), {{tr("Day, month, year"), value(DateOrder::DayFirst)},
+                                              {tr("Month, day, year"), value(DateOrder::MonthFirst)},
+                                              {tr("Year, month, day"), value(DateOrder::YearFirst)}});
     m_encoding->setObjectName(QStringLiteral("encodingCombo"));
     m_separator->setObjectName(QStringLiteral("separatorCombo"));
     m_decimalPoint->setObjectName(QStringLiteral("decimalPointCombo"));
     m_dateOrder->setObjectName(QStringLiteral("dateOrderCombo"));
-    const std::array names = {tr("&Value"), tr("&Time"), tr("Time o&f day"), tr("Cate&gory"), tr("&Note")};
+    const std::array names = {tr("&Value:"), tr("&Time:"), tr("Time o&f day:"), tr("Cate&gory:"),
+                              tr("&Note:")};
     const std::array objectNames = {"valueColumnCombo", "timeColumnCombo", "timeOfDayColumnCombo",
                                     "categoryColumnCombo", "noteColumnCombo"};
     for (size_t i = 0; i < names.size(); ++i) {
@@ -64,10 +65,10 @@ CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
                 [this, i] { assignColumn(static_cast<ColumnRole>(i), m_columns[i]->currentData().toInt()); });
     }
     m_category->setCategories(categories);
-    m_categoryLabel = addField(tr("Category of &all"), m_category);
+    m_categoryLabel = addField(tr("&Assign category:"), m_category);
 
-    const auto resetOverrides = [this] {                     // by other rules, columns are others
-        const QVariant encoding = m_encoding->currentData(); // not there before the file was looked through
+    const auto resetOverrides = [this] { // A different encoding or separator yields different columns.
+        const QVariant encoding = m_encoding->currentData(); // Invalid until the file has been scanned.
         const QVariant separator = m_separator->currentData();
         m_overrides = {encoding.isValid() ? std::optional(TextEncoding(encoding.toInt())) : std::nullopt,
                        separator.isValid() ? std::optional(separator.toChar()) : std::nullopt,
@@ -105,7 +106,7 @@ QComboBox *CsvOptionsForm::addComboBox(const QString &name, const ComboItems &it
     return comboBox;
 }
 
-/// Two beside each other.
+/// Appends a labeled field. The grid has two fields per row.
 QLabel *CsvOptionsForm::addField(const QString &name, QWidget *field)
 {
     const int fieldIndex = m_grid->count() / 2;
@@ -120,7 +121,7 @@ QLabel *CsvOptionsForm::addField(const QString &name, QWidget *field)
 
 void CsvOptionsForm::assignColumn(ColumnRole role, int column)
 {
-    for (std::optional<int> &other : m_overrides.columns) // a column is for one purpose
+    for (std::optional<int> &other : m_overrides.columns) // A column can have only one role.
         if (column != noColumn && other == column)
             other.reset();
     m_overrides.column(role) = column;
@@ -134,7 +135,7 @@ void CsvOptionsForm::setColumnNames(const QStringList &columns)
     m_columnNames = columns;
     for (QComboBox *comboBox : m_columns) {
         comboBox->clear();
-        comboBox->addItem(tr("none"), noColumn);
+        comboBox->addItem(tr("None"), noColumn);
         for (int i = 0; i < columns.size(); ++i)
             comboBox->addItem(tr("%1: %2").arg(i + 1).arg(columns[i].simplified().left(maxColumnNameLength)),
                               i);

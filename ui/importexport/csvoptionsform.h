@@ -14,7 +14,7 @@ namespace daybook {
 
 class CategoryEdit;
 
-/// How a table file is read, in words. What the person chooses stays; the rest is as the file tells it.
+/// Shows the detected format of a CSV file and lets the user override it.
 class CsvOptionsForm final : public QWidget
 {
     Q_OBJECT
@@ -22,7 +22,7 @@ class CsvOptionsForm final : public QWidget
 public:
     explicit CsvOptionsForm(const QStringList &categories, QWidget *parent = nullptr);
 
-    /// What the person chose; the rest is empty.
+    /// Returns the options that the user set. All other options are empty and are detected from the file.
     const CsvFormat &overrides() const { return m_overrides; }
     void setReport(const ImportReport &report);
 
@@ -44,7 +44,7 @@ private:
     QComboBox *m_separator;
     QComboBox *m_decimalPoint;
     QComboBox *m_dateOrder;
-    std::array<QComboBox *, 5> m_columns{}; ///< by ColumnRole
+    std::array<QComboBox *, 5> m_columns{}; ///< Indexed by column role.
     CategoryEdit *m_category;
     QLabel *m_categoryLabel;
 };

@@ -41,17 +41,17 @@ QString invalidRowReason(const InvalidRow &row)
 {
     switch (row.reason) {
     case ErrorKind::InvalidValue:
-        return row.text.isEmpty() ? ImportDialog::tr("no value")
-                                  : ImportDialog::tr("no number that can be kept");
+        return row.text.isEmpty() ? ImportDialog::tr("Missing value") : ImportDialog::tr("Invalid number");
     case ErrorKind::InvalidTime:
-        return row.text.isEmpty() ? ImportDialog::tr("no time") : ImportDialog::tr("no such date or time");
-    case ErrorKind::InvalidText: return ImportDialog::tr("category or note too long");
-    case ErrorKind::NotFound: return ImportDialog::tr("deleted before it was exported");
-    default: return ImportDialog::tr("cannot be taken apart");
+        return row.text.isEmpty() ? ImportDialog::tr("Missing time")
+                                  : ImportDialog::tr("Invalid date or time");
+    case ErrorKind::InvalidText: return ImportDialog::tr("Category or note too long");
+    case ErrorKind::NotFound: return ImportDialog::tr("Deleted before the export");
+    default: return ImportDialog::tr("Malformed row");
     }
 }
 
-/// By which a file tells that it has changed.
+/// Returns the size and modification time, which reveal changes to the file.
 std::pair<qint64, QDateTime> fileStamp(const QString &path)
 {
     const QFileInfo file(path);
@@ -65,11 +65,11 @@ ImportDialog::ImportDialog(const QString &path, const QStringList &categories, Q
       m_path(path),
       m_optionsForm(new CsvOptionsForm(categories)),
       m_tabs(new QTabWidget),
-      m_skipDuplicates(new QCheckBox(tr("&Skip entries that are here already"))),
+      m_skipDuplicates(new QCheckBox(tr("&Skip existing entries"))),
       m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
       m_error(new InlineMessage),
-      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy &list"))),
+      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy &List"))),
       m_importButton(new QPushButton(tr("&Import"))),
       m_closeButton(new QPushButton)
 {
@@ -89,18 +89,17 @@ ImportDialog::ImportDialog(const QString &path, const QStringList &categories, Q
 void ImportDialog::setupUi()
 {
     m_optionsForm->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
-    m_tabs->setAccessibleName(tr("What stands in the file"));
+    m_tabs->setAccessibleName(tr("File contents"));
     m_skipDuplicates->setChecked(true);
     m_progress->setTextVisible(false);
-    m_progress->setAccessibleName(tr("Progress of the import"));
+    m_progress->setAccessibleName(tr("Import progress"));
     QSizePolicy policy = m_progress->sizePolicy();
-    policy.setRetainSizeWhenHidden(true); // so that nothing moves when it comes
+    policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
     m_progress->setSizePolicy(policy);
-    m_previewTree = addTreeTab(tr("First entries"), {tr("Time"), tr("Category"), tr("Value"), tr("Note")});
+    m_previewTree = addTreeTab(tr("Preview"), {tr("Time"), tr("Category"), tr("Value"), tr("Note")});
     m_previewTree->headerItem()->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-    new PlaceholderLabel(tr("No entry can be read yet."), m_previewTree);
-    m_invalidRowsTree =
-        addTreeTab(tr("Rows that cannot be read"), {tr("Line"), tr("Why"), tr("What stands there")});
+    new PlaceholderLabel(tr("No valid entries"), m_previewTree);
+    m_invalidRowsTree = addTreeTab(tr("Invalid Rows"), {tr("Line"), tr("Problem"), tr("Content")});
     m_invalidRowsPlaceholder = new PlaceholderLabel({}, m_invalidRowsTree);
     m_importButton->setDefault(true);
     m_importButton->setObjectName(QStringLiteral("import"));
@@ -142,7 +141,7 @@ QTreeWidget *ImportDialog::addTreeTab(const QString &name, const QStringList &co
 void ImportDialog::setText(const QString &text)
 {
     m_text = text.toUtf8();
-    setWindowTitle(tr("Paste entries"));
+    setWindowTitle(tr("Paste Entries"));
 }
 
 void ImportDialog::requestPreview()
@@ -155,11 +154,11 @@ void ImportDialog::requestPreview()
 
 void ImportDialog::startImport()
 {
-    if (fileStamp(m_path) != m_fileStamp) { // other columns may stand where the rules say
+    if (fileStamp(m_path) != m_fileStamp) { // The file changed, so the previewed format may be wrong.
         requestPreview();
         return;
     }
-    // What was changed just now is not looked through yet.
+    // While a preview is pending, the last report does not include the latest overrides.
     const CsvFormat format = m_state == State::Ready ? m_report.format : m_optionsForm->overrides();
     setState(State::Importing);
     setProgress(0, 0);
@@ -170,21 +169,21 @@ void ImportDialog::setProgress(qint64 added, double fraction)
 {
     m_progress->setRange(0, progressSteps);
     m_progress->setValue(static_cast<int>(fraction * progressSteps));
-    m_summary->setText(tr("Entries added so far: %1").arg(locale().toString(added)));
+    m_summary->setText(tr("Entries added: %1").arg(locale().toString(added)));
 }
 
 void ImportDialog::setReport(const ImportReport &report)
 {
     if (m_state == State::Importing && !report.isWritten)
-        return; // it was on its way when the import began
+        return; // A late result of an earlier preview.
     const bool isFormatComplete = !report.isCsv || report.format.isComplete();
     if (m_state == State::Importing && !isFormatComplete && report.columns.isEmpty() && !report.error) {
-        requestPreview(); // it was stopped before anything was known of the file
+        requestPreview(); // The import was stopped before the format was detected.
         return;
     }
     if (m_state == State::Importing && report.error && report.columns.isEmpty() &&
         report.importedCount() == 0) {
-        m_report.error = report.error; // it never began: what was seen before still holds
+        m_report.error = report.error; // The import did not start, so the preview is still valid.
         setState(State::Ready);
         return;
     }
@@ -207,7 +206,7 @@ void ImportDialog::setState(State state)
     m_importButton->setEnabled(isEditable && m_report.importedCount() > 0);
     m_importButton->setVisible(state != State::Finished);
     if (state == State::Finished)
-        m_closeButton->setDefault(true); // Enter is not to do nothing
+        m_closeButton->setDefault(true); // The previous default button is now hidden.
     m_closeButton->setText(state == State::Importing  ? tr("Stop")
                            : state == State::Finished ? tr("Cl&ose")
                                                       : tr("Cancel"));
@@ -230,13 +229,13 @@ void ImportDialog::updatePreview()
         item->setToolTip(3, plainToolTip(fields.note));
     }
     m_invalidRowsPlaceholder->setText(m_report.importedCount() + m_report.duplicates > 0
-                                          ? tr("Every row can be read.")
-                                          : tr("No entry can be read yet."));
+                                          ? tr("All rows are valid")
+                                          : tr("No valid entries"));
     m_invalidRowsTree->clear();
     for (const InvalidRow &row : std::as_const(m_report.invalidRows))
         new QTreeWidgetItem(m_invalidRowsTree,
                             {locale().toString(row.line), invalidRowReason(row), row.text.simplified()});
-    m_tabs->setTabText(1, tr("Cannot be read: %1").arg(locale().toString(m_report.invalid)));
+    m_tabs->setTabText(1, tr("Invalid Rows (%1)").arg(locale().toString(m_report.invalid)));
 }
 
 QString ImportDialog::summaryText() const
@@ -266,25 +265,26 @@ QString ImportDialog::summaryText() const
     return sentences.join(QLatin1Char(' '));
 }
 
-/// What went wrong, or what only the person can say.
+/// Returns the error, or asks for a format option that could not be detected. Empty if there is no problem.
 QString ImportDialog::errorMessage() const
 {
     const CsvFormat &format = m_report.format;
     if (m_report.error)
         return m_report.error->kind == ErrorKind::DiskFull
-                   ? tr("The disk is full. Make room and import the file again: that adds the rest.")
+                   ? tr("The disk is full. Free up space, then import the file again to add the remaining "
+                        "entries.")
                    : errorText(*m_report.error);
     if (!m_report.isCsv || format.isComplete())
         return {};
     if (m_report.columns.isEmpty())
-        return tr("There are no rows in the file.");
+        return tr("The file contains no rows.");
     if (format.columnIndex(ColumnRole::Value) == noColumn)
-        return tr("Choose the column with the values.");
+        return tr("Choose the column that contains the values.");
     if (format.columnIndex(ColumnRole::Time) == noColumn)
-        return tr("Choose the column with the times.");
+        return tr("Choose the column that contains the times.");
     if (!format.decimalPoint)
-        return tr("“%1” can be two numbers. Choose how numbers are written.").arg(m_report.ambiguousNumber);
-    return tr("“%1” can be two days. Choose how dates are written.").arg(m_report.ambiguousDate);
+        return tr("The number “%1” is ambiguous. Choose the number format.").arg(m_report.ambiguousNumber);
+    return tr("The date “%1” is ambiguous. Choose the date format.").arg(m_report.ambiguousDate);
 }
 
 void ImportDialog::copyInvalidRows() const
@@ -296,10 +296,10 @@ void ImportDialog::copyInvalidRows() const
     QGuiApplication::clipboard()->setText(text);
 }
 
-/// While entries are added, that ends first, and what came of it can be read.
+/// During an import, stops the import and keeps the dialog open to show the result.
 void ImportDialog::reject()
 {
-    if (m_state != State::Finished) // else it would be an export that ends
+    if (m_state != State::Finished) // After the import, the signal could stop an unrelated export.
         Q_EMIT stopRequested();
     if (m_state != State::Importing)
         QDialog::reject();

@@ -18,9 +18,9 @@ class CsvOptionsForm;
 class PlaceholderLabel;
 class InlineMessage;
 
-/// A file on its way in: by which rules it is read, what its first entries will be, which rows cannot be read
-/// and why. Not modal: the window can be used while entries are added. Stays until it is closed or
-/// the next file comes, with what came of it.
+/// Previews a file, lets the user adjust its format, and shows the progress and result of the import.
+///
+/// The dialog is modeless, so the main window remains usable during the import.
 class ImportDialog final : public QDialog
 {
     Q_OBJECT
@@ -28,12 +28,12 @@ class ImportDialog final : public QDialog
 public:
     ImportDialog(const QString &path, const QStringList &categories, QWidget *parent = nullptr);
 
-    /// Rows that were copied, in place of a file.
+    /// Imports \p text instead of a file.
     void setText(const QString &text);
-    /// The answer to importRequested().
+    /// Shows the result of importRequested().
     void setReport(const ImportReport &report);
     void setProgress(qint64 added, double fraction);
-    /// Has the file looked through by what is chosen; the answer may come late where it is large.
+    /// Requests a dry run with the current options. The result arrives through setReport().
     void requestPreview();
     bool isImporting() const { return m_state == State::Importing; }
     bool isFinished() const { return m_state == State::Finished; }
@@ -43,7 +43,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void importRequested(const daybook::ImportRequest &request);
-    void stopRequested(); ///< what was added stays
+    void stopRequested(); ///< Entries that were already added are kept.
 
 private:
     enum class State { Scanning, Ready, Importing, Finished };
@@ -59,7 +59,8 @@ private:
 
     QString m_path;
     QByteArray m_text;
-    std::pair<qint64, QDateTime> m_fileStamp; ///< when it was looked through last
+    /// The file's size and modification time at the last preview.
+    std::pair<qint64, QDateTime> m_fileStamp;
     State m_state = State::Scanning;
     ImportReport m_report;
     CsvOptionsForm *m_optionsForm;

@@ -14,9 +14,9 @@ namespace daybook {
 
 namespace {
 
-constexpr int exportProgressDelayMs = 500; ///< milliseconds: needs no progress
+constexpr int exportProgressDelayMs = 500; // Shorter exports show no progress dialog.
 
-/// The one local file that is dragged; empty where it is something else.
+/// Returns the dragged file's path, or an empty string unless exactly one local file is dragged.
 QString draggedFile(const QDropEvent &event)
 {
     const QList<QUrl> urls = event.mimeData()->urls();
@@ -49,16 +49,16 @@ void ImportExportController::chooseImportFile()
 {
     if (activateBusyDialog())
         return;
-    auto *dialog = new QFileDialog(m_window, tr("Import entries"));
+    auto *dialog = new QFileDialog(m_window, tr("Import Entries"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    dialog->setNameFilters({tr("Tables and JSON (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("CSV and JSON files (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
     dialog->setDirectory(defaultFileDialogFolder());
     connect(dialog, &QFileDialog::fileSelected, this, &ImportExportController::importFile);
     dialog->open();
 }
 
-/// One file after the other: what is there comes to the front, unless it only tells what came of it.
+/// Activates the dialog of an unfinished import or export. Returns false if there is none.
 bool ImportExportController::activateBusyDialog()
 {
     QDialog *busy = m_importDialog && !m_importDialog->isFinished() ? static_cast<QDialog *>(m_importDialog)
@@ -75,7 +75,7 @@ void ImportExportController::importFile(const QString &path) { openImportDialog(
 void ImportExportController::importText(const QString &text)
 {
     if (text.trimmed().isEmpty())
-        Q_EMIT failed(tr("There is no text to paste."));
+        Q_EMIT failed(tr("The clipboard contains no text."));
     else
         openImportDialog({}, text);
 }
@@ -101,12 +101,12 @@ void ImportExportController::chooseExportFile(const QString &username)
         return;
     const QString name =
         username.isEmpty() ? QStringLiteral("daybook") : QStringLiteral("daybook-") + username;
-    openSaveFileDialog(m_window, tr("Export entries"), {tr("Table (*.csv)"), tr("JSON (*.json)")}, name,
-                       [this](const QString &path) {
+    openSaveFileDialog(m_window, tr("Export Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
+                       name, [this](const QString &path) {
                            m_exportDialog = new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, m_window);
-                           m_exportDialog->setWindowTitle(tr("Export entries"));
+                           m_exportDialog->setWindowTitle(tr("Export Entries"));
                            m_exportDialog->setMinimumDuration(exportProgressDelayMs);
-                           m_exportDialog->setValue(0); // it counts from here
+                           m_exportDialog->setValue(0); // Starts the minimum duration.
                            connect(m_exportDialog, &QProgressDialog::canceled, this,
                                    &ImportExportController::stopRequested);
                            Q_EMIT exportRequested(path);
@@ -116,10 +116,9 @@ void ImportExportController::chooseExportFile(const QString &username)
 QString ImportExportController::pendingWorkWarning() const
 {
     if (m_importDialog && m_importDialog->isImporting())
-        return tr(
-            "Entries are still being imported. Those added so far stay, and importing the same file again "
-            "adds the rest.");
-    return m_exportDialog ? tr("Entries are still being exported. The file is written only when that ends.")
+        return tr("An import is in progress. Entries that were already added are kept. Import the file again "
+                  "to add the rest.");
+    return m_exportDialog ? tr("An export is in progress. The file is not saved until the export finishes.")
                           : QString();
 }
 
@@ -173,7 +172,7 @@ void ImportExportController::setImportReport(const ImportReport &report)
 void ImportExportController::setExportProgress(qint64 count)
 {
     if (m_exportDialog)
-        m_exportDialog->setLabelText(tr("Entries written so far: %1").arg(QLocale().toString(count)));
+        m_exportDialog->setLabelText(tr("Entries exported: %1").arg(QLocale().toString(count)));
 }
 
 void ImportExportController::handleExportFinished(qint64 count, const QString &path)
@@ -186,7 +185,7 @@ void ImportExportController::handleExportFinished(qint64 count, const QString &p
 void ImportExportController::handleExportFailed(const Error &error)
 {
     closeExportDialog();
-    if (error.kind != ErrorKind::Stale) // somebody stopped it
+    if (error.kind != ErrorKind::Stale) // Stale means that the user stopped the export.
         Q_EMIT failed(errorText(error));
 }
 

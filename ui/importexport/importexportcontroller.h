@@ -12,8 +12,10 @@ namespace daybook {
 
 class ImportDialog;
 
-/// Files with entries on their way in and out, as the main window shows them. A file dropped on the window is
-/// imported. **Owner:** the window, which is their parent.
+/// Manages the import and export dialogs of the main window, and imports files that are dropped on the
+/// window.
+///
+/// Only one import or export runs at a time. The window owns the controller.
 class ImportExportController final : public QObject
 {
     Q_OBJECT
@@ -24,15 +26,19 @@ public:
     void setCategories(const QStringList &categories) { m_categories = categories; }
     void chooseImportFile();
     void importFile(const QString &path);
+    /// Opens the import dialog for CSV rows from the clipboard.
     void importText(const QString &text);
-    /// \p username stands in the name that is suggested; it may be empty.
+    /// Asks for a target file and emits exportRequested(). The suggested name includes \p username, which may
+    /// be empty.
     void chooseExportFile(const QString &username);
-    /// What becomes of the file that is on its way, in words; empty where none is.
+    /// Describes the effect of quitting during the running import or export. Returns an empty string if
+    /// neither is running.
     QString pendingWorkWarning() const;
-    /// All of it was about another account.
+    /// Closes all dialogs. Call this function when the account changes.
     void closeDialogs();
 
-    // The answers to importRequested and exportRequested.
+    // The owner reports progress and results of importRequested() and exportRequested() through these
+    // functions.
     void setImportProgress(qint64 added, double fraction);
     void setImportReport(const ImportReport &report);
     void setExportProgress(qint64 count);
@@ -45,7 +51,7 @@ Q_SIGNALS:
     void stopRequested();
     void succeeded(const QString &text);
     void failed(const QString &text);
-    void idle(); ///< no file is on its way, or none any more
+    void idle(); ///< Emitted when an import or export ends and no other is running.
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -21,7 +21,7 @@ constexpr QLatin1StringView columnsKey("columns");
 constexpr QLatin1StringView keepRunningKey("keeps-running");
 constexpr QLatin1StringView notificationsKey("notifies");
 
-/// The screen may have become smaller, or another one.
+/// Moves and shrinks \p window to fit its screen, which may have changed since the geometry was saved.
 void fitToScreen(QWidget &window)
 {
     const QRect screen = window.screen()->availableGeometry();

@@ -6,10 +6,9 @@ namespace daybook {
 
 struct WindowParts;
 
-/// How the person arranged the window, by names and values that a settings file keeps.
+/// Returns the window layout and desktop options as values that QSettings can store.
 QVariantMap saveWindowState(const WindowParts &parts);
-/// What is missing there or makes no sense leaves things as they are; what does not fit on this screen is
-/// brought to it.
+/// Restores a \p state from saveWindowState(). Missing and invalid values are ignored.
 void restoreWindowState(WindowParts &parts, const QVariantMap &state);
 
 } // namespace daybook

@@ -14,13 +14,13 @@ namespace daybook {
 
 namespace {
 
-/// Takes a dialog away that may itself be in the middle of the signal that asked for it.
+/// Hides \p dialog and deletes it later, because the call may come from one of the dialog's own signals.
 template<typename Dialog>
 void dismissDialog(QPointer<Dialog> &dialog, const QObject *receiver)
 {
     if (!dialog)
         return;
-    dialog->disconnect(receiver); // and not from Qt, whose screen readers have to hear when it is gone
+    dialog->disconnect(receiver); // Keep Qt's own connections: the accessibility cache needs destroyed().
     dialog->hide();
     dialog->deleteLater();
     dialog.clear();
@@ -83,7 +83,7 @@ void DialogController::openMessageBox(QMessageBox *box)
 QDialog *DialogController::confirm(const QString &question, const QString &details, const QString &acceptText,
                                    const std::function<void()> &onAccepted)
 {
-    // In one text: that for details is wrapped where there is room.
+    // Use one text, because QMessageBox wraps informative text even if there is enough space.
     const QString text = details.isEmpty() ? question : question + QStringLiteral("\n\n") + details;
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
     connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, this, onAccepted);
@@ -97,17 +97,17 @@ void DialogController::askAboutCertificate(const ServerCertificate &certificate)
     const QString fingerprint = QString::fromLatin1(certificate.fingerprint.toHex(':').toUpper());
     const QString text =
         certificate.hasChanged
-            ? tr("%1 shows another certificate than the one you trusted.").arg(certificate.server)
-            : tr("This system does not trust the certificate of %1.").arg(certificate.server);
+            ? tr("The certificate of %1 differs from the one you trusted.").arg(certificate.server)
+            : tr("The certificate of %1 is not trusted.").arg(certificate.server);
     auto *box = new QMessageBox(QMessageBox::Warning, m_window->windowTitle(), text, {},
                                 m_signInDialog ? static_cast<QWidget *>(m_signInDialog) : m_window);
     box->setInformativeText(
-        tr("Somebody on the way may pretend to be the server, so nothing was sent. Trust it only if whoever "
-           "runs the server tells you the same fingerprint (SHA-256):\n\n%1")
+        tr("Someone may be impersonating the server, so no data was sent. Trust the certificate only if the "
+           "server administrator confirms this SHA-256 fingerprint:\n\n%1")
             .arg(fingerprint));
-    // It comes up while somebody may be typing: no letter trusts.
-    connect(box->addButton(tr("Trust this certificate"), QMessageBox::AcceptRole), &QPushButton::clicked,
-            this, [this, certificate] {
+    // The box can open while the user is typing, so the button has no mnemonic.
+    connect(box->addButton(tr("Trust Certificate"), QMessageBox::AcceptRole), &QPushButton::clicked, this,
+            [this, certificate] {
                 Q_EMIT trustRequested(certificate);
                 if (m_signInDialog)
                     m_signInDialog->submit();
@@ -141,10 +141,11 @@ void DialogController::askAboutLocalEntries(const Account &account, qint64 count
                     : tr("Shall they move into the account of %1 and be synced? Otherwise they stay on this "
                          "computer, and the menu Account can move them later."))
             .arg(account.username));
-    // Unasked it comes up while somebody may be typing: no letter decides, and Enter only puts it off.
-    auto *moveButton = box->addButton(tr("Move into the account"), QMessageBox::AcceptRole);
-    auto *keepButton = box->addButton(tr("Keep apart"), QMessageBox::DestructiveRole);
-    auto *laterButton = box->addButton(tr("Decide later"), QMessageBox::RejectRole);
+    // The box can open while the user is typing. The buttons have no mnemonics, and the default button then
+    // postpones the decision.
+    auto *moveButton = box->addButton(tr("Move to Account"), QMessageBox::AcceptRole);
+    auto *keepButton = box->addButton(tr("Keep Separate"), QMessageBox::DestructiveRole);
+    auto *laterButton = box->addButton(tr("Decide Later"), QMessageBox::RejectRole);
     connect(moveButton, &QPushButton::clicked, this, &DialogController::moveLocalEntriesRequested);
     connect(keepButton, &QPushButton::clicked, this, &DialogController::keepLocalEntriesRequested);
     box->setDefaultButton(isUserInitiated ? moveButton : laterButton);

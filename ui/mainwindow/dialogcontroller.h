@@ -18,8 +18,9 @@ class SignInDialog;
 class SignOutDialog;
 struct ViewState;
 
-/// The dialogs of the main window, opened and never executed, at most one of each kind. **Owner:** the
-/// window, which is their parent.
+/// Opens the dialogs of the main window with QDialog::open(), at most one of each kind.
+///
+/// The window is the parent of this object and of the dialogs.
 class DialogController final : public QObject
 {
     Q_OBJECT
@@ -27,24 +28,28 @@ class DialogController final : public QObject
 public:
     explicit DialogController(QWidget *window);
 
+    // These functions return null if the dialog is not open.
     EntryEditDialog *editor() const;
     ConflictDialog *conflictDialog() const;
     SignInDialog *signInDialog() const;
     SignOutDialog *signOutDialog() const;
     void openEditor(const Entry &entry, const QStringList &categories, const Clock &clock);
     void openConflict(const EntryConflict &conflict);
+    /// Opens the sign-in dialog with the server and user name of \p account.
     void openSignIn(const Account &account, bool hasLocalEntries);
-    /// \p then follows where the person agrees, with the button \p yes. What is returned is the question.
+    /// Opens a confirmation with the buttons \p acceptText and Cancel, and returns it. Calls \p onAccepted if
+    /// the user accepts.
     QDialog *confirm(const QString &question, const QString &details, const QString &acceptText,
                      const std::function<void()> &onAccepted);
-    /// Whether to trust it; where it is shown to somebody who signs in, that goes on then.
+    /// Asks whether to trust \p certificate. If the user agrees while the sign-in dialog is open, the sign-in
+    /// is retried.
     void askAboutCertificate(const ServerCertificate &certificate);
     void openSignOut(const ViewState &viewState);
-    /// What becomes of entries that belong to no account, now that \p account has signed in; \p
-    /// isUserInitiated: somebody wants them moved.
+    /// Asks whether to move \p count local entries to \p account. Moving is the default button only if \p
+    /// isUserInitiated is true.
     void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated);
     void showInformation(const QString &title, const QString &text);
-    /// All that is about entries of the account goes, unanswered.
+    /// Closes all dialogs except the sign-in dialog, without emitting their requests.
     void dismissAll();
 
 Q_SIGNALS:
@@ -55,7 +60,7 @@ Q_SIGNALS:
     void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          const QString &displayName, bool keepSessionInFile);
     void signInCancelled();
-    void unsyncedAccountsRequested(); ///< the answer is there when the person sees the dialog
+    void unsyncedAccountsRequested(); ///< Emitted before the sign-in dialog is shown.
     void trustRequested(const daybook::ServerCertificate &certificate);
     void syncNowRequested();
     void signOutRequested();

@@ -46,7 +46,7 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     m_parts->importExport->closeDialogs();
     m_parts->message->clear();
     if (!m_parts->viewState.account.isLocalOnly())
-        m_parts->quickEntry->clear(); // it was typed for that account
+        m_parts->quickEntry->clear(); // The input belongs to the previous account.
     if (m_parts->lab)
         m_parts->lab->clearLog();
     if (m_parts->diagnostics)
@@ -85,7 +85,7 @@ void MainWindow::setCategories(const QStringList &categories)
 void MainWindow::setDetails(const std::optional<EntryDetails> &details)
 {
     m_parts->browser->setDetails(details);
-    // What ends a conflict while it is being decided is the decision.
+    // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
     if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog();
         dialog && m_parts->pendingRequest != PendingRequest::Resolve)
         dialog->setConflict(m_parts->browser->conflict());
@@ -253,9 +253,8 @@ void MainWindow::signOutFailed(const Error &error)
 
 void MainWindow::showTokenRemovalWarning()
 {
-    m_parts->message->appendError(
-        tr("The previous session could not be removed from this computer. Check that "
-           "the keychain is unlocked, then restart Daybook to try again."));
+    m_parts->message->appendError(tr("The previous session could not be removed from this device. Check that "
+                                     "the keychain is unlocked, then restart Daybook to try again."));
 }
 
 void MainWindow::showRevocationWarning()
@@ -283,7 +282,7 @@ void MainWindow::resizeEvent(QResizeEvent *event)
     m_parts->updateForWidth();
 }
 
-/// Undo and redo are a field's own as long as it has something to undo or redo, and the window's otherwise.
+/// Lets the window's Undo and Redo shortcuts through if the focused line edit has nothing to undo or redo.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
     const auto *lineEdit = qobject_cast<QLineEdit *>(watched);

@@ -22,9 +22,10 @@ class ImportExportController;
 class NetworkLabDialog;
 struct WindowParts;
 
-/// The window of one account at a time: quick entry on top, the entries with what became of them, the status
-/// bar. It shows what it is given and asks for everything else by signals; whoever answers calls the slots
-/// below.
+/// The main window: the quick entry bar, the entry browser and the status bar for one account.
+///
+/// The window does not access the database or the network. It emits a signal for each request, and the
+/// application responds by calling a setter or slot.
 class MainWindow final : public QMainWindow
 {
     Q_OBJECT
@@ -34,61 +35,67 @@ public:
     explicit MainWindow(const Clock &clock, QWidget *parent = nullptr);
     ~MainWindow() override;
 
-    /// Shows another account's entries at once; filter, selection and open editors of the former one are
-    /// dropped. Null for none. The model must outlive the window or be replaced first.
+    /// Shows the entries of another account, resets the filter and selection, and closes the previous
+    /// account's dialogs.
+    ///
+    /// \p model may be null. It must outlive the window or be replaced first.
     void setEntryModel(EntryTableModel *model);
     void setViewState(const ViewState &viewState);
     void setCategories(const QStringList &categories);
-    /// The answer to detailsRequested, and again whenever something about that entry changed; empty where it
-    /// is gone.
+    /// Sets the details of the selected entry, or std::nullopt if the entry no longer exists.
+    ///
+    /// Call this in response to detailsRequested() and whenever the details change.
     void setDetails(const std::optional<EntryDetails> &details);
-    /// Marks it as the chosen one in the menu; colours nothing.
+    /// Checks \p theme in the menu. Does not apply the theme.
     void setTheme(Theme theme);
-    /// Whether the chart is shown, and how far back it goes.
+    /// Shows or hides the chart and sets its time span.
     void setChart(bool visible, TrendSpan span);
-    /// The answer to trendRequested, and again whenever it changed.
+    /// Sets the chart data. Call this in response to trendRequested() and whenever the data changes.
     void setTrend(const TrendRange &range, const Trend &trend);
-    /// Marks it as the chosen one in the menu; translates nothing.
+    /// Checks \p language in the menu. Does not load translations.
     void setLanguage(Language language);
-    /// Whether somebody is about to sign out: ViewState::unanswered is wanted then.
+    /// Returns true while the sign-out dialog is open. The dialog needs ViewState::unacknowledgedCount.
     bool isSigningOut() const;
-    /// What waits here for accounts to sign in: the answer to unsyncedAccountsRequested.
+    /// Lists accounts with unsynced changes in the sign-in dialog, in response to
+    /// unsyncedAccountsRequested().
     void setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &accounts);
-    /// Who signed in last, too.
+    /// Passes the most recently used account to the open sign-in dialog.
     void setLastAccount(const Account &account);
-    /// After a sign-in: what becomes of entries that belong to no account.
+    /// Asks whether to move \p count local entries to the account that has just signed in.
     void askAboutLocalEntries(qint64 count);
-    /// After a sign-in: what waits for another account of that name, which the server has no more.
+    /// Warns about unsynced entries of a previous account with the same name that no longer exists on the
+    /// server.
     void showOrphanedAccountWarning(const UnsyncedAccountSummary &summary);
-    /// How the person arranged the window, to be given back at the next start.
+    /// Returns the window layout and desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
+    /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
     void restoreUiState(const QVariantMap &state);
     NetworkLabDialog &networkLab();
     DiagnosticsDialog &diagnostics();
     ImportExportController &importExport();
 
 public Q_SLOTS:
-    void showAndActivate(); ///< from wherever it is: behind others, minimised, in the tray
-    void quit();            ///< at once, whatever closing the window does
-    /// The answer to addEntryRequested: the form is cleared and ready for the next entry.
+    void showAndActivate(); ///< Also restores a minimized or hidden window.
+    void quit();            ///< Emits closed() without asking, even if the window would close to the tray.
+    /// Completes addEntryRequested(): clears the quick entry bar and reveals the entry.
     void entryAdded(const daybook::ClientEntryId &id);
-    /// The answer to editEntryRequested: the editor closes.
+    /// Completes editEntryRequested(): closes the edit dialog.
     void entryEdited(const daybook::ClientEntryId &id);
-    /// The answer to resolveRequested: the dialog closes.
+    /// Completes resolveRequested(): closes the conflict dialog.
     void conflictResolved(const daybook::ClientEntryId &id);
-    /// What was asked for could not be done; what was typed stays. Shown in the form, not in a modal box.
+    /// Shows \p error in the form that made the request, or in the window. The user's input is kept.
     void requestFailed(const daybook::Error &error);
-    /// The background service cannot work on; nothing the person asked for has failed. See
-    /// serviceErrorText().
+    /// Reports that background syncing is paused by \p error. See serviceErrorText().
     void syncFailed(const daybook::Error &error);
-    /// Sign-in could not be done; shown in the open sign-in dialog, typed text stays.
+    /// Shows \p error in the sign-in dialog, or in the window if the dialog is closed.
     void signInFailed(const daybook::Error &error);
-    /// Why the sign-in failed: asks whether it is to be trusted.
+    /// Asks whether to trust the \p certificate that made the sign-in fail.
     void askAboutCertificate(const daybook::ServerCertificate &certificate);
+    /// Closes the sign-in dialog.
     void signedIn();
-    /// Told where it was asked for, with what can be chosen instead.
+    /// Shows \p error in the sign-out dialog, or in the window if the dialog is closed.
     void signOutFailed(const daybook::Error &error);
-    /// Warns that the tokens of a signed-out account may remain on this computer.
+    /// Warns that the tokens of a signed-out account may remain on this device.
     void showTokenRemovalWarning();
     /// Warns that the session of a signed-out account may remain valid on the server.
     void showRevocationWarning();
@@ -98,22 +105,23 @@ Q_SIGNALS:
     void editEntryRequested(const daybook::EntryEdit &edit);
     void resolveRequested(const daybook::ConflictResolution &resolution);
     void deleteEntriesRequested(const QList<daybook::ClientEntryId> &ids);
-    void retryRequested(const daybook::ClientEntryId &id);   ///< once more as it is, and now
-    void discardRequested(const daybook::ClientEntryId &id); ///< give up the change, as the person confirmed
+    void retryRequested(const daybook::ClientEntryId &id);
+    void discardRequested(const daybook::ClientEntryId &id); ///< Already confirmed by the user.
     void undoDeletionRequested(const daybook::ClientEntryId &id);
-    void sendAsNewRequested(const daybook::ClientEntryId &id); ///< what is shown, under a new id
-    void retryCauseRequested(const QString &errorCode);        ///< all entries refused for this cause
-    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< of the selected entry
-    void trendRequested(const std::optional<daybook::TrendRange> &range);   ///< empty: nobody looks any more
-    void chartSettingsChanged(bool visible, daybook::TrendSpan span);       ///< see setChart()
+    void sendAsNewRequested(const daybook::ClientEntryId &id);
+    void retryCauseRequested(const QString &errorCode); ///< For all entries with this error.
+    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< See setDetails().
+    void trendRequested(const std::optional<daybook::TrendRange> &range);   ///< Empty if the chart is hidden.
+    void chartSettingsChanged(bool visible, daybook::TrendSpan span);       ///< See setChart().
     void undoRequested();
     void redoRequested();
-    void faultsRequested(const QStringList &faults); ///< replaces all, as the network lab names them
+    void faultsRequested(const QStringList &faults); ///< Replaces all active Network Lab faults.
     void themeSelected(daybook::Theme theme);
-    void languageSelected(daybook::Language language); ///< for the next start, as the person was told
-    void uiStateChanged();                             ///< arrangement() is worth to be kept
-    void closed();                                     ///< for good
-    void notificationChanged(daybook::Notification notification, const QString &text); ///< see Notices
+    void languageSelected(daybook::Language language); ///< Takes effect after a restart.
+    void uiStateChanged();                             ///< The result of saveUiState() should be stored.
+    void closed();                                     ///< The application should exit.
+    void notificationChanged(daybook::Notification notification,
+                             const QString &text); ///< See NotificationPolicy.
     void trustRequested(const daybook::ServerCertificate &certificate);
     void syncNowRequested();
     void workOfflineRequested(bool offline);
@@ -121,14 +129,15 @@ Q_SIGNALS:
                          bool keepSessionInFile);
     void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          const QString &displayName, bool keepSessionInFile);
-    void signInCancelled();           ///< the dialog was closed; whatever was asked for in it is given up
-    void viewStateRequested();        ///< as they are right now: by setViewState(), before this returns
-    void unsyncedAccountsRequested(); ///< the person is about to sign in
-    void signOutRequested();          ///< already confirmed by the person where unsynced work is left
-    /// Write what is unsynced to this file (nowhere where that is empty), give it up and sign out.
+    void signInCancelled();           ///< The sign-in dialog was closed; abort its request.
+    void viewStateRequested();        ///< The receiver must call setViewState() before it returns.
+    void unsyncedAccountsRequested(); ///< The sign-in dialog is about to open.
+    void signOutRequested();          ///< Already confirmed by the user if there are unsynced changes.
+    /// Requests to export the unsynced changes to \p exportPath unless it is empty, discard them, and sign
+    /// out.
     void discardUnsyncedRequested(const QString &exportPath);
     void moveLocalEntriesRequested();
-    void keepLocalEntriesRequested(); ///< do not ask about these again
+    void keepLocalEntriesRequested(); ///< Do not ask about these entries again.
 
 protected:
     void closeEvent(QCloseEvent *event) override;

@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct Menus
 {
     Q_DECLARE_TR_FUNCTIONS(Menus)
@@ -32,7 +32,7 @@ QAction *createAction(QMainWindow *window, const char *icon, const QString &text
     return action;
 }
 
-/// One of several, of which one is always chosen.
+/// Creates a group of mutually exclusive actions and checks the first action.
 template<size_t count>
 std::array<QAction *, count> createExclusiveActions(QMainWindow *window,
                                                     const std::array<const char *, count> &texts)
@@ -48,12 +48,12 @@ std::array<QAction *, count> createExclusiveActions(QMainWindow *window,
 }
 
 constexpr std::array filterTexts = {
-    QT_TRANSLATE_NOOP("Menus", "&All entries"), QT_TRANSLATE_NOOP("Menus", "&Not synced"),
-    QT_TRANSLATE_NOOP("Menus", "Needs attent&ion"), QT_TRANSLATE_NOOP("Menus", "&Conflicts")};
-constexpr std::array themeTexts = {QT_TRANSLATE_NOOP("Menus", "As the &system"),
+    QT_TRANSLATE_NOOP("Menus", "&All Entries"), QT_TRANSLATE_NOOP("Menus", "&Not Synced"),
+    QT_TRANSLATE_NOOP("Menus", "Needs Attent&ion"), QT_TRANSLATE_NOOP("Menus", "&Conflicts")};
+constexpr std::array themeTexts = {QT_TRANSLATE_NOOP("Menus", "&System Default"),
                                    QT_TRANSLATE_NOOP("Menus", "&Light"), QT_TRANSLATE_NOOP("Menus", "&Dark")};
-/// Each calls itself by its own name.
-constexpr std::array languageTexts = {QT_TRANSLATE_NOOP("Menus", "As the &system"), "&English", "한국어(&K)"};
+constexpr std::array languageTexts = {QT_TRANSLATE_NOOP("Menus", "&System Default"), "&English",
+                                      "한국어(&K)"};
 
 } // namespace
 
@@ -62,12 +62,12 @@ QString undoText(const std::optional<MutationKind> &kind)
     if (!kind)
         return Menus::tr("&Undo");
     switch (*kind) {
-    case MutationKind::Add: return Menus::tr("&Undo adding");
-    case MutationKind::Edit: return Menus::tr("&Undo editing");
-    case MutationKind::Import: return Menus::tr("&Undo importing");
+    case MutationKind::Add: return Menus::tr("&Undo Add");
+    case MutationKind::Edit: return Menus::tr("&Undo Edit");
+    case MutationKind::Import: return Menus::tr("&Undo Import");
     case MutationKind::Delete: break;
     }
-    return Menus::tr("&Undo deleting");
+    return Menus::tr("&Undo Delete");
 }
 
 QString redoText(const std::optional<MutationKind> &kind)
@@ -75,35 +75,34 @@ QString redoText(const std::optional<MutationKind> &kind)
     if (!kind)
         return Menus::tr("&Redo");
     switch (*kind) {
-    case MutationKind::Add: return Menus::tr("&Redo adding");
-    case MutationKind::Edit: return Menus::tr("&Redo editing");
-    case MutationKind::Import: return Menus::tr("&Redo importing");
+    case MutationKind::Add: return Menus::tr("&Redo Add");
+    case MutationKind::Edit: return Menus::tr("&Redo Edit");
+    case MutationKind::Import: return Menus::tr("&Redo Import");
     case MutationKind::Delete: break;
     }
-    return Menus::tr("&Redo deleting");
+    return Menus::tr("&Redo Delete");
 }
 
 MainWindowActions::MainWindowActions(QMainWindow *window)
-    : newEntry(createAction(window, "add", Menus::tr("&New entry"),
-                            Menus::tr("Go to the line for a new entry"), QKeySequence::New)),
+    : newEntry(createAction(window, "add", Menus::tr("&New Entry"), Menus::tr("Enter a new value"),
+                            QKeySequence::New)),
       importEntries(createAction(window, "", Menus::tr("&Import…"),
-                                 Menus::tr("Add the entries of a table or of an export"),
+                                 Menus::tr("Import entries from a CSV or JSON file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
-      exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Write all entries to a file"),
+      exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export all entries to a file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_E)),
-      quit(createAction(window, "", Menus::tr("&Quit"), Menus::tr("Quit Daybook; nothing is lost"),
-                        Qt::CTRL | Qt::Key_Q)),
-      keepRunning(createAction(window, "", Menus::tr("&Keep running in the tray"),
-                               Menus::tr("Closing the window then does not quit Daybook"))),
-      undo(createAction(window, "undo", undoText({}), Menus::tr("Take back what you did last"),
+      quit(createAction(window, "", Menus::tr("&Quit"), Menus::tr("Quit Daybook"), Qt::CTRL | Qt::Key_Q)),
+      keepRunning(createAction(window, "", Menus::tr("&Keep Running in System Tray"),
+                               Menus::tr("Keep Daybook running when the window is closed"))),
+      undo(createAction(window, "undo", undoText({}), Menus::tr("Undo the last action"),
                         Qt::CTRL | Qt::Key_Z)),
-      redo(createAction(window, "redo", redoText({}), Menus::tr("Do again what you took back"),
+      redo(createAction(window, "redo", redoText({}), Menus::tr("Redo the last undone action"),
                         Qt::CTRL | Qt::SHIFT | Qt::Key_Z)),
-      copyEntries(createAction(window, "copy", Menus::tr("&Copy entries"),
+      copyEntries(createAction(window, "copy", Menus::tr("&Copy Entries"),
                                Menus::tr("Copy the selected entries as rows for a spreadsheet"),
                                QKeySequence::Copy)),
-      pasteEntries(createAction(window, "", Menus::tr("&Paste entries…"),
-                                Menus::tr("Look through copied rows and add them as entries"),
+      pasteEntries(createAction(window, "", Menus::tr("&Paste Entries…"),
+                                Menus::tr("Preview the rows on the clipboard and import them"),
                                 QKeySequence::Paste)),
       find(createAction(window, "search", Menus::tr("&Find"), Menus::tr("Search categories and notes"),
                         QKeySequence::Find)),
@@ -113,49 +112,52 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                           QKeySequence::Delete)),
       undoDeletion(
           createAction(window, "undo", Menus::tr("&Undo Deletion"), Menus::tr("Restore the deleted entry"))),
-      resolveConflict(createAction(window, "conflict", Menus::tr("De&cide conflict…"),
-                                   Menus::tr("See both sides of a conflict and choose what stays"),
+      resolveConflict(createAction(window, "conflict", Menus::tr("Resolve &Conflict…"),
+                                   Menus::tr("Compare both versions and choose which to keep"),
                                    Qt::CTRL | Qt::Key_J)),
-      retry(createAction(window, "sync-now", Menus::tr("&Retry now"),
-                         Menus::tr("Send the change once more, now"), Qt::CTRL | Qt::Key_R)),
-      sendAsNew(createAction(window, "send-as-new", Menus::tr("&Send as new"),
-                             Menus::tr("Send what is shown here as a new change"),
+      retry(createAction(window, "sync-now", Menus::tr("&Retry Now"),
+                         Menus::tr("Send the change immediately"), Qt::CTRL | Qt::Key_R)),
+      sendAsNew(createAction(window, "send-as-new", Menus::tr("&Send as New"),
+                             Menus::tr("Send the entry again as a new operation"),
                              Qt::CTRL | Qt::SHIFT | Qt::Key_N)),
-      discard(createAction(window, "discard", Menus::tr("D&iscard this change…"),
-                           Menus::tr("Give up the change the server did not take"), Qt::CTRL | Qt::Key_D)),
+      discard(createAction(window, "discard", Menus::tr("D&iscard Change…"),
+                           Menus::tr("Discard the unsynced change"), Qt::CTRL | Qt::Key_D)),
       copyDetails(
-          createAction(window, "copy", Menus::tr("Copy detai&ls"),
-                       Menus::tr("Copy all that is known about syncing this entry, without its contents"),
+          createAction(window, "copy", Menus::tr("Copy Detai&ls"),
+                       Menus::tr("Copy IDs, times and error codes, without the contents of the entry"),
                        Qt::CTRL | Qt::SHIFT | Qt::Key_C)),
-      syncDetails(createAction(window, "why", Menus::tr("&Why? panel"),
-                               Menus::tr("Show why the entry is, or is not, synced"), Qt::Key_F4)),
+      syncDetails(createAction(window, "why", Menus::tr("Sync &Details"),
+                               Menus::tr("Show the sync state and history of the selected entry"),
+                               Qt::Key_F4)),
       chart(createAction(window, "chart", Menus::tr("C&hart"),
                          Menus::tr("Show the values of a category over time"), Qt::Key_F6)),
       columnsMenu(new QMenu(Menus::tr("C&olumns"), window)),
-      syncNow(createAction(window, "sync-now", Menus::tr("&Sync now"),
-                           Menus::tr("End every wait and try now"), Qt::Key_F5)),
-      workOffline(createAction(window, "work-offline", Menus::tr("Work &offline"),
-                               Menus::tr("Send nothing until this is switched off"),
+      syncNow(createAction(window, "sync-now", Menus::tr("&Sync Now"),
+                           Menus::tr("Send and receive changes immediately"), Qt::Key_F5)),
+      workOffline(createAction(window, "work-offline", Menus::tr("Work &Offline"),
+                               Menus::tr("Stop syncing until this option is turned off"),
                                Qt::CTRL | Qt::SHIFT | Qt::Key_O)),
       notifications(
-          createAction(window, "", Menus::tr("&Notify me"),
-                       Menus::tr("Tell me when something needs me while I do not look at Daybook"))),
-      networkLab(createAction(window, "faults", Menus::tr("Network &lab…"),
-                              Menus::tr("Break the network on purpose, and watch what happens"),
+          createAction(window, "", Menus::tr("Show &Notifications"),
+                       Menus::tr("Show a desktop notification when a sync problem needs attention"))),
+      networkLab(createAction(window, "faults", Menus::tr("Network &Lab…"),
+                              Menus::tr("Simulate network faults to test syncing"),
                               Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
       diagnostics(createAction(window, "diagnostics", Menus::tr("&Diagnostics…"),
-                               Menus::tr("Figures of the queue and the data file, and their check"),
+                               Menus::tr("Show sync statistics and check the database"),
                                Qt::CTRL | Qt::SHIFT | Qt::Key_D)),
-      signIn(createAction(window, "sign-in", Menus::tr("Sign &in…"), Menus::tr("Sign in to a sync server"))),
-      signOut(createAction(window, "sign-out", Menus::tr("Sign &out…"),
+      signIn(createAction(window, "sign-in", Menus::tr("Sign &In…"), Menus::tr("Sign in to a sync server"))),
+      signOut(createAction(window, "sign-out", Menus::tr("Sign &Out…"),
                            Menus::tr("Sign out of the sync server"))),
-      switchAccount(createAction(window, "", Menus::tr("S&witch account…"),
-                                 Menus::tr("Sign in to another account; this one keeps what it has here"))),
-      moveLocalEntries(createAction(window, "", Menus::tr("&Move earlier entries here…"),
-                                    Menus::tr("Entries that belong to no account can become this one's"))),
-      certificate(createAction(window, "session", Menus::tr("Server &certificate…"),
-                               Menus::tr("See the certificate that is not trusted, and decide about it"))),
-      about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("What this program is"))),
+      switchAccount(createAction(
+          window, "", Menus::tr("S&witch Account…"),
+          Menus::tr("Sign in to another account and keep the data of this account on this device"))),
+      moveLocalEntries(
+          createAction(window, "", Menus::tr("&Move Local Entries to Account…"),
+                       Menus::tr("Move entries that were created without an account to this account"))),
+      certificate(createAction(window, "session", Menus::tr("Server &Certificate…"),
+                               Menus::tr("Review the untrusted server certificate"))),
+      about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
       filters(createExclusiveActions(window, filterTexts)),
       themes(createExclusiveActions(window, themeTexts)),
       languages(createExclusiveActions(window, languageTexts))
@@ -170,18 +172,18 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     chart->setCheckable(true);
     quit->setMenuRole(QAction::QuitRole);
     about->setMenuRole(QAction::AboutRole);
-    // Short on the tool bar, of the same width whatever they would do, and without the keys of a menu.
-    syncNow->setIconText(Menus::tr("Sync now"));
-    workOffline->setIconText(Menus::tr("Work offline"));
+    // Toolbar labels are short and constant. They omit the "(&X)" mnemonic suffix that some translations use.
+    syncNow->setIconText(Menus::tr("Sync Now"));
+    workOffline->setIconText(Menus::tr("Work Offline"));
     remove->setIconText(Menus::tr("Delete"));
     chart->setIconText(Menus::tr("Chart"));
     undo->setIconText(Menus::tr("Undo"));
     redo->setIconText(Menus::tr("Redo"));
     edit->setIconText(Menus::tr("Edit"));
-    syncDetails->setIconText(Menus::tr("Why?"));
+    syncDetails->setIconText(Menus::tr("Details"));
     certificate->setIconText(Menus::tr("Certificate"));
-    signIn->setIconText(Menus::tr("Sign in"));
-    signOut->setIconText(Menus::tr("Sign out"));
+    signIn->setIconText(Menus::tr("Sign In"));
+    signOut->setIconText(Menus::tr("Sign Out"));
 
     setObjectNames();
     addMenus(window);
@@ -265,7 +267,7 @@ void MainWindowActions::addMenus(QMainWindow *window) const
 
 void MainWindowActions::addToolBar(QMainWindow *window)
 {
-    m_toolBar = window->addToolBar(Menus::tr("Tools"));
+    m_toolBar = window->addToolBar(Menus::tr("Main Toolbar"));
     m_toolBar->setObjectName(QStringLiteral("tools"));
     m_toolBar->setMovable(false);
     m_toolBar->addActions({syncNow, workOffline});

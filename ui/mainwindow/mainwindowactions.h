@@ -15,16 +15,16 @@ class QToolBar;
 
 namespace daybook {
 
-/// Everything that can be done in the main window, with its menus and its tool bar. Owned by the window.
+/// Creates the actions, menus and toolbar of the main window. The window owns all of them.
 struct MainWindowActions
 {
     explicit MainWindowActions(QMainWindow *window);
-    /// Enables and shows what makes sense with this account.
+    /// Enables and shows the actions that apply to the account and its connection state.
     void updateForState(const ViewState &viewState);
-    /// Enables what makes sense with so many selected entries; where it is one that was explained, with what
-    /// can be done about it.
+    /// Enables the actions for \p count selected entries. \p available is set if one entry is selected and
+    /// its details are known.
     void updateForSelection(int count, const std::optional<AvailableActions> &available);
-    /// The tool bar with words as long as there is room for them.
+    /// Shows the toolbar's text labels only if they fit into \p width pixels.
     void updateForWidth(int width);
 
     QAction *filterAction(EntryFilter::Sync sync) const { return filters[static_cast<size_t>(sync)]; }
@@ -35,7 +35,7 @@ struct MainWindowActions
     QAction *importEntries;
     QAction *exportEntries;
     QAction *quit;
-    QAction *keepRunning; ///< in the tray
+    QAction *keepRunning; ///< Closing the window hides it in the tray.
     QAction *undo;
     QAction *redo;
     QAction *copyEntries;
@@ -63,7 +63,7 @@ struct MainWindowActions
     QAction *moveLocalEntries;
     QAction *certificate;
     QAction *about;
-    std::array<QAction *, 4> filters; ///< the chips
+    std::array<QAction *, 4> filters; ///< Indexed by EntryFilter::Sync.
     std::array<QAction *, 3> themes;
     std::array<QAction *, 3> languages;
 

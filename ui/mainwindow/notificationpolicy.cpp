@@ -20,13 +20,13 @@ bool hasNotificationCause(Notification notification, const ViewState &viewState)
 QString notificationText(Notification notification)
 {
     switch (notification) {
-    case Notification::SignInAgain:
-        return NotificationPolicy::tr("Sign in again to have your entries synced.");
+    case Notification::SignInAgain: return NotificationPolicy::tr("Sign in again to sync your entries.");
     case Notification::NeedsAttention:
-        return NotificationPolicy::tr("The server refused a change. The entry says what to do.");
+        return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
     case Notification::Conflict: break;
     }
-    return NotificationPolicy::tr("An entry was changed here and elsewhere. Decide what stays.");
+    return NotificationPolicy::tr(
+        "An entry was also changed on another device. Choose which version to keep.");
 }
 
 } // namespace
@@ -39,9 +39,9 @@ NotificationPolicy::NotificationPolicy(QObject *parent) : QObject(parent)
     });
 }
 
-/// Whose account it is is known from the window: what is there then was not to be told from afar.
 void NotificationPolicy::setViewState(const ViewState &viewState)
 {
+    // Problems that already exist when an account is opened are not new.
     const bool isSuppressed = QApplication::activeWindow() || viewState.account.id != m_accountId;
     m_accountId = viewState.account.id;
     for (size_t i = 0; i < notificationCount; ++i) {

@@ -8,11 +8,14 @@
 
 namespace daybook {
 
-/// What the person is told while they do not look at the program.
+/// The kinds of desktop notification.
 enum class Notification { SignInAgain, NeedsAttention, Conflict };
 constexpr size_t notificationCount = 3;
 
-/// Decides what that is: each cause once, as long as it lasts, and nothing that was to be seen in the window.
+/// Decides when to show and withdraw desktop notifications.
+///
+/// A notification is shown once, when its cause appears while no Daybook window is active. It is withdrawn
+/// when the cause ends or a window gets focus.
 class NotificationPolicy final : public QObject
 {
     Q_OBJECT
@@ -24,13 +27,14 @@ public:
     void setEnabled(bool enabled);
 
 Q_SIGNALS:
-    void notificationChanged(daybook::Notification notification, const QString &text); ///< empty: it is to go
+    void notificationChanged(daybook::Notification notification,
+                             const QString &text); ///< Empty \p text withdraws it.
 
 private:
     void withdrawAll();
 
     AccountId m_accountId;
-    std::array<bool, notificationCount> m_hasCause{}; ///< the cause
+    std::array<bool, notificationCount> m_hasCause{};
     std::array<bool, notificationCount> m_isShown{};
     bool m_isEnabled = true;
 };

@@ -24,10 +24,10 @@ QString connectionText(ViewState::Connection connection)
     case ViewState::Connection::Online: return SyncStatusBar::tr("Online");
     case ViewState::Connection::Offline: return SyncStatusBar::tr("Offline");
     case ViewState::Connection::ServerNotResponding: return SyncStatusBar::tr("Server not responding");
-    case ViewState::Connection::SignInAgain: return SyncStatusBar::tr("Sign in again");
+    case ViewState::Connection::SignInAgain: return SyncStatusBar::tr("Sign-in required");
     case ViewState::Connection::Paused: return SyncStatusBar::tr("Paused");
     case ViewState::Connection::WorkingOffline: return SyncStatusBar::tr("Working offline");
-    case ViewState::Connection::Unknown: // nothing had to be sent yet
+    case ViewState::Connection::Unknown: // No request has been sent yet.
     case ViewState::Connection::NoAccount: break;
     }
     return {};
@@ -45,7 +45,7 @@ QString connectionText(const ViewState &viewState)
                                           : connectionText(viewState.connection);
 }
 
-/// What stands behind the words for the connection; empty while there is nothing to add to them.
+/// Explains why syncing is blocked or last failed. Returns an empty string if there is no problem.
 QString connectionToolTip(const ViewState &viewState)
 {
     if (const SyncBlocker blocker = syncBlockerFor(viewState); !blocker.reason.isEmpty())
@@ -64,17 +64,18 @@ QString pendingText(const QueueSummary &queue, Instant now)
         return {};
     const QString text = count == 1 ? SyncStatusBar::tr("1 change waits")
                                     : SyncStatusBar::tr("%1 changes wait").arg(QLocale().toString(count));
-    const bool showsAge = queue.oldestQueuedAt && now - *queue.oldestQueuedAt >= 1min; // seconds would lag
+    // The timer is too slow for seconds.
+    const bool showsAge = queue.oldestQueuedAt && now - *queue.oldestQueuedAt >= 1min;
     return showsAge ? SyncStatusBar::tr("%1, oldest %2").arg(text, durationText(now - *queue.oldestQueuedAt))
                     : text;
 }
 
-/// Counts as the chips above the list do.
+/// Counts entries rather than operations, to match the filter chips.
 QString attentionText(const EntryCounts &entries)
 {
     QStringList texts;
     if (entries.needAttention > 0)
-        texts << SyncStatusBar::tr("Attention: %1").arg(QLocale().toString(entries.needAttention));
+        texts << SyncStatusBar::tr("Needs attention: %1").arg(QLocale().toString(entries.needAttention));
     if (entries.conflicts > 0)
         texts << SyncStatusBar::tr("Conflicts: %1").arg(QLocale().toString(entries.conflicts));
     return texts.join(QLatin1String(", "));
@@ -86,19 +87,19 @@ QString attentionToolTip(const QueueSummary &queue, const EntryCounts &entries)
     QStringList sentences;
     if (queue.permanentFailed > 0)
         sentences
-            << SyncStatusBar::tr("Refused by the server: %1.").arg(locale.toString(queue.permanentFailed));
+            << SyncStatusBar::tr("Rejected by the server: %1.").arg(locale.toString(queue.permanentFailed));
     if (queue.conflict > 0)
         sentences << SyncStatusBar::tr("In conflict: %1.").arg(locale.toString(queue.conflict));
     if (queue.quarantined > 0)
-        sentences
-            << SyncStatusBar::tr("Made by a newer version: %1.").arg(locale.toString(queue.quarantined));
+        sentences << SyncStatusBar::tr("Made by a newer version of Daybook: %1.")
+                         .arg(locale.toString(queue.quarantined));
     if (const qint64 failing = entries.needAttention - queue.needAttention(); failing > 0)
-        sentences << SyncStatusBar::tr("Tried for a day or longer: %1.").arg(locale.toString(failing));
-    sentences << SyncStatusBar::tr("Their entries say what to do.");
+        sentences << SyncStatusBar::tr("Failing for a day or longer: %1.").arg(locale.toString(failing));
+    sentences << SyncStatusBar::tr("Select an entry to see its sync details.");
     return sentences.join(QLatin1Char(' '));
 }
 
-/// What nobody is to miss because they look, or listen, elsewhere.
+/// Returns the connection and account changes to announce to screen readers.
 QStringList announcementsFor(const ViewState &previous, const ViewState &current)
 {
     using Connection = ViewState::Connection;
@@ -117,7 +118,7 @@ QStringList announcementsFor(const ViewState &previous, const ViewState &current
 QString accountText(const Account &account)
 {
     if (account.isLocalOnly())
-        return SyncStatusBar::tr("On this computer only");
+        return SyncStatusBar::tr("On this device only");
     return SyncStatusBar::tr("%1 at %2").arg(account.username, QUrl(account.serverOrigin).authority());
 }
 
@@ -126,14 +127,14 @@ QString statusSummary(const ViewState &viewState)
     if (viewState.account.isLocalOnly())
         return accountText(viewState.account);
     QueueSummary queue = viewState.queue;
-    queue.oldestQueuedAt.reset(); // nobody tells when that has become older
+    queue.oldestQueuedAt.reset(); // The tooltip is not refreshed periodically, so omit the age.
     QStringList lines;
     for (const QString &line :
          {connectionText(viewState), attentionText(viewState.entryCounts), pendingText(queue, {})})
         if (!line.isEmpty())
             lines << line;
     if (queue.unfinished() == 0 && viewState.isQueueKnown)
-        lines << SyncStatusBar::tr("Everything is synced");
+        lines << SyncStatusBar::tr("All changes synced");
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -145,13 +146,13 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
     auto *rowLayout = new QHBoxLayout(this);
     rowLayout->setContentsMargins(4, 0, 4, 0);
     rowLayout->setSpacing(fontMetrics().averageCharWidth() * 3 / 2);
-    // What is no number of its own gives way when there is little room.
+    // The account and last-synced labels are elided first if space is short.
     m_accountLabel = addLabel(tr("Account"), new ElidedLabel);
     m_connectionLabel = addLabel(tr("Connection"), new QLabel);
     m_activityLabel = addLabel(tr("Activity"), new QLabel);
-    m_queueLabel = addLabel(tr("Not synced yet"), new QLabel);
+    m_queueLabel = addLabel(tr("Pending changes"), new QLabel);
     m_attentionLabel = addLabel(tr("Needs attention"), new QLabel);
-    m_nextAttemptLabel = addLabel(tr("Next try"), new QLabel);
+    m_nextAttemptLabel = addLabel(tr("Next attempt"), new QLabel);
     rowLayout->addStretch(1);
     m_lastSyncedLabel = addLabel(tr("Last synced"), new ElidedLabel);
     m_accountLabel->setObjectName(QStringLiteral("accountLabel"));
@@ -190,8 +191,9 @@ void SyncStatusBar::setViewState(const ViewState &viewState)
     QStringList announcements = announcementsFor(previous, viewState);
     const qint64 failureCount = viewState.queue.needAttention() + viewState.queue.conflict;
     const bool hasIncreased = failureCount > m_announcedFailureCount;
-    const bool shouldAnnounce = hasIncreased && (m_announcedFailureCount == 0 ||
-                                                 !viewState.isBusy); // the first, and not each of thousands
+    const bool shouldAnnounce =
+        hasIncreased && (m_announcedFailureCount == 0 ||
+                         !viewState.isBusy); // While syncing, announce only the first failure.
     if (shouldAnnounce)
         announcements.prepend(attentionText(viewState.entryCounts));
     if (shouldAnnounce || !hasIncreased)
@@ -206,11 +208,10 @@ void SyncStatusBar::refresh()
     const QueueSummary &queue = m_viewState.queue;
     updateLabel(m_accountLabel, accountText(m_viewState.account), m_viewState.account.displayName);
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
-    updateLabel(m_activityLabel,
-                m_viewState.receivedCount > 0
-                    ? tr("Received so far: %1").arg(locale().toString(m_viewState.receivedCount))
-                : m_viewState.isBusy ? tr("Syncing…")
-                                     : QString());
+    updateLabel(m_activityLabel, m_viewState.receivedCount > 0
+                                     ? tr("Received: %1").arg(locale().toString(m_viewState.receivedCount))
+                                 : m_viewState.isBusy ? tr("Syncing…")
+                                                      : QString());
 
     updateLabel(m_queueLabel, pendingText(queue, now));
 
@@ -221,12 +222,12 @@ void SyncStatusBar::refresh()
         !m_viewState.isBusy && m_viewState.nextAttemptAt && *m_viewState.nextAttemptAt > now;
     QString nextAttemptText;
     if (hasCountdown && *m_viewState.nextAttemptAt - now < 60s)
-        nextAttemptText = tr("next try in %1").arg(durationText(*m_viewState.nextAttemptAt - now + 999ms));
+        nextAttemptText = tr("Retry in %1").arg(durationText(*m_viewState.nextAttemptAt - now + 999ms));
     else if (hasCountdown)
-        nextAttemptText = tr("next try %1").arg(timeText(*m_viewState.nextAttemptAt, now));
+        nextAttemptText = tr("Retry at %1").arg(timeText(*m_viewState.nextAttemptAt, now));
     updateLabel(m_nextAttemptLabel, nextAttemptText);
     updateLabel(m_lastSyncedLabel, m_viewState.lastSyncedAt
-                                       ? tr("last synced %1").arg(timeText(*m_viewState.lastSyncedAt, now))
+                                       ? tr("Last synced %1").arg(timeText(*m_viewState.lastSyncedAt, now))
                                        : QString());
 
     if (hasCountdown || queue.queued() > 0)

@@ -9,8 +9,10 @@ class QTimer;
 
 namespace daybook {
 
-/// The contents of the status bar: separate facts, each a label of its own. A timer runs only while one of
-/// them is a countdown or an age.
+/// Shows the account, connection and queue status as a row of labels in the status bar.
+///
+/// Announces new problems to screen readers. The refresh timer runs only while a countdown or an age can
+/// change.
 class SyncStatusBar final : public QWidget
 {
     Q_OBJECT
@@ -35,12 +37,12 @@ private:
     QLabel *m_nextAttemptLabel;
     QLabel *m_lastSyncedLabel;
     QTimer *m_refreshTimer;
-    qint64 m_announcedFailureCount = 0; ///< how many changes needed somebody when that was last announced
+    qint64 m_announcedFailureCount = 0;
 };
 
-/// "demo at 127.0.0.1:8640", or that there is none.
+/// Returns the user name and server, for example "demo at 127.0.0.1:8640", or a text for local-only use.
 QString accountText(const Account &account);
-/// What the person may want to know of it all, in short, a line each.
+/// Returns a multi-line summary of the sync status for the tray icon's tooltip.
 QString statusSummary(const ViewState &viewState);
 
 } // namespace daybook

@@ -14,7 +14,7 @@ namespace {
 
 constexpr QLatin1StringView pendingEmblem("waiting");
 
-/// What the program's icon bears in its corner, the most urgent of all.
+/// Returns the icon name for the most urgent condition, or an empty string if there is none.
 QLatin1StringView emblemFor(const ViewState &viewState)
 {
     if (viewState.connection == ViewState::Connection::SignInAgain || viewState.untrustedCertificate)
@@ -24,7 +24,7 @@ QLatin1StringView emblemFor(const ViewState &viewState)
     return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();
 }
 
-/// On a disc of its own, since nobody knows what colour the tray has.
+/// Draws \p emblem on an opaque disc, because the tray's background color is unknown.
 QIcon iconWithEmblem(QLatin1StringView emblem)
 {
     if (emblem.isEmpty())
@@ -67,7 +67,6 @@ TrayIcon::TrayIcon(const MainWindowActions &actions, QObject *parent)
     });
 }
 
-/// A tray may come later than the program, and go.
 void TrayIcon::setViewState(const ViewState &viewState)
 {
     m_icon.setToolTip(tr("Daybook") + QLatin1Char('\n') + statusSummary(viewState));
@@ -75,6 +74,7 @@ void TrayIcon::setViewState(const ViewState &viewState)
         m_emblem = emblem;
         m_icon.setIcon(iconWithEmblem(m_emblem));
     }
+    // The tray can appear or disappear while the application is running.
     const bool isTrayAvailable = QSystemTrayIcon::isSystemTrayAvailable();
     if (m_icon.isVisible() != isTrayAvailable)
         m_icon.setVisible(isTrayAvailable);

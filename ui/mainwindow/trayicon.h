@@ -9,14 +9,13 @@ namespace daybook {
 
 struct MainWindowActions;
 
-/// The program in the system's tray, where there is one: what became of the entries, as a picture and in
-/// words.
+/// Shows the sync status in the system tray, as an emblem on the application icon and as a tooltip.
 class TrayIcon final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p actions: what its menu offers; they must outlive it.
+    /// \p actions must outlive the icon.
     explicit TrayIcon(const MainWindowActions &actions, QObject *parent = nullptr);
 
     void setViewState(const ViewState &viewState);
@@ -30,7 +29,7 @@ private:
     const MainWindowActions &m_actions;
     QMenu m_menu;
     QSystemTrayIcon m_icon;
-    QLatin1StringView m_emblem; ///< what the picture says
+    QLatin1StringView m_emblem; ///< The icon name of the current emblem; may be empty.
 };
 
 } // namespace daybook

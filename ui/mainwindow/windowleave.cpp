@@ -31,11 +31,11 @@ QString WindowParts::pendingWorkWarning(bool discardsInput) const
     QStringList warnings;
     if (viewState.isBulkEditRunning)
         warnings << MainWindow::tr(
-            "Many entries are still being changed. Those not reached yet stay as they are.");
+            "A bulk change is still running. The remaining entries will not be changed.");
     warnings << importExport->pendingWorkWarning();
     if (discardsInput &&
         (quickEntry->hasUnsavedChanges() || (dialogs->editor() && dialogs->editor()->hasUnsavedChanges())))
-        warnings << MainWindow::tr("What you have typed is not saved yet.");
+        warnings << MainWindow::tr("Your input has not been saved.");
     warnings.removeAll(QString());
     return warnings.join(QLatin1Char(' '));
 }
@@ -58,19 +58,18 @@ void WindowParts::signIn(const Account &account)
         const bool hasEntries = browser->table().model()->rowCount() > 0;
         dialogs->openSignIn(account, isLocalOnly && hasEntries);
     };
-    confirmLeave(MainWindow::tr("Sign in now?"), MainWindow::tr("Sign &in"), open,
-                 !isLocalOnly); // it may be another one
+    confirmLeave(MainWindow::tr("Sign in now?"), MainWindow::tr("Sign &In"), open,
+                 !isLocalOnly); // The user may sign in to another account.
 }
 
-/// What can still be sent is, as long as the person decides.
 void WindowParts::signOut()
 {
-    confirmLeave(MainWindow::tr("Sign out now?"), MainWindow::tr("Sign &out"), [this] {
+    confirmLeave(MainWindow::tr("Sign out now?"), MainWindow::tr("Sign &Out"), [this] {
         Q_EMIT window->viewStateRequested();
         if (!viewState.isQueueKnown) {
             message->showError(
-                MainWindow::tr("It cannot be read whether everything is synced, so you stay signed in. "
-                               "Diagnostics, in the menu Sync, can check the data file."));
+                MainWindow::tr("You are still signed in because Daybook could not check for unsynced "
+                               "changes. Use Sync > Diagnostics to check the database."));
             return;
         }
         if (viewState.queue.unfinished() == 0) {
@@ -79,13 +78,13 @@ void WindowParts::signOut()
                 requestSignOut();
             else
                 dialogs->confirm(MainWindow::tr("Sign out now?"),
-                                 MainWindow::tr("Signing in again needs a connection to the server. You will "
-                                                "not see the entries of this account until then."),
-                                 MainWindow::tr("Sign &out"), requestSignOut);
+                                 MainWindow::tr("Signing in again requires a connection to the server. You "
+                                                "will not see the entries of this account until then."),
+                                 MainWindow::tr("Sign &Out"), requestSignOut);
             return;
         }
         dialogs->openSignOut(viewState);
-        Q_EMIT window->viewStateRequested(); // with what is counted only now
+        Q_EMIT window->viewStateRequested(); // The open dialog needs the unacknowledged count.
         Q_EMIT window->syncNowRequested();
     });
 }

@@ -80,7 +80,7 @@ Banner *WindowParts::createSignInBanner() const
 {
     QLabel *label = createWrappingLabel();
     label->setText(MainWindow::tr(
-        "Your session has ended. Changes are saved on this computer and will be synced after you sign in."));
+        "Your session has expired. Changes are saved on this device and will be synced after you sign in."));
     auto *button = new QPushButton(MainWindow::tr("Sign In…"));
     button->setObjectName(QStringLiteral("signInAgainButton"));
     QObject::connect(button, &QPushButton::clicked, actions.signIn, &QAction::trigger);
@@ -167,9 +167,8 @@ void WindowParts::connectActions()
     QObject::connect(actions.certificate, &QAction::triggered, window,
                      [this] { dialogs->askAboutCertificate(viewState.untrustedCertificate.value()); });
     QObject::connect(actions.about, &QAction::triggered, window, [this] {
-        dialogs->showInformation(
-            MainWindow::tr("Daybook %1").arg(QStringLiteral(DAYBOOK_VERSION)),
-            MainWindow::tr("Numbers with a time, with or without a network, never lost and never twice."));
+        dialogs->showInformation(MainWindow::tr("Daybook %1").arg(QStringLiteral(DAYBOOK_VERSION)),
+                                 MainWindow::tr("Track measurements and expenses, online or offline."));
     });
     for (const Theme theme : {Theme::System, Theme::Light, Theme::Dark})
         QObject::connect(actions.themeAction(theme), &QAction::triggered, window,

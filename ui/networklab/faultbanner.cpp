@@ -13,8 +13,8 @@ FaultBanner::FaultBanner(QWidget *parent) : Banner(parent), m_text(new ElidedLab
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 
     auto *removeAllButton = new QToolButton;
-    removeAllButton->setText(tr("End all"));
-    removeAllButton->setToolTip(tr("End all network faults"));
+    removeAllButton->setText(tr("Remove All"));
+    removeAllButton->setToolTip(tr("Remove all network faults"));
     removeAllButton->setAccessibleName(removeAllButton->toolTip());
     removeAllButton->setFocusPolicy(Qt::StrongFocus);
     connect(removeAllButton, &QToolButton::clicked, this, &FaultBanner::removeAllRequested);
@@ -27,7 +27,7 @@ void FaultBanner::setFaults(const QStringList &faults)
     QStringList descriptions;
     for (const QString &fault : faults)
         descriptions << faultDescription(fault);
-    const QString text = tr("Network faults are on: %1").arg(descriptions.join(tr("; ")));
+    const QString text = tr("Active network faults: %1").arg(descriptions.join(tr("; ")));
     if (!faults.isEmpty() && text != m_text->text()) {
         m_text->setText(text);
         m_text->setToolTip(text);

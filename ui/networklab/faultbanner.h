@@ -8,8 +8,8 @@ class QLabel;
 
 namespace daybook {
 
-/// The line that is there while any fault of the network lab is on, so that nobody takes what the lab does
-/// for the real network.
+/// A banner that is visible while any fault is active, so that injected faults are not mistaken for real
+/// network problems.
 class FaultBanner final : public Banner
 {
     Q_OBJECT

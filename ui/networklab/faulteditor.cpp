@@ -27,7 +27,7 @@ QSpinBox *createSpinBox(int minimum, int maximum, int value, const QString &name
     return box;
 }
 
-/// As wide as the layout makes it, whatever is in the list.
+/// Creates a combo box whose size hint does not depend on its items.
 QComboBox *createComboBox(const QString &name, int minimumLength)
 {
     auto *box = new QComboBox;
@@ -42,11 +42,11 @@ QComboBox *createComboBox(const QString &name, int minimumLength)
 FaultEditor::FaultEditor(QWidget *parent)
     : QWidget(parent),
       m_kind(createComboBox(tr("Fault"), 24)),
-      m_retryAfter(createSpinBox(noRetryAfter, 86'400, defaultRetryAfter, tr("Retry after, in seconds"))),
-      m_latency(createSpinBox(1, 600'000, 1000, tr("Delay, in milliseconds"))),
-      m_frequency(createComboBox(tr("How often"), 9)),
+      m_retryAfter(createSpinBox(noRetryAfter, 86'400, defaultRetryAfter, tr("Retry-After in seconds"))),
+      m_latency(createSpinBox(1, 600'000, 1000, tr("Delay in milliseconds"))),
+      m_frequency(createComboBox(tr("Frequency"), 9)),
       m_times(createSpinBox(2, 1'000'000, 3, tr("Number of times"))),
-      m_percent(createSpinBox(1, 99, 30, tr("Per cent of requests"))),
+      m_percent(createSpinBox(1, 99, 30, tr("Percentage of requests"))),
       m_seed(createSpinBox(0, 999'999, 1, tr("Seed"))),
       m_commandLine(new ElidedLabel)
 {
@@ -58,18 +58,19 @@ FaultEditor::FaultEditor(QWidget *parent)
     m_percent->setObjectName(QStringLiteral("percentSpinBox"));
     m_seed->setObjectName(QStringLiteral("seedSpinBox"));
     m_retryAfter->setSuffix(tr(" s"));
-    m_retryAfter->setSpecialValueText(tr("not said"));
+    m_retryAfter->setSpecialValueText(tr("Not set"));
     m_latency->setSuffix(tr(" ms"));
     m_latency->setSingleStep(100);
     m_times->setSuffix(tr(" times"));
-    m_percent->setSuffix(tr(" %"));
-    m_seed->setGroupSeparatorShown(false); // it is a name, not an amount
-    m_seed->setToolTip(tr("The same seed hits the same requests in the same way."));
+    m_percent->setSuffix(tr("%"));
+    m_seed->setGroupSeparatorShown(false); // The seed is an identifier, not a quantity.
+    m_seed->setToolTip(tr("The same seed produces the same sequence of faults."));
     m_commandLine->setForegroundRole(QPalette::PlaceholderText);
-    m_commandLine->setToolTip(tr("What to type on the command line for the same."));
+    m_commandLine->setToolTip(tr("The equivalent command-line option"));
     populateComboBoxes();
     setupUi();
-    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] { // with a time, 409 is another refusal
+    // With Retry-After, 409 means "in progress" instead of "key reused".
+    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         m_retryAfter->setValue(m_kind->currentData() == QStringLiteral("status=409") ? noRetryAfter
                                                                                      : defaultRetryAfter);
     });
@@ -99,7 +100,7 @@ void FaultEditor::populateComboBoxes()
     m_frequency->addItem(tr("Once"));
     m_frequency->addItem(tr("Several times"));
     m_frequency->addItem(tr("Always"));
-    m_frequency->addItem(tr("By chance"));
+    m_frequency->addItem(tr("Randomly"));
 }
 
 void FaultEditor::setupUi()
@@ -114,14 +115,14 @@ void FaultEditor::setupUi()
         row->addWidget(field);
     };
     kindRow->addWidget(m_kind, 1);
-    addField(kindRow, tr("Retry &after"), m_retryAfter);
-    addField(kindRow, tr("&Delay"), m_latency);
+    addField(kindRow, tr("Retry &after:"), m_retryAfter);
+    addField(kindRow, tr("&Delay:"), m_latency);
     frequencyRow->addWidget(m_frequency);
     frequencyRow->addWidget(m_times);
     frequencyRow->addWidget(m_percent);
-    addField(frequencyRow, tr("S&eed"), m_seed);
+    addField(frequencyRow, tr("S&eed:"), m_seed);
     frequencyRow->addWidget(m_commandLine, 1);
-    auto *addButton = new QPushButton(themedIcon(QLatin1StringView("add")), tr("Switch o&n"));
+    auto *addButton = new QPushButton(themedIcon(QLatin1StringView("E&nable")), tr("Switch o&n"));
     addButton->setObjectName(QStringLiteral("addFaultButton"));
     connect(addButton, &QPushButton::clicked, this, [this] { Q_EMIT addRequested(fault()); });
     frequencyRow->addWidget(addButton);
@@ -134,13 +135,13 @@ void FaultEditor::setupUi()
         grid->addWidget(label, row, 0);
         grid->addLayout(fields, row, 1);
     };
-    addRow(0, tr("Fa&ult"), m_kind, kindRow);
-    addRow(1, tr("Ho&w often"), m_frequency, frequencyRow);
+    addRow(0, tr("Fa&ult:"), m_kind, kindRow);
+    addRow(1, tr("Ho&w often:"), m_frequency, frequencyRow);
     grid->setColumnStretch(1, 1);
-    addButton->setDefault(true); // known to the dialog only now
+    addButton->setDefault(true); // The button must be inside the dialog before it can become the default.
 }
 
-/// Shows what belongs to the choice, and nothing else.
+/// Shows only the fields that apply to the selected kind and frequency.
 void FaultEditor::updateControls()
 {
     m_retryAfter->setVisible(hasRetryAfter());

@@ -8,8 +8,7 @@ class QSpinBox;
 
 namespace daybook {
 
-/// Where a tester puts a fault together: what, with which number, how often. What is chosen stays until the
-/// person changes it.
+/// A form for building a fault specification from a kind, its parameters and a frequency.
 class FaultEditor final : public QWidget
 {
     Q_OBJECT
@@ -20,7 +19,7 @@ public:
 
     explicit FaultEditor(QWidget *parent = nullptr);
 
-    /// Such as `status=503,retry-after=5,percent=30,seed=1`.
+    /// Returns the specification, such as `status=503,retry-after=5,percent=30,seed=1`.
     QString fault() const;
 
 Q_SIGNALS:
@@ -43,7 +42,7 @@ private:
     QSpinBox *m_percent;
     QSpinBox *m_seed;
     QLabel *m_commandLine;
-    QList<QLabel *> m_labels; ///< shown as long as what they are for
+    QList<QLabel *> m_labels; ///< Each label is visible only while its buddy is.
 };
 
 } // namespace daybook

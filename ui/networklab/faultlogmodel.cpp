@@ -82,7 +82,7 @@ QString FaultLogModel::displayText(const FaultLogEntry &entry, int column) const
     }
 }
 
-/// To the millisecond, since retries come close together; with its date where that is not today's.
+/// Includes milliseconds, because retries follow each other closely. Includes the date unless it is today.
 QString FaultLogModel::timeText(Instant instant) const
 {
     const QDateTime localTime = toUtcDateTime(instant).toLocalTime();
@@ -103,7 +103,7 @@ QVariant FaultLogModel::headerData(int section, Qt::Orientation orientation, int
     switch (section) {
     case Time: return tr("Time");
     case Request: return tr("Request");
-    case Fault: return tr("What it met");
+    case Fault: return tr("Fault");
     case Operation: return tr("Operation");
     default: return {};
     }

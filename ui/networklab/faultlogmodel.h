@@ -8,16 +8,16 @@
 
 namespace daybook {
 
-/// One request that met a fault, as the network lab lists it.
+/// A request that was affected by an injected fault.
 struct FaultLogEntry
 {
     Instant time;
     QString request;
     QString fault;
-    QString operationId; ///< may be empty
+    QString operationId; ///< Empty if the request belongs to no operation.
 };
 
-/// The latest of the requests that met a fault, oldest first; older ones make room.
+/// Lists the most recent requests that were affected by a fault, oldest first, up to \c capacity rows.
 class FaultLogModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -32,7 +32,7 @@ public:
 
     void append(const FaultLogEntry &entry);
     void clear();
-    /// Tab-separated lines of these rows, with instants in UTC and faults as the command line names them.
+    /// Returns \p rows as tab-separated lines with UTC times and fault specifications.
     QString toText(QList<int> rows) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;

@@ -17,7 +17,7 @@ namespace daybook {
 FaultLogView::FaultLogView(FaultLogModel *log, QWidget *parent) : QTableView(parent), m_log(log)
 {
     setModel(log);
-    setAccessibleName(tr("Requests that were hit"));
+    setAccessibleName(tr("Request history"));
     setSelectionBehavior(SelectRows);
     setTabKeyNavigation(false);
     setShowGrid(false);
@@ -30,7 +30,7 @@ FaultLogView::FaultLogView(FaultLogModel *log, QWidget *parent) : QTableView(par
     verticalHeader()->setDefaultSectionSize(fontMetrics().lineSpacing() * 3 / 2);
     horizontalHeader()->setHighlightSections(false);
     setupColumns();
-    new PlaceholderLabel(tr("None yet. Requests on entries that meet a fault are listed here."), this);
+    new PlaceholderLabel(tr("Entry requests that are affected by a fault appear here."), this);
     setupAutoScroll();
 }
 
@@ -78,7 +78,7 @@ void FaultLogView::keyPressEvent(QKeyEvent *event)
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->matches(QKeySequence::Copy))
         copy();
-    else if (!isEnter) // which would press the default button of the dialog
+    else if (!isEnter) // Enter would trigger the dialog's default button.
         QTableView::keyPressEvent(event);
 }
 

@@ -6,8 +6,10 @@ namespace daybook {
 
 class FaultLogModel;
 
-/// Shows the requests that met a fault. Follows the end of the log until the person scrolls away from it or
-/// selects something, and again from when they scroll back to it.
+/// Shows a FaultLogModel and scrolls to new rows.
+///
+/// Automatic scrolling stops when the user scrolls up or selects a row, and resumes when the user scrolls to
+/// the end.
 class FaultLogView final : public QTableView
 {
     Q_OBJECT
@@ -16,7 +18,7 @@ public:
     /// \p log must outlive the view.
     explicit FaultLogView(FaultLogModel *log, QWidget *parent = nullptr);
 
-    /// The selected lines, or all of them where none is selected.
+    /// Copies the selected rows to the clipboard, or all rows if none is selected.
     void copy() const;
 
 protected:

@@ -22,28 +22,28 @@ struct FaultKindInfo
     QLatin1StringView kind;
     QLatin1StringView iconName;
     const char *text;
-    const char *parameterText = nullptr; ///< where the kind has one
+    const char *parameterText = nullptr; ///< Null if the kind takes no parameter.
 };
 
 constexpr std::array faultKindInfos = {
     FaultKindInfo{faultKinds[0], QLatin1StringView("fault-lose-request"),
-                  QT_TRANSLATE_NOOP("FaultText", "Request lost before the server")},
+                  QT_TRANSLATE_NOOP("FaultText", "Request lost")},
     FaultKindInfo{faultKinds[1], QLatin1StringView("fault-lose-reply"),
-                  QT_TRANSLATE_NOOP("FaultText", "Reply lost after the server acted")},
+                  QT_TRANSLATE_NOOP("FaultText", "Response lost after processing")},
     FaultKindInfo{faultKinds[2], QLatin1StringView("fault-cut-reply"),
-                  QT_TRANSLATE_NOOP("FaultText", "Reply cut off in the middle")},
+                  QT_TRANSLATE_NOOP("FaultText", "Response truncated")},
     FaultKindInfo{faultKinds[3], QLatin1StringView("fault-endless-reply"),
-                  QT_TRANSLATE_NOOP("FaultText", "Reply that never ends")},
+                  QT_TRANSLATE_NOOP("FaultText", "Response never ends")},
     FaultKindInfo{faultKinds[4], QLatin1StringView("fault-latency"),
                   QT_TRANSLATE_NOOP("FaultText", "Slow network"),
-                  QT_TRANSLATE_NOOP("FaultText", "Reply %1 ms later")},
+                  QT_TRANSLATE_NOOP("FaultText", "Response delayed by %1 ms")},
     FaultKindInfo{faultKinds[5], QLatin1StringView("fault-status"),
-                  QT_TRANSLATE_NOOP("FaultText", "Refusal by the server"),
-                  QT_TRANSLATE_NOOP("FaultText", "Refused with %1")},
+                  QT_TRANSLATE_NOOP("FaultText", "Error response"),
+                  QT_TRANSLATE_NOOP("FaultText", "HTTP %1")},
     FaultKindInfo{faultKinds[6], QLatin1StringView("fault-html"),
-                  QT_TRANSLATE_NOOP("FaultText", "Login page instead of the server")},
+                  QT_TRANSLATE_NOOP("FaultText", "Captive portal page")},
     FaultKindInfo{faultKinds[7], QLatin1StringView("fault-mix"),
-                  QT_TRANSLATE_NOOP("FaultText", "Another fault each time")},
+                  QT_TRANSLATE_NOOP("FaultText", "Random fault")},
 };
 static_assert(faultKindInfos.size() == faultKinds.size());
 
@@ -54,19 +54,18 @@ struct FaultStatusInfo
 };
 
 constexpr std::array faultStatusInfos = {
-    FaultStatusInfo{401, QT_TRANSLATE_NOOP("FaultText", "the session has ended")},
-    FaultStatusInfo{403, QT_TRANSLATE_NOOP("FaultText", "not allowed")},
-    FaultStatusInfo{409, QT_TRANSLATE_NOOP("FaultText", "the key was used for another change")},
-    FaultStatusInfo{412, QT_TRANSLATE_NOOP("FaultText", "changed elsewhere meanwhile")},
-    FaultStatusInfo{413, QT_TRANSLATE_NOOP("FaultText", "too large")},
-    FaultStatusInfo{422, QT_TRANSLATE_NOOP("FaultText", "a value is not acceptable")},
+    FaultStatusInfo{401, QT_TRANSLATE_NOOP("FaultText", "session expired")},
+    FaultStatusInfo{403, QT_TRANSLATE_NOOP("FaultText", "forbidden")},
+    FaultStatusInfo{409, QT_TRANSLATE_NOOP("FaultText", "idempotency key reused")},
+    FaultStatusInfo{412, QT_TRANSLATE_NOOP("FaultText", "version conflict")},
+    FaultStatusInfo{413, QT_TRANSLATE_NOOP("FaultText", "request too large")},
+    FaultStatusInfo{422, QT_TRANSLATE_NOOP("FaultText", "invalid value")},
     FaultStatusInfo{429, QT_TRANSLATE_NOOP("FaultText", "too many requests")},
-    FaultStatusInfo{500, QT_TRANSLATE_NOOP("FaultText", "internal error")},
-    FaultStatusInfo{503, QT_TRANSLATE_NOOP("FaultText", "not available now")},
+    FaultStatusInfo{500, QT_TRANSLATE_NOOP("FaultText", "internal server error")},
+    FaultStatusInfo{503, QT_TRANSLATE_NOOP("FaultText", "service unavailable")},
 };
 static_assert(faultStatusInfos.size() == faultStatusCodes.size());
 
-/// A fault taken apart.
 struct ParsedFault
 {
     const FaultKindInfo *kind = nullptr;
@@ -138,7 +137,7 @@ QString describeFaultEffect(const ParsedFault &parsed)
     const bool isStatus = parsed.kind->kind == QLatin1StringView("status");
     QString text = FaultText::tr(parsed.kind->parameterText)
                        .arg(!isStatus                            ? formatFaultNumber(*parsed.parameter)
-                            : status == 409 && parsed.retryAfter ? FaultText::tr("409: still at work on it")
+                            : status == 409 && parsed.retryAfter ? FaultText::tr("409: operation in progress")
                                                                  : faultStatusText(status));
     if (parsed.retryAfter)
         text += FaultText::tr(", retry after %1 s").arg(formatFaultNumber(*parsed.retryAfter));
@@ -160,7 +159,7 @@ QString faultDescription(const QString &fault)
         return fault;
     QStringList phrases{describeFaultEffect(*parsed)};
     if (parsed->percent)
-        phrases += FaultText::tr("%1 % of requests").arg(formatFaultNumber(*parsed->percent));
+        phrases += FaultText::tr("%1% of requests").arg(formatFaultNumber(*parsed->percent));
     if (parsed->times)
         phrases += *parsed->times == 1
                        ? FaultText::tr("1 more time")

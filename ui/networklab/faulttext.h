@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-/// What the network lab offers, as the command line names it; each starts the text of a fault, such as
+/// The fault kinds that the Network Lab offers. A fault specification starts with its kind, as in
 /// `status=503,retry-after=5,times=1`.
 inline constexpr std::array faultKinds = {
     QLatin1StringView("lose-request"),  QLatin1StringView("lose-reply"), QLatin1StringView("cut-reply"),
@@ -15,19 +15,19 @@ inline constexpr std::array faultKinds = {
     QLatin1StringView("html"),          QLatin1StringView("mix"),
 };
 
-/// The statuses whose refusals are told apart in words.
+/// The HTTP status codes that have their own description.
 inline constexpr std::array faultStatusCodes = {401, 403, 409, 412, 413, 422, 429, 500, 503};
 
-/// "Reply lost after the server acted, 1 more time": what a fault does and how often it still will. What is
-/// not understood stays as it is; so do the others.
+/// Describes the effect and the frequency of the specification \p fault. Returns an invalid specification
+/// unchanged.
 QString faultDescription(const QString &fault);
-/// The first half of it: what a request met, or would.
+/// Describes only the effect of \p fault. Returns an invalid specification unchanged.
 QString faultEffectText(const QString &fault);
-/// One of faultKinds in words, before it has a parameter.
+/// Returns the translated name of \p kind, which is an element of faultKinds.
 QString faultKindText(QLatin1StringView kind);
-/// "422: a value is not acceptable"
+/// Returns \p status with its meaning, such as "422: invalid value".
 QString faultStatusText(int status);
-/// What stands for it, see glyph().
+/// Returns the name of the icon for \p fault.
 QLatin1StringView faultIconName(const QString &fault);
 
 } // namespace daybook

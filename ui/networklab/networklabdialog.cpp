@@ -32,13 +32,12 @@ struct Preset
 };
 
 constexpr std::array faultPresets = {
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Lose the next re&quest"), "lose-request,times=1"},
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Lose the next re&ply"), "lose-reply,times=1"},
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Refuse the ne&xt (422)"), "status=422,times=1"},
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "&Slow network (1 s)"), "latency=1000"},
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Lo&gin page"), "html"},
-    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLab", "Ever&ything goes wrong (30 %)"),
-           "mix,percent=30,seed=1"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "Lose Next Re&quest"), "lose-request,times=1"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "Lose Next Res&ponse"), "lose-reply,times=1"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "Reject Ne&xt (422)"), "status=422,times=1"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "&Slow Network (1 s)"), "latency=1000"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "Cap&tive Portal"), "html"},
+    Preset{QT_TRANSLATE_NOOP("daybook::NetworkLabDialog", "Random Faults (&30%)"), "mix,percent=30,seed=1"},
 };
 constexpr int presetColumns = 3;
 
@@ -52,7 +51,7 @@ QLabel *createHeading(const QString &text, QWidget *buddy)
     return label;
 }
 
-/// What runs out is the same fault while it does.
+/// Removes the remaining count, so that a fault keeps its row while the count decreases.
 QString withoutTimes(const QString &fault)
 {
     QStringList parts = fault.split(QLatin1Char(','));
@@ -60,7 +59,7 @@ QString withoutTimes(const QString &fault)
     return parts.join(QLatin1Char(','));
 }
 
-/// A key of this view alone.
+/// Calls \p callback when \p key is pressed while \p view has the focus.
 template<typename Function>
 void addWidgetShortcut(const QKeySequence &key, QWidget *view, Function callback)
 {
@@ -75,11 +74,11 @@ struct NetworkLabDialog::Private
 {
     Private(NetworkLabDialog *owner, const Clock &clock)
         : q(owner),
-          workOffline(new QCheckBox(tr("Work &offline"))),
+          workOffline(new QCheckBox(tr("Work &Offline"))),
           error(new InlineMessage),
           activeFaults(new QTreeWidget),
           removeButton(new QPushButton(tr("Re&move"))),
-          removeAllButton(new QPushButton(tr("End a&ll"))),
+          removeAllButton(new QPushButton(tr("Remove A&ll"))),
           log(new FaultLogModel(clock, owner))
     {
     }
@@ -105,7 +104,7 @@ struct NetworkLabDialog::Private
 
 void NetworkLabDialog::Private::setupUi()
 {
-    auto *offlineHint = new ElidedLabel(tr("Nothing is sent while this is on."));
+    auto *offlineHint = new ElidedLabel(tr("No requests are sent while you work offline."));
     offlineHint->setForegroundRole(QPalette::PlaceholderText);
     offlineHint->setToolTip(offlineHint->text());
     workOffline->setObjectName(QStringLiteral("workOfflineCheckBox"));
@@ -122,10 +121,10 @@ void NetworkLabDialog::Private::setupUi()
 
     auto *column = new QVBoxLayout(q);
     column->addLayout(offline);
-    column->addWidget(createHeading(tr("Break the network with one click"), nullptr));
+    column->addWidget(createHeading(tr("Presets"), nullptr));
     column->addLayout(createPresetButtons());
-    column->addWidget(createHeading(tr("Or put a fault together"), nullptr));
-    auto *editor = new FaultEditor(q); // in its turn for Tab
+    column->addWidget(createHeading(tr("Custom Fault"), nullptr));
+    auto *editor = new FaultEditor(q); // Setting the parent here determines the tab order.
     connect(editor, &FaultEditor::addRequested, q, [this](const QString &fault) { addFault(fault); });
     column->addWidget(editor);
     column->addWidget(error);
@@ -152,10 +151,10 @@ QWidget *NetworkLabDialog::Private::createActiveFaultsPane()
     setupActiveFaultsView();
     removeButton->setObjectName(QStringLiteral("removeButton"));
     removeButton->setIcon(themedIcon(QLatin1StringView("close")));
-    removeButton->setToolTip(tr("End the selected faults (Delete)"));
+    removeButton->setToolTip(tr("Remove the selected faults (Delete)"));
     removeAllButton->setObjectName(QStringLiteral("removeAllButton"));
     removeAllButton->setIcon(themedIcon(QLatin1StringView("discard")));
-    removeAllButton->setToolTip(tr("The network is as it is again"));
+    removeAllButton->setToolTip(tr("Remove all network faults"));
     connect(removeButton, &QPushButton::clicked, q, [this] { removeSelected(); });
     connect(removeAllButton, &QPushButton::clicked, q, [this] { requestFaults({}); });
     addWidgetShortcut(QKeySequence::Delete, activeFaults, [this] { removeSelected(); });
@@ -163,7 +162,7 @@ QWidget *NetworkLabDialog::Private::createActiveFaultsPane()
     auto *pane = new QWidget;
     auto *grid = new QGridLayout(pane);
     grid->setContentsMargins(0, 0, 0, 0);
-    grid->addWidget(createHeading(tr("&Faults that are on"), activeFaults), 0, 0);
+    grid->addWidget(createHeading(tr("Active &Faults"), activeFaults), 0, 0);
     grid->addWidget(removeButton, 0, 1);
     grid->addWidget(removeAllButton, 0, 2);
     grid->addWidget(activeFaults, 1, 0, 1, 3);
@@ -173,8 +172,8 @@ QWidget *NetworkLabDialog::Private::createActiveFaultsPane()
 
 void NetworkLabDialog::Private::setupActiveFaultsView()
 {
-    activeFaults->setAccessibleName(tr("Faults that are on"));
-    activeFaults->setHeaderLabels({tr("What happens"), tr("On the command line")});
+    activeFaults->setAccessibleName(tr("Active faults"));
+    activeFaults->setHeaderLabels({tr("Effect"), tr("Command-Line Option")});
     activeFaults->setRootIsDecorated(false);
     activeFaults->setSelectionMode(QAbstractItemView::ExtendedSelection);
     activeFaults->setItemDelegateForColumn(1, new SecondaryTextDelegate(activeFaults));
@@ -183,9 +182,9 @@ void NetworkLabDialog::Private::setupActiveFaultsView()
     activeFaults->header()->setStretchLastSection(false);
     activeFaults->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     activeFaults->header()->resizeSection(1, activeFaults->fontMetrics().averageCharWidth() * 30);
-    new PlaceholderLabel(tr("None: the network is as it is."), activeFaults);
+    new PlaceholderLabel(tr("No active faults"), activeFaults);
     for (const Qt::Key enter :
-         {Qt::Key_Return, Qt::Key_Enter}) // would press the default button of the dialog
+         {Qt::Key_Return, Qt::Key_Enter}) // Enter would trigger the dialog's default button.
         addWidgetShortcut(enter, activeFaults, [] {});
     connect(activeFaults, &QTreeWidget::itemSelectionChanged, q,
             [this] { removeButton->setEnabled(!activeFaults->selectedItems().isEmpty()); });
@@ -196,10 +195,10 @@ QWidget *NetworkLabDialog::Private::createLogPane()
     auto *logView = new FaultLogView(log);
     auto *copy = new QPushButton(themedIcon(QLatin1StringView("copy")), tr("&Copy"));
     copy->setObjectName(QStringLiteral("copyButton"));
-    copy->setToolTip(tr("Copy the selected lines, or all of them"));
+    copy->setToolTip(tr("Copy the selected rows, or all rows if none is selected"));
     auto *clear = new QPushButton(themedIcon(QLatin1StringView("delete")), tr("Clea&r"));
     clear->setObjectName(QStringLiteral("clearButton"));
-    clear->setToolTip(tr("Empty the list of requests"));
+    clear->setToolTip(tr("Clear the list of requests"));
     connect(copy, &QPushButton::clicked, logView, &FaultLogView::copy);
     connect(clear, &QPushButton::clicked, q, &NetworkLabDialog::clearLog);
     const auto updateButtons = [this, copy, clear] {
@@ -213,7 +212,7 @@ QWidget *NetworkLabDialog::Private::createLogPane()
     auto *pane = new QWidget;
     auto *grid = new QGridLayout(pane);
     grid->setContentsMargins(0, 0, 0, 0);
-    grid->addWidget(createHeading(tr("Requests that were &hit"), logView), 0, 0);
+    grid->addWidget(createHeading(tr("Request &History"), logView), 0, 0);
     grid->addWidget(copy, 0, 1);
     grid->addWidget(clear, 0, 2);
     grid->addWidget(logView, 1, 0, 1, 3);
@@ -221,7 +220,7 @@ QWidget *NetworkLabDialog::Private::createLogPane()
     return pane;
 }
 
-/// In front of the others: it is the one the next request is to meet.
+/// Prepends \p fault, so that it applies to the next request.
 void NetworkLabDialog::Private::addFault(const QString &fault) { requestFaults(QStringList(fault) + faults); }
 
 void NetworkLabDialog::Private::requestFaults(const QStringList &newFaults)
@@ -245,7 +244,7 @@ NetworkLabDialog::NetworkLabDialog(const Clock &clock, QWidget *parent)
     : QDialog(parent),
       d(std::make_unique<Private>(this, clock))
 {
-    setWindowTitle(tr("Network lab"));
+    setWindowTitle(tr("Network Lab"));
     d->setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 120, fontMetrics().lineSpacing() * 42)
                .boundedTo(screen()->availableSize() * 9 / 10));

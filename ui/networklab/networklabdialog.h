@@ -8,29 +8,28 @@
 
 namespace daybook {
 
-/// A laboratory for testers: breaks the network between Daybook and its server on purpose and lists which
-/// request was hit. Speaks of faults as the command line does, such as `lose-reply,times=1`. Not modal.
+/// A modeless dialog in which testers inject network faults and see the affected requests.
+///
+/// Faults use the command-line syntax, such as `lose-reply,times=1`.
 class NetworkLabDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the window.
+    /// \p clock must outlive the dialog.
     explicit NetworkLabDialog(const Clock &clock, QWidget *parent = nullptr);
     ~NetworkLabDialog() override;
 
-    /// What is on now, with what is left of it.
+    /// Shows the active faults with their remaining counts.
     void setFaults(const QStringList &faults);
     void setWorkingOffline(bool offline);
-    /// A line for the log: \p request met \p fault. \p operationId may be empty.
+    /// Logs that \p fault affected \p request. \p operationId may be empty.
     void addLogEntry(Instant time, const QString &request, const QString &operationId, const QString &fault);
-    /// Another account: nothing of the former one's requests stays.
     void clearLog();
-    /// What the program could not make sense of.
     void showError(const QString &text);
 
 Q_SIGNALS:
-    void faultsRequested(const QStringList &faults); ///< replaces all; empty ends all
+    void faultsRequested(const QStringList &faults); ///< Replaces all active faults with \p faults.
     void workOfflineRequested(bool offline);
 
 private:

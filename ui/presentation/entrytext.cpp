@@ -9,7 +9,7 @@ namespace daybook {
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct EntryText
 {
     Q_DECLARE_TR_FUNCTIONS(EntryText)
@@ -17,8 +17,9 @@ struct EntryText
 
 QString orDash(const QString &text) { return text.isEmpty() ? QStringLiteral("–") : text; }
 
-/// In a form that every spreadsheet takes for a time, with as much of it as there is. Only where the clocks
-/// here showed another time, the offset has to be told.
+/// Formats \p time so that spreadsheets recognize it, omitting zero seconds and milliseconds.
+///
+/// Uses RFC 3339 if the wall-clock time would denote a different time or offset in the local time zone.
 QString spreadsheetTime(const OffsetDateTime &time)
 {
     const QDateTime wallClock = time.wallClock();

@@ -7,15 +7,15 @@
 
 namespace daybook {
 
-/// The field's name, as in the forms.
+/// Returns the translated name of \p field.
 QString fieldName(EntryField field);
-/// What stands in the field, as the list shows it; a dash where it is empty.
+/// Returns the display text of \p field, or a dash if the field is empty.
 QString fieldText(const EntryFields &fields, EntryField field, const QLocale &locale);
-/// `72.4 Weight (kg)`
+/// Returns the value and category, for example "72.4 Weight (kg)".
 QString headlineText(const EntryFields &fields, const QLocale &locale);
-/// The whole entry: headline, time and note, a line each.
+/// Returns the headline, time and note on separate lines.
 QString entryText(const EntryFields &fields, const QLocale &locale);
-/// As a spreadsheet takes them, and an import reads them back: columns with their names, between tabs.
+/// Returns \p entries as tab-separated rows with a header row, for spreadsheets and for pasting into Daybook.
 QString clipboardText(const QList<Entry> &entries, const QLocale &locale);
 
 } // namespace daybook

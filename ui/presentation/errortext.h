@@ -6,21 +6,21 @@
 
 namespace daybook {
 
-/// A code of the protocol, or of the client itself, in the words of people.
+/// The translated description of a protocol or client error code.
 struct ProblemText
 {
-    QString reason; ///< a clause to stand behind a colon: "the value is too large"
-    QString advice; ///< a sentence; empty where there is nothing to do but wait
+    QString reason; ///< A lowercase clause to follow a colon, such as "the entry is too large".
+    QString advice; ///< A complete sentence; empty if the user does not need to act.
 };
 
-/// For a text that is no known code, that text itself.
+/// Describes \p code. For an unknown code, the reason is the code itself.
 ProblemText problemText(const QString &code);
 
-/// What went wrong with something asked for, and what to do, in a sentence or two.
+/// Describes the failure of a user action and the next step.
 QString errorText(const Error &error);
-/// The same where entries could only not be read.
+/// Describes a failure to load entries.
 QString readErrorText(const Error &error);
-/// The same where syncing in the background cannot go on; nothing the person asked for has failed.
+/// Describes a failure that stops background syncing.
 QString serviceErrorText(const Error &error);
 
 } // namespace daybook

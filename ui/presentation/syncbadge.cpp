@@ -20,20 +20,20 @@ struct BadgeRow
     QLatin1StringView icon;
     Severity severity;
     const char *label;
-    const char *description; ///< without a full stop; the cause and the next try follow
+    const char *description;
 };
 
 constexpr std::array badgeRows = {
     BadgeRow{SyncState::Synced, QLatin1StringView("synced"), Severity::Muted, "",
              QT_TRANSLATE_NOOP("SyncBadge", "Synced: the server has it")},
     BadgeRow{SyncState::Pending, QLatin1StringView("waiting"), Severity::Information,
-             QT_TRANSLATE_NOOP("SyncBadge", "Waiting"),
+             QT_TRANSLATE_NOOP("SyncBadge", "Pending"),
              QT_TRANSLATE_NOOP("SyncBadge", "Waiting to be sent, safe on this computer")},
     BadgeRow{SyncState::Sending, QLatin1StringView("sending"), Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Sending"),
              QT_TRANSLATE_NOOP("SyncBadge", "On its way to the server")},
     BadgeRow{SyncState::AwaitingReply, QLatin1StringView("awaiting-reply"), Severity::Warning,
-             QT_TRANSLATE_NOOP("SyncBadge", "Sent, unconfirmed"),
+             QT_TRANSLATE_NOOP("SyncBadge", "Awaiting response"),
              QT_TRANSLATE_NOOP("SyncBadge",
                                "Not confirmed (the server may have it already, and never takes it twice)")},
     BadgeRow{SyncState::RetryWaiting, QLatin1StringView("retry-waiting"), Severity::Warning,
@@ -45,7 +45,7 @@ constexpr std::array badgeRows = {
              QT_TRANSLATE_NOOP("SyncBadge", "Conflict"),
              QT_TRANSLATE_NOOP("SyncBadge", "In conflict with what the server has")},
     BadgeRow{SyncState::LocalOnly, QLatin1StringView("local-only"), Severity::Muted,
-             QT_TRANSLATE_NOOP("SyncBadge", "On this computer"),
+             QT_TRANSLATE_NOOP("SyncBadge", "On this device"),
              QT_TRANSLATE_NOOP("SyncBadge",
                                "On this computer only, since it was recorded without an account. What "
                                "you record while you are signed in is synced")},
@@ -58,13 +58,14 @@ const BadgeRow &badgeRow(SyncState state)
     return row;
 }
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct SyncBadge
 {
     Q_DECLARE_TR_FUNCTIONS(SyncBadge)
 };
 
-/// What fails for long needs attention, and is tried again all the same.
+/// Returns true for an entry that needs attention because it has been failing for a long time but is still
+/// retried.
 bool isStillRetried(const SyncStatus &status)
 {
     return status.state == SyncState::NeedsAttention && status.nextAttemptAt;
@@ -112,7 +113,7 @@ SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fall
     return {description.reason, description.advice, viewState.nextAttemptAt, false};
 }
 
-/// The data file is tried again by itself, another account's session is not.
+/// Database errors are retried automatically. An account mismatch needs a new sign-in.
 SyncBlocker pauseBlocker(const ViewState &viewState)
 {
     const bool isAccountMismatch = viewState.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
@@ -156,7 +157,7 @@ QIcon badgeIcon(SyncState state)
 
 QStringList allBadgeLabels()
 {
-    QStringList labels{SyncBadge::tr("Will retry in %1 s").arg(59)};
+    QStringList labels{SyncBadge::tr("Retry in %1 s").arg(59)};
     for (const BadgeRow &row : badgeRows)
         labels << SyncBadge::tr(row.label);
     return labels;
@@ -172,8 +173,8 @@ QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blo
         return SyncBadge::tr(row.label);
     const Milliseconds remaining = *next - now;
     return remaining > std::chrono::minutes(1)
-               ? SyncBadge::tr("Will retry %1").arg(timeText(*next, now))
-               : SyncBadge::tr("Will retry in %1 s")
+               ? SyncBadge::tr("Retry at %1").arg(timeText(*next, now))
+               : SyncBadge::tr("Retry in %1 s")
                      .arg(std::chrono::ceil<std::chrono::seconds>(remaining).count());
 }
 
@@ -205,7 +206,7 @@ std::optional<Instant> nextAttemptTime(const SyncStatus &status, const SyncBlock
 {
     if (!isAwaitingAttempt(status) || blocker.needsUserAction)
         return {};
-    return std::max(status.nextAttemptAt, blocker.until); // one that is not known is the earlier one
+    return std::max(status.nextAttemptAt, blocker.until); // std::nullopt compares less than any time.
 }
 
 } // namespace daybook

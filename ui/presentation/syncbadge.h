@@ -7,37 +7,38 @@
 
 namespace daybook {
 
-/// What keeps every entry from being sent at the moment, whatever its own state.
+/// A condition that prevents all entries from being sent, such as working offline.
 struct SyncBlocker
 {
-    QString reason;                 ///< a clause, such as "the server cannot be reached"; empty: nothing does
-    QString advice{};               ///< a sentence; mostly there is nothing to do
-    std::optional<Instant> until{}; ///< when the server is tried again; empty where that is not known
-    bool needsUserAction = false;   ///< it ends only by what the person does: no time counts then
+    QString reason;                 ///< Empty if nothing blocks syncing.
+    QString advice{};               ///< A sentence for the user; may be empty.
+    std::optional<Instant> until{}; ///< The time of the next attempt, if known.
+    bool needsUserAction = false;   ///< True if waiting does not end the condition.
 
     bool operator==(const SyncBlocker &) const = default;
 };
 
+/// Returns the condition in \p viewState that blocks syncing, or a default value if there is none.
 SyncBlocker syncBlockerFor(const ViewState &viewState);
 
-/// A badge in sentences.
+/// The explanation of an entry's sync state.
 struct BadgeText
 {
-    QString description; ///< what is going on and why, with its full stop
+    QString description; ///< The state and its cause, in complete sentences.
     QString advice;
 };
 
-/// The shape of a badge. Each state has its own, in a colour that only repeats what the shape says.
+/// Returns the icon for \p state. Each state has a distinct shape, so color is never the only cue.
 QIcon badgeIcon(SyncState state);
-/// The few words beside the shape, such as "Will retry 14:05"; empty for synced, which is quiet.
+/// Returns the short label next to the icon, such as "Retry in 40 s". Synced entries have no label.
 QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
-/// What room has to be made for.
+/// Returns sample labels for all states, to compute the column width.
 QStringList allBadgeLabels();
-/// What is true of the entry at \p now.
+/// Explains \p status as of \p now.
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
-/// All of badgeText(), for tooltips and screen readers.
+/// Returns both parts of badgeText() as one string, for tooltips and screen readers.
 QString badgeToolTip(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
-/// When an entry that still has to be sent is tried next; empty where no time is known.
+/// Returns the time of the entry's next attempt, or std::nullopt if none is scheduled.
 std::optional<Instant> nextAttemptTime(const SyncStatus &status, const SyncBlocker &blocker = {});
 
 } // namespace daybook

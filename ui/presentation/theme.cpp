@@ -10,7 +10,7 @@ namespace daybook {
 
 namespace {
 
-/// What the two palettes differ in.
+/// The colors that differ between the light and dark palettes.
 struct ThemeColors
 {
     QColor window;
@@ -23,7 +23,7 @@ struct ThemeColors
     QColor highlight;
     QColor link;
     QColor visitedLink;
-    QColor line; ///< of frames and separators
+    QColor line; ///< Frames and separators.
     bool isDark;
 };
 
@@ -61,8 +61,8 @@ bool isDark(const QPalette &palette)
     return palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
 }
 
-/// Fusion with the program's own icons, none on the buttons of questions, fields, boxes and circles that can
-/// be seen while they are empty, and headers that stand above the texts of their columns.
+/// Fusion with Daybook's icons, no icons on dialog buttons, higher-contrast outlines for input controls, and
+/// header margins that match the table cells.
 class DaybookStyle final : public QProxyStyle
 {
 public:
@@ -81,7 +81,8 @@ public:
         switch (icon) {
         case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("why"), Severity::Information);
         case SP_MessageBoxWarning: return themedIcon(QLatin1StringView("needs-attention"), Severity::Warning);
-        // Fusion's pictures have every start load all image plugins, and are dark in the dark.
+        // Fusion's versions of these icons load all image plugins at startup and are invisible on dark
+        // palettes.
         case SP_LineEditClearButton: return themedIcon(QLatin1StringView("close"), Severity::Muted);
         case SP_ToolBarHorizontalExtensionButton: return themedIcon(QLatin1StringView("more"));
         default: return QProxyStyle::standardIcon(icon, option, widget);
@@ -108,7 +109,8 @@ public:
     }
 
 private:
-    /// Fusion outlines a little darker than the window, which is nothing where that is dark itself.
+    /// Draws \p element with an outline based on \p color. Fusion derives outlines from the window color,
+    /// which makes them invisible on dark palettes.
     template<typename Option>
     void drawOutlined(PrimitiveElement element, Option option, const QColor &color, QPainter *painter,
                       const QWidget *widget) const
@@ -156,7 +158,7 @@ void applyTheme(Theme theme)
 {
     if (!dynamic_cast<const DaybookStyle *>(QApplication::style()))
         QApplication::setStyle(new DaybookStyle);
-    QApplication::setPalette(QPalette()); // the system's own shows again
+    QApplication::setPalette(QPalette()); // Restores the system palette.
     const bool useDark = theme == Theme::Dark || (theme == Theme::System && isDark(QApplication::palette()));
     QApplication::setPalette(useDark ? darkPalette() : lightPalette());
 }

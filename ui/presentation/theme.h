@@ -4,12 +4,12 @@
 
 namespace daybook {
 
-/// How the window is coloured.
+/// The color scheme of the application.
 enum class Theme { System, Light, Dark };
 
 QPalette lightPalette();
 QPalette darkPalette();
-/// Colours every window of the program, now and from now on.
+/// Applies \p theme to all existing and future windows.
 void applyTheme(Theme theme);
 
 } // namespace daybook

@@ -9,14 +9,15 @@
 #include <QPalette>
 #include <QPixmapCache>
 
-// Outside the namespace, as the macro asks for: a static library's resources are not linked in by themselves.
+// The resources of a static library must be initialized explicitly. Q_INIT_RESOURCE does not work inside a
+// namespace.
 static void loadResources() { Q_INIT_RESOURCE(daybook); }
 
 namespace daybook {
 
 namespace {
 
-/// Paints one SVG whose strokes are `currentColor`, with that colour taken from the palette at the time.
+/// Renders an SVG file, replacing `currentColor` with a color from the current application palette.
 class ThemedIconEngine final : public QIconEngine
 {
 public:

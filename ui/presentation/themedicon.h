@@ -4,22 +4,22 @@
 
 namespace daybook {
 
-/// What a glyph's colour says beside its shape; each is legible on light and on dark palettes.
+/// The semantic color of an icon. Each color is legible on light and dark palettes.
 enum class Severity {
-    Normal,      ///< as the text around it
-    Muted,       ///< nothing to see here
-    Information, ///< under way
-    Warning,     ///< later than hoped for
-    Error,       ///< the person has to act
-    Conflict,    ///< the person has to choose
+    Normal,      ///< The color of normal text.
+    Muted,       ///< No action is needed.
+    Information, ///< Work is in progress.
+    Warning,     ///< Work is delayed.
+    Error,       ///< The user must act.
+    Conflict,    ///< The user must choose between versions.
 };
 
+/// Returns the color of \p severity for a light or dark \p palette.
 QColor severityColor(Severity severity, const QPalette &palette);
 
-/// One of `resources/icons` in the colours of the palette that is current when it is painted.
+/// Returns the icon \p name from `resources/icons`. Its color follows the application palette.
 QIcon themedIcon(QLatin1StringView name, Severity severity = Severity::Normal);
 
-/// The program's own icon.
 QIcon applicationIcon();
 
 } // namespace daybook

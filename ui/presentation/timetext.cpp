@@ -11,13 +11,12 @@ using namespace std::chrono;
 
 namespace {
 
-/// The translation context of this file.
+/// Provides the translation context.
 struct TimeText
 {
     Q_DECLARE_TR_FUNCTIONS(TimeText)
 };
 
-/// In the format for the time of day, or the one with the date where that is not the one of \p now.
 QString formatInstant(Instant instant, Instant now, const QString &timeOnlyFormat,
                       const QString &dateAndTimeFormat)
 {
@@ -74,7 +73,7 @@ QString countdownText(Instant instant, Instant now)
         return TimeText::tr("next try at any moment");
     if (instant - now > minutes(1))
         return TimeText::tr("next try in %1, at %2").arg(durationText(instant - now), timeText(instant, now));
-    // A second that has begun counts: it never says 0 s.
+    // Round up, so that the countdown never shows 0 s.
     return TimeText::tr("next try in %1 s").arg(ceil<seconds>(instant - now).count());
 }
 

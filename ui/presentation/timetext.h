@@ -6,16 +6,19 @@
 
 namespace daybook {
 
-/// `40 s`, `5 min`, `3 h`, `2 d`: one unit, rounded down, never less than nothing.
+/// Formats \p duration in one unit, rounded down: "40 s", "5 min", "3 h" or "2 d". Negative durations count
+/// as zero.
 QString durationText(Milliseconds duration);
-/// The local time of day, `14:05`; with its date where that is not the one of \p now.
+/// Formats \p instant as a local time such as "14:05". Includes the date if it differs from the date of \p
+/// now.
 QString timeText(Instant instant, Instant now);
 
-/// The same with seconds: `14:05:02`.
+/// Like timeText(), but includes seconds: "14:05:02".
 QString preciseTimeText(Instant instant, Instant now);
-/// What an attempt took: as durationText(), but finer below ten seconds.
+/// Like durationText(), but uses tenths of a second or milliseconds below ten seconds.
 QString preciseDurationText(Milliseconds duration);
-/// `next try in 40 s`; from a minute on with the time of day; `next try at any moment` once it has come.
+/// Returns a sentence that says when the next attempt starts. Includes the time of day if \p instant is more
+/// than a minute away.
 QString countdownText(Instant instant, Instant now);
 
 } // namespace daybook

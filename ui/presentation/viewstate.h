@@ -10,40 +10,38 @@
 
 namespace daybook {
 
-/// What the status bar states, each a fact of its own. Filled by `app`, put into words by the window.
+/// A snapshot of the account and sync status. The application fills it in, and the main window presents it.
 struct ViewState
 {
     enum class Connection {
         Unknown,
         Online,
-        Offline, ///< no connection gets out
+        Offline, ///< The server cannot be reached.
         ServerNotResponding,
         SignInAgain,
         Paused,
         WorkingOffline,
-        NoAccount, ///< local-only: nothing to connect to
+        NoAccount, ///< Local-only use, without a server.
     };
 
     Account account;
     Connection connection = Connection::Unknown;
-    std::optional<ServerCertificate> untrustedCertificate; ///< why nothing is sent to the server
+    std::optional<ServerCertificate> untrustedCertificate; ///< Set if this certificate blocks syncing.
     bool isBusy = false;
-    bool isBulkEditRunning = false; ///< entries, on this computer; it would end with the program
-    qint64 receivedCount =
-        0; ///< entries that came from the server while there are more; 0 where there are none
+    bool isBulkEditRunning = false; ///< Quitting would interrupt a bulk edit.
+    qint64 receivedCount = 0;       ///< Entries received so far by a pull that has more pages; otherwise 0.
     QueueSummary queue;
-    bool isQueueKnown = true; ///< else it could not be read, and there may be more than \c queue says
-    qint64 unacknowledgedCount =
-        0; ///< of those that wait: sent without an answer; known while somebody signs out
-    qint64 localEntryCount = 0; ///< that belong to no account
-    bool hasPulled = true;      ///< else its entries may be missing here
-    EntryCounts entryCounts;    ///< what the chips announce
-    QList<FailureGroup> causes; ///< of the entries that need attention
+    bool isQueueKnown = true;       ///< False if \c queue could not be read and may be out of date.
+    qint64 unacknowledgedCount = 0; ///< Sent without a response. Counted only during sign-out.
+    qint64 localEntryCount = 0;     ///< Entries that belong to no account.
+    bool hasPulled = true;          ///< False until the server's entries have been downloaded.
+    EntryCounts entryCounts;        ///< The counts on the filter chips.
+    QList<FailureGroup> causes;     ///< The errors of the entries that need attention.
     UndoState undo;
     std::optional<Instant> lastSyncedAt;
     std::optional<Instant> nextAttemptAt;
-    QString lastErrorCode; ///< code of what went wrong last; empty after a success
-    QStringList faults;    ///< of the network lab, as it names them; empty while none is on
+    QString lastErrorCode; ///< Empty after a success.
+    QStringList faults;    ///< The active Network Lab faults.
 
     bool operator==(const ViewState &) const = default;
 };

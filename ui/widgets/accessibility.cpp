@@ -18,8 +18,8 @@ QAccessibleInterface *createAnnouncerInterface(const QString &, QObject *object)
 
 } // namespace
 
-/// Qt 6.4 has no event for it, but screen readers say the name of a notification when it is shown: that is a
-/// widget of no size here.
+// Qt 6.4 has no announcement event. Screen readers speak the name of a notification when it is shown, so show
+// a zero-sized widget with that role.
 void announce(const QWidget *widget, const QString &text)
 {
     QAccessible::installFactory(createAnnouncerInterface);

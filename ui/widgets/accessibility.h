@@ -6,8 +6,9 @@ class QWidget;
 
 namespace daybook {
 
-/// Has screen readers say \p text at once, wherever the focus is. \p from: a widget of the window it is
-/// about.
+/// Makes screen readers speak \p text immediately, regardless of the keyboard focus.
+///
+/// \p widget can be any widget in the window that the announcement refers to.
 void announce(const QWidget *widget, const QString &text);
 
 } // namespace daybook

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// A framed, tinted row for a condition that lasts until the user acts. It is initially hidden.
+/// A framed, tinted row for a condition that lasts until the user acts. The banner is initially hidden.
 class Banner : public QWidget
 {
     Q_OBJECT
@@ -12,8 +12,8 @@ class Banner : public QWidget
 public:
     explicit Banner(QWidget *parent = nullptr);
 
-    /// Lays out the glyph named \p icon, \p label and \p button, and takes ownership of both widgets.
-    /// Call this function once.
+    /// Lays out the icon named \p icon, \p label and \p button, and takes ownership of both widgets. Call
+    /// this function once.
     void setupUi(QLatin1StringView icon, QWidget *label, QWidget *button);
 
 protected:

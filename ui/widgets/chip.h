@@ -4,15 +4,16 @@
 
 namespace daybook {
 
-/// One of several exclusive choices that says how many there are of it. It becomes wider with its number but
-/// never narrower again, so that what stands beside it stays in place while numbers fall.
+/// A pill-shaped exclusive toggle button with an optional count.
+///
+/// The chip grows with its text but never shrinks, so neighboring widgets stay in place when the count falls.
 class Chip final : public QPushButton
 {
     Q_OBJECT
 
 public:
     explicit Chip(const QString &label, QWidget *parent = nullptr);
-    /// A choice without a number has none to announce.
+    /// Shows \p count after the label.
     void setCount(qint64 count);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }

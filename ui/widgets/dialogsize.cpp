@@ -7,7 +7,7 @@ namespace daybook {
 
 void growToFit(QDialog &dialog)
 {
-    dialog.layout()->activate(); // a text that grew is known only to the layout around it
+    dialog.layout()->activate(); // Recompute the layout after text changes.
     const int requiredHeight = dialog.layout()->totalHeightForWidth(dialog.width());
     if (dialog.isVisible() && requiredHeight > dialog.height())
         dialog.resize(dialog.width(), requiredHeight);

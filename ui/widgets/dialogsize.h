@@ -4,8 +4,8 @@ class QDialog;
 
 namespace daybook {
 
-/// A dialog does not grow by itself with a text that wraps, or with what is shown later. Before it is shown
-/// it finds its size itself.
+/// Increases the height of a visible \p dialog until its contents fit. Qt does not do so for word-wrapped
+/// labels.
 void growToFit(QDialog &dialog);
 
 } // namespace daybook

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// A one-line label that gives way: what has no room is elided, and stands in the tooltip.
+/// A single-line label that can shrink and elides its text on the right.
 class ElidedLabel final : public QLabel
 {
     Q_OBJECT

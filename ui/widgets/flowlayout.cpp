@@ -44,7 +44,7 @@ void FlowLayout::setGeometry(const QRect &rect)
     doLayout(rect, LayoutMode::Apply);
 }
 
-/// The height it takes.
+/// Returns the height that the items need in \p rect. Moves the items only if \p mode is Apply.
 int FlowLayout::doLayout(const QRect &rect, LayoutMode mode) const
 {
     const QRect inner = rect.marginsRemoved(contentsMargins());

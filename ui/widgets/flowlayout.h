@@ -5,7 +5,7 @@
 
 namespace daybook {
 
-/// Places widgets beside each other like words of a text: what does not fit begins the next line.
+/// Arranges widgets in a row and wraps to the next row when the width runs out.
 class FlowLayout final : public QLayout
 {
     Q_OBJECT

@@ -5,8 +5,7 @@
 
 namespace daybook {
 
-/// A small icon in the colours of the palette of the moment, sharp at every scale. What it means stands
-/// beside it in words.
+/// Displays a small decorative icon. Unlike a QLabel pixmap, the icon follows palette and scale changes.
 class IconLabel final : public QWidget
 {
     Q_OBJECT

@@ -28,7 +28,7 @@ InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
         auto *close = new QToolButton;
         close->setIcon(themedIcon(QLatin1StringView("close")));
         close->setAutoRaise(true);
-        close->setToolTip(tr("Close this message"));
+        close->setToolTip(tr("Close message"));
         close->setAccessibleName(close->toolTip());
         connect(close, &QToolButton::clicked, this, &InlineMessage::clear);
         m_row->addWidget(close, 0, Qt::AlignTop);
@@ -45,9 +45,9 @@ void InlineMessage::showSuggestions(const QString &text, const QStringList &sugg
         auto *button = new QPushButton(suggestion);
         connect(button, &QPushButton::clicked, this,
                 [this, suggestion] { Q_EMIT suggestionChosen(suggestion); });
-        button->setAutoDefault(true); // Enter is for the one with the focus
+        button->setAutoDefault(true); // Enter triggers the focused button.
         m_row->addWidget(button);
-        button->show(); // now, so that the very next key can lead there
+        button->show(); // Show it now, so that an immediate Tab reaches it.
         setTabOrder(m_suggestionButtons.isEmpty() ? field : m_suggestionButtons.last(), button);
         m_suggestionButtons.append(button);
     }
@@ -57,7 +57,7 @@ void InlineMessage::removeSuggestions()
 {
     for (QWidget *button : std::as_const(m_suggestionButtons)) {
         button->hide();
-        button->deleteLater(); // it may be the one that was pressed
+        button->deleteLater(); // The button may be emitting clicked().
     }
     m_suggestionButtons.clear();
 }

@@ -10,8 +10,9 @@ namespace daybook {
 
 class IconLabel;
 
-/// A sentence about what went wrong, in the form it belongs to. Takes no room while there is none, and is
-/// read out by screen readers when it comes.
+/// Shows an error or a confirmation inside a form and announces it to screen readers.
+///
+/// The widget is hidden while it has no message.
 class InlineMessage final : public QWidget
 {
     Q_OBJECT
@@ -21,14 +22,15 @@ public:
 
     explicit InlineMessage(CloseMode closeMode = CloseMode::NoCloseButton, QWidget *parent = nullptr);
     QString text() const;
-    /// With a button for each answer; from \p field the next Tab leads to them.
+    /// Shows the error \p text with a button for each of \p suggestions. The buttons follow \p field in the
+    /// tab order.
     void showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field);
 
 public Q_SLOTS:
     void showError(const QString &text);
     /// Shows \p text below the current message, unless the message already contains it.
     void appendError(const QString &text);
-    void showSuccess(const QString &text); ///< nothing went wrong
+    void showSuccess(const QString &text);
     void clear();
 
 Q_SIGNALS:

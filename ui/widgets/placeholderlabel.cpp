@@ -22,7 +22,8 @@ PlaceholderLabel::PlaceholderLabel(const QString &text, QAbstractItemView *view)
     updateVisibility();
 }
 
-/// A layout would miss that the header takes its part as the view comes up.
+/// Follows the viewport's size. A layout would miss the resize that the header causes when the view is first
+/// shown.
 bool PlaceholderLabel::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::Show)

@@ -6,12 +6,13 @@ class QAbstractItemView;
 
 namespace daybook {
 
-/// What a view says in its middle while it has no rows. **Owner:** the view, which has its model already.
+/// A centered text that is visible while an item view has no rows.
 class PlaceholderLabel final : public QLabel
 {
     Q_OBJECT
 
 public:
+    /// Creates the label as a child of \p view's viewport. The view must already have its model.
     PlaceholderLabel(const QString &text, QAbstractItemView *view);
 
 protected:

@@ -19,7 +19,7 @@ struct SaveFile
 
 constexpr QLatin1StringView overwritePromptName("replace");
 
-/// `csv` of `Table (*.csv)`
+/// Returns `csv` for `CSV files (*.csv)`.
 QString suffixOfFilter(const QString &filter)
 {
     return filter.mid(filter.lastIndexOf(QLatin1Char('.')) + 1).remove(QLatin1Char(')'));
@@ -29,8 +29,7 @@ void confirmOverwrite(QWidget *parent, const QString &path, const std::function<
 {
     auto *box = new QMessageBox(
         QMessageBox::Question, parent->windowTitle(),
-        SaveFile::tr("There is a file %1 already. Shall it be replaced?").arg(QFileInfo(path).fileName()), {},
-        parent);
+        SaveFile::tr("“%1” already exists. Replace it?").arg(QFileInfo(path).fileName()), {}, parent);
     box->setObjectName(overwritePromptName);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -52,13 +51,13 @@ QString defaultFileDialogFolder()
 void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
                         const QString &name, const std::function<void(const QString &path)> &onSelected)
 {
-    // Beside a dialog, not in it: one that goes away by itself must not take the chooser along, which may be
-    // in the middle of a menu of its own.
+    // If the parent is a dialog, make the file dialog its sibling. The parent may be deleted while the file
+    // dialog runs a nested event loop, such as a context menu.
     auto *dialog = new QFileDialog(parent->parentWidget() ? parent->parentWidget() : parent, title);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(parent, &QObject::destroyed, dialog, &QWidget::hide);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    // Some desktops ask before the suffix is there: about another file.
+    // Some native dialogs confirm before appending the suffix, and so check the wrong file.
     dialog->setOption(QFileDialog::DontConfirmOverwrite);
     dialog->setNameFilters(filters);
     dialog->setDefaultSuffix(suffixOfFilter(filters.first()));
@@ -79,7 +78,7 @@ void closeFileDialogs(const QWidget &window)
 {
     for (QFileDialog *dialog : window.findChildren<QFileDialog *>()) {
         QObject::disconnect(dialog, &QFileDialog::fileSelected, nullptr, nullptr);
-        dialog->hide(); // and no more: it may be in the middle of a question of its own
+        dialog->hide(); // Do not delete it: it may be running a nested event loop.
     }
     for (QMessageBox *prompt : window.findChildren<QMessageBox *>(overwritePromptName))
         prompt->reject();

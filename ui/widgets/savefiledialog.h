@@ -8,17 +8,17 @@ class QWidget;
 
 namespace daybook {
 
-/// Where people look for files first; not everybody has a folder for documents.
+/// Returns the user's documents folder, or the home folder if the documents folder does not exist.
 QString defaultFileDialogFolder();
 
-/// Asks for a file to write, in defaultFileDialogFolder() at first. The suffix of the chosen one of \p
-/// filters
-/// (`Table (*.csv)`) is added where it is missing, and what has that name then is replaced only if the person
-/// agrees.
+/// Opens a file dialog that suggests \p name, and calls \p onSelected with the chosen path.
+///
+/// Each of \p filters has a single suffix, as in `CSV files (*.csv)`. The selected filter's suffix is
+/// appended to a name that has none. Overwriting an existing file requires confirmation.
 void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
                         const QString &name, const std::function<void(const QString &path)> &onSelected);
 
-/// Takes choosers of files away that belong to \p window, with what they ask.
+/// Hides the file dialogs of \p window and rejects their overwrite prompts. Their callbacks are not called.
 void closeFileDialogs(const QWidget &window);
 
 } // namespace daybook

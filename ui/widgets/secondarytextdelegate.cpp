@@ -19,7 +19,7 @@ void SecondaryTextDelegate::initStyleOption(QStyleOptionViewItem *option, const 
     QStyledItemDelegate::initStyleOption(option, index);
     option->font.setPointSizeF(option->font.pointSizeF() * 0.9);
     option->fontMetrics = QFontMetrics(option->font);
-    option->textElideMode = Qt::ElideMiddle; // ids and names differ at their ends
+    option->textElideMode = Qt::ElideMiddle; // IDs and names often differ only at the end.
     option->palette.setBrush(QPalette::Text, option->palette.placeholderText());
 }
 

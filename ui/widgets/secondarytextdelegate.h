@@ -4,8 +4,7 @@
 
 namespace daybook {
 
-/// Cells that stand back behind the ones beside them: small, in the colour of hints, and
-/// with room to their neighbours.
+/// Draws cells as secondary text: indented, in a smaller font and in the placeholder color.
 class SecondaryTextDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -24,7 +24,7 @@ void updateChildItems(QTreeWidgetItem *parent, const QStringList &keys)
         auto *item = new QTreeWidgetItem;
         item->setData(0, treeItemKeyRole, keys[row]);
         parent->insertChild(row, item);
-        const int column = item->treeWidget()->columnCount() - 1; // whose width does not follow its contents
+        const int column = item->treeWidget()->columnCount() - 1; // This column is not sized to its contents.
         item->setSizeHint(column, {0, item->treeWidget()->fontMetrics().lineSpacing() * 3 / 2});
     }
     while (parent->childCount() > keys.size())

@@ -6,8 +6,10 @@ class QTreeWidgetItem;
 
 namespace daybook {
 
-/// Makes the children of \p parent those that \p keys stand for, in that order. Those that were there already
-/// stay, with their selection and what is below them; new ones come empty, and as high as in a table.
+/// Inserts and removes children of \p parent so that there is one child for each of \p keys, in that order.
+///
+/// Existing children that are already in order keep their selection and descendants. New children are empty
+/// and have the height of a table row.
 void updateChildItems(QTreeWidgetItem *parent, const QStringList &keys);
 
 } // namespace daybook

@@ -8,11 +8,9 @@ class QPushButton;
 
 namespace daybook {
 
-// What several windows make alike.
-
-/// For plain text that may need more than one line.
+/// Creates a word-wrapped plain-text label.
 QLabel *createWrappingLabel();
-/// A button that Enter does not press from elsewhere in a dialog; \p hint is its tooltip.
+/// Creates a push button with the icon named \p icon. The button never becomes a dialog's default button.
 QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const QString &toolTip);
 
 /// Returns a tooltip that displays \p text literally. Qt interprets tooltips that look like HTML, so use this

@@ -9,8 +9,7 @@ namespace daybook {
 
 namespace {
 
-/// Text of several lines, each wrapped and the others standing back behind the last; one that is alone is the
-/// head of what stands below it, and in bold.
+/// Draws an icon and word-wrapped text for WrappingTreeView.
 class WrappingDelegate final : public QStyledItemDelegate
 {
 public:
@@ -34,7 +33,7 @@ public:
     }
 
 private:
-    /// Paints where there is a painter; gives the height.
+    /// Lays out the item in \p rect and returns its height. Also paints the item if \p painter is not null.
     int layoutItem(const QRect &rect, const QStyleOptionViewItem &option, const QModelIndex &index,
                    QPainter *painter) const
     {
@@ -117,7 +116,7 @@ void WrappingTreeView::restoreScrollPosition()
 {
     if (!m_topIndex.isValid())
         return;
-    doItemsLayout(); // positions and the scroll bar's range are otherwise still those of before
+    doItemsLayout(); // Update the row positions and the scroll range first.
     verticalScrollBar()->setValue(verticalScrollBar()->value() + visualRect(m_topIndex).top() - m_topOffset);
     m_topIndex = QModelIndex();
 }

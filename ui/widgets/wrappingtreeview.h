@@ -4,7 +4,10 @@
 
 namespace daybook {
 
-/// The operations of an entry with their attempts, all open at first, wrapped to the width there is.
+/// A read-only tree view that wraps item text to its width and expands new top-level rows.
+///
+/// An item with one line of text is drawn in bold as a heading. In an item with several lines, all lines
+/// except the last are drawn as secondary text.
 class WrappingTreeView final : public QTreeView
 {
     Q_OBJECT
@@ -13,8 +16,11 @@ public:
     explicit WrappingTreeView(QWidget *parent = nullptr);
 
     void setModel(QAbstractItemModel *model) override;
-    /// What is looked at stays where it is while the rows change; at the top new ones come into view.
+    /// Remembers the top visible row. Call this before rows change, and restoreScrollPosition() afterward.
+    ///
+    /// Does nothing if the view is scrolled to the top, so that new rows become visible there.
     void saveScrollPosition();
+    /// Scrolls the row remembered by saveScrollPosition() back to its previous position.
     void restoreScrollPosition();
 
 protected:

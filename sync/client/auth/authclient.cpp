@@ -14,7 +14,7 @@ namespace {
 
 constexpr qsizetype maxDeviceNameLength = 64;
 
-/// Scheme, host and port as they stand in `Account::serverOrigin`: one spelling for one server.
+/// Normalizes \p input for Account::serverOrigin, so that each server has exactly one origin string.
 Result<QString> canonicalOrigin(const QString &input)
 {
     const QUrl url(input.trimmed(), QUrl::StrictMode);
@@ -54,7 +54,7 @@ Error toAuthError(const QString &origin, const TransportReply &reply)
     case ClassifiedResponse::Kind::Rejected: return {ErrorKind::Rejected, response.outcome.errorDetail, code};
     default:
         return {ErrorKind::Network,
-                QStringLiteral("%1 gives no usable answer: %2").arg(origin, response.outcome.errorDetail),
+                QStringLiteral("no valid response from %1: %2").arg(origin, response.outcome.errorDetail),
                 code};
     }
 }
@@ -176,7 +176,7 @@ void AuthClient::fail(const QString &origin, const TransportReply &reply)
     Q_EMIT failed(toAuthError(origin, reply));
 }
 
-/// As an answer would come: from the event loop.
+/// Emits failed() from the event loop, like the result of a request.
 void AuthClient::failLater(const Error &error)
 {
     d->call.reset();

@@ -12,9 +12,11 @@
 
 namespace daybook {
 
-/// A one-off exchange with a server for signing up and in, before there is an account to run a service for.
-/// One at a time: a new one ends the one under way.
-/// **Thread:** the one that made it, which must run an event loop. Destroying it aborts.
+/// Signs up, signs in and signs out. It works independently of SyncService, which requires a signed-in
+/// account.
+///
+/// Starting a request aborts the previous request, as does the destructor. Results are always reported
+/// asynchronously, so the object's thread must run an event loop.
 class AuthClient final : public QObject
 {
     Q_OBJECT
@@ -22,7 +24,7 @@ class AuthClient final : public QObject
 public:
     struct SignInResult
     {
-        Account account; ///< without a local id yet
+        Account account; ///< has no local id yet
         TokenPair tokens;
     };
 
@@ -30,12 +32,15 @@ public:
     explicit AuthClient(std::unique_ptr<Transport> transport, QObject *parent = nullptr);
     ~AuthClient() override;
 
-    /// \p serverOrigin as a person types it: `https://example.org`, perhaps with a slash behind. The account
-    /// in the answer has it in its one canonical form.
+    /// Creates an account and emits signedUp() or failed().
+    ///
+    /// \p serverOrigin is user input such as `https://example.org/`. The emitted account contains its
+    /// canonical form.
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
                 const QString &displayName);
+    /// Creates a session and emits signedIn() or failed().
     void signIn(const QString &serverOrigin, const QString &username, const QString &password);
-    /// Gives up what is under way; nothing more is heard of it.
+    /// Aborts the request in flight without emitting a signal.
     void cancel();
     /// Revokes the session of \p tokens, refreshing it first if the access token has expired.
     ///
@@ -47,8 +52,8 @@ Q_SIGNALS:
     void signedUp(const daybook::Account &account);
     void signedIn(const daybook::AuthClient::SignInResult &result);
     void signedOut();
-    void certificateUntrusted(
-        const daybook::ServerCertificate &certificate); ///< nothing was sent; failed() follows
+    /// Emitted before failed() if the request was not sent because \p certificate is not trusted.
+    void certificateUntrusted(const daybook::ServerCertificate &certificate);
     void failed(const daybook::Error &error);
 
 private:

@@ -22,7 +22,7 @@ QByteArray serializeTokens(const TokenPair &tokens, const QString &accountId)
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
-/// Nothing where the session is another account's, however it came to this place.
+/// Returns no tokens if \p bytes is malformed or belongs to another account.
 std::optional<TokenPair> deserializeTokens(const QByteArray &bytes, const QString &accountId)
 {
     const QJsonObject object = QJsonDocument::fromJson(bytes).object();
@@ -70,8 +70,8 @@ CredentialStore::CredentialStore(CredentialScope scope, QObject *parent)
 
 void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> callback)
 {
-    // Memory and file hold something only where the keychain took the latest pair no more: an older one in it
-    // would be refused, and its use end the session.
+    // Memory and the file take precedence, because they hold tokens only if the last keychain write failed.
+    // The keychain may then hold an older refresh token, and reusing that token would end the session.
     const std::optional<TokenPair> memoryTokens = m_scope.memory->tokens();
     const auto fallbackTokens = memoryTokens ? Result(memoryTokens) : loadFromFile();
     if (!fallbackTokens || *fallbackTokens) {
@@ -178,8 +178,9 @@ Result<void> CredentialStore::storeInFile(const TokenPair &tokens)
                          file.open(QIODevice::WriteOnly) && file.setPermissions(ownerOnly) &&
                          file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
-        return Error{ErrorKind::Credentials,
-                     QStringLiteral("cannot keep the session in %1: %2").arg(m_filePath, file.errorString())};
+        return Error{
+            ErrorKind::Credentials,
+            QStringLiteral("cannot store the session in %1: %2").arg(m_filePath, file.errorString())};
     return {};
 }
 

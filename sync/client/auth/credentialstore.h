@@ -10,7 +10,7 @@
 
 namespace daybook {
 
-/// Tokens that are kept nowhere but in this process; shared by the threads of the program. **Thread:** any.
+/// Holds tokens that cannot be stored persistently. Thread-safe.
 class TokenMemory
 {
 public:
@@ -22,20 +22,23 @@ private:
     std::optional<TokenPair> m_tokens;
 };
 
-/// Which session is meant and where it may be kept.
+/// Identifies a session and the locations in which its tokens may be stored.
 struct CredentialScope
 {
-    QString dataFolder; ///< two data folders of one account have two sessions
+    QString dataFolder; ///< each data folder has its own session, even for the same account
     QString serverOrigin;
     QString serverAccountId;
-    bool isFileAllowed = false; ///< the person agreed to a file where there is no keychain
+    bool isFileAllowed = false; ///< the user allows a token file if no keychain is available
     std::shared_ptr<TokenMemory> memory = std::make_shared<TokenMemory>();
     Keychain keychain = {};
 };
 
-/// Keeps the session of one account: in the system's keychain; where there is none, in a 0600 file outside
-/// the data folder if the person agreed (or had agreed: the file is there); else in memory only.
-/// **Thread:** the one that made it, with an event loop.
+/// Stores the tokens of one account in the system keychain.
+///
+/// If no keychain is available, the tokens go to a file with mode 0600 outside the data folder, provided that
+/// the user allows it or the file already exists. Otherwise they are kept in memory only.
+///
+/// Use the object on the thread that created it. That thread needs an event loop.
 class CredentialStore final : public QObject, public TokenStore
 {
     Q_OBJECT
@@ -50,7 +53,7 @@ public:
     void clear(std::function<void(Result<void>)> callback) override;
     QString refreshLockPath() const override;
 
-    /// Whether what was stored last outlives this process.
+    /// Returns true if the last store() wrote the tokens to the keychain or to a file.
     bool isPersistent() const { return m_persistent; }
 
 private:

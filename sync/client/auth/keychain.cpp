@@ -11,7 +11,7 @@ namespace daybook {
 
 namespace {
 
-/// Lives in the application's thread and tells the thread that asked.
+/// Delivers a result from the main thread to the thread that made the request.
 class KeychainRelay final : public QObject
 {
     Q_OBJECT
@@ -23,7 +23,8 @@ Q_SIGNALS:
     void finished(const daybook::KeychainResult &result);
 };
 
-/// \p makeJob is called in the application's thread; \p read takes the secret out of the job that ended well.
+/// Runs the job that \p makeJob creates on the main thread. \p readSecret extracts the secret from a
+/// successful job.
 template<typename MakeJob, typename Read>
 void runKeychainJob(QObject *context, const KeychainCallback &callback, MakeJob makeJob, Read readSecret)
 {

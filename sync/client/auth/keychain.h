@@ -8,19 +8,19 @@
 
 namespace daybook {
 
-/// What the system's keychain said; `ok` is false where there is none, it is locked, or it has no such
-/// secret.
+/// The result of a keychain operation. `ok` is false if the keychain is unavailable or locked, or if the key
+/// does not exist.
 struct KeychainResult
 {
     bool ok = false;
-    QByteArray secret; ///< of a reading
+    QByteArray secret; ///< set by a successful read
 };
 
 using KeychainCallback = std::function<void(const KeychainResult &)>;
 
-// Questions to the system's keychain, from any thread with an event loop. The answer comes there later,
-// unless \p context is gone by then. QtKeychain's queue of jobs is one per process and not thread-safe: the
-// jobs themselves always run in the application's thread, whose event loop must be running.
+// Asynchronous keychain access from any thread that has an event loop. The callback runs on the thread of \p
+// context, unless \p context has been destroyed. QtKeychain has one job queue per process, which is not
+// thread-safe, so the jobs run on the main thread. Its event loop must be running.
 void readFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback);
 void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
                      const KeychainCallback &callback);

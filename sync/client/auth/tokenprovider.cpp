@@ -15,9 +15,9 @@ namespace {
 using TokenResultKind = TokenResult::Kind;
 
 constexpr Milliseconds lockPollInterval{200};
-/// Longer than a refresh can take, so that only the lock of a dead process is taken over.
+/// Longer than any refresh, so that only the lock of a dead process becomes stale.
 constexpr Milliseconds staleLockAge = std::chrono::seconds(90);
-/// Who refuses a token sooner than that would refuse the next one as well.
+/// If a token is rejected this soon after a refresh, another refresh would not help.
 constexpr Milliseconds recentRefreshPeriod = std::chrono::minutes(1);
 
 std::optional<SessionResource> decodeRefreshReply(const TransportReply &reply)
@@ -69,7 +69,7 @@ void TokenProvider::markAccepted(const QString &accessToken)
 
 void TokenProvider::reset()
 {
-    ++*m_generation; // what is under way was for the old session
+    ++*m_generation; // Invalidate the callbacks of the previous session.
     m_call.reset();
     m_lock.reset();
     m_timer->stop();
@@ -114,8 +114,8 @@ void TokenProvider::loadTokens()
     }));
 }
 
-/// Takes the lock of this account's tokens, waiting while another process refreshes, and looks at what is
-/// stored before anything is sent: that process may have done it.
+/// Acquires the refresh lock and reloads the tokens before refreshing, because another process may have
+/// refreshed them already.
 void TokenProvider::lockAndRefresh()
 {
     if (const QString path = m_tokenStore.refreshLockPath(); !path.isEmpty()) {
@@ -123,10 +123,10 @@ void TokenProvider::lockAndRefresh()
         m_lock->setStaleLockTime(staleLockAge);
         if (!m_lock->tryLock(0)) {
             if (m_lock->error() != QLockFile::LockFailedError)
-                return fail(
-                    TokenResultKind::StoreFailed,
-                    {ErrorKind::Credentials, QStringLiteral("the lock file of the session cannot be made")});
-            return m_timer->start(lockPollInterval); // and begin() again
+                return fail(TokenResultKind::StoreFailed,
+                            {ErrorKind::Credentials,
+                             QStringLiteral("cannot create the lock file for the token refresh")});
+            return m_timer->start(lockPollInterval); // The timer calls process() again.
         }
     }
     m_tokenStore.load(guarded([this](const Result<std::optional<TokenPair>> &stored) {
@@ -167,7 +167,7 @@ void TokenProvider::handleRefreshReply(const TokenPair &used, const TransportRep
         fail(TokenResultKind::Unavailable, error, response.retryAfter);
 }
 
-/// A pair that cannot be kept is not used either: its first use would make the stored one worthless.
+/// Uses \p tokens only if they can be stored, because their first use invalidates the stored tokens.
 void TokenProvider::storeTokens(const TokenPair &tokens)
 {
     failpoint(Failpoint::TokensRefreshed);
@@ -180,8 +180,7 @@ void TokenProvider::storeTokens(const TokenPair &tokens)
                        }));
 }
 
-/// Somebody who could not see the lock may have been faster; otherwise the stored pair is worth nothing any
-/// more.
+/// Ends the session, unless a process that does not share the lock has stored newer tokens.
 void TokenProvider::handleRefreshRejected(const TokenPair &used)
 {
     m_tokenStore.load(guarded([this, used](const Result<std::optional<TokenPair>> &stored) {
@@ -191,7 +190,7 @@ void TokenProvider::handleRefreshRejected(const TokenPair &used)
     }));
 }
 
-/// Later it may have expired unused, as on a computer that fell asleep.
+/// An older token may have expired without being used, for example while the system was suspended.
 bool TokenProvider::isRecentlyRefreshed() const
 {
     return m_refreshedAt && std::chrono::abs(m_clock.now() - *m_refreshedAt) < recentRefreshPeriod;

@@ -17,51 +17,55 @@ class QLockFile;
 
 namespace daybook {
 
-/// What became of asking for an access token.
+/// The result of requesting an access token from TokenProvider.
 struct TokenResult
 {
     enum class Kind {
-        Token,        ///< `accessToken` is worth a try
-        SessionEnded, ///< refused for good or never there: the person has to sign in again
-        NotReachable, ///< a refresh is due and nothing gets out: probe later
-        Unavailable,  ///< a refresh is due and no usable answer came: after `retryAfter`, else probe later
-        StoreFailed,  ///< the tokens cannot be read or kept; `error` says why
+        Token,        ///< accessToken is set
+        SessionEnded, ///< the tokens are missing or revoked; the user must sign in again
+        NotReachable, ///< the refresh request could not be sent
+        Unavailable,  ///< the refresh failed temporarily; retryAfter may be set
+        StoreFailed,  ///< the TokenStore failed
     };
 
     Kind kind = Kind::SessionEnded;
     QString accessToken;
     std::optional<Milliseconds> retryAfter;
-    Error error{};                                           ///< for all but Token
-    std::optional<ServerCertificate> untrustedCertificate{}; ///< why nothing gets out
+    Error error{};                                           ///< set for all kinds except Token
+    std::optional<ServerCertificate> untrustedCertificate{}; ///< may be set for NotReachable
 
     bool operator==(const TokenResult &) const = default;
 };
 
-/// The access token of one account. That a token expired is known from a 401 only, never from this computer's
-/// clock. However many requests are refused at once, one refresh goes out, also among several processes (lock
-/// file of the TokenStore); a new pair is stored before it is used.
-/// **Thread:** the worker's. Handlers are called from its event loop, never from inside a call of this class,
-/// and must not destroy it. **Ends:** destroying it aborts a refresh under way and calls nobody.
+/// Provides the access token of one account and refreshes it on demand.
+///
+/// Only a 401 response marks a token as expired; the local clock never does. Concurrent callers share one
+/// refresh request, and a lock file serializes refreshes across processes. New tokens are stored before use.
+///
+/// Use it only in the worker's thread. Handlers are called from the event loop and must not destroy this
+/// object. The destructor aborts a refresh without calling the handlers.
 class TokenProvider
 {
 public:
     using Handler = std::function<void(const TokenResult &)>;
 
-    /// \p transport, \p tokens and \p clock must outlive it; \p wakeup is used by nobody else.
+    /// \p transport, \p tokenStore and \p clock must outlive this object.
     TokenProvider(Account account, Transport &transport, TokenStore &tokenStore,
                   std::unique_ptr<AbstractTimer> timer, const Clock &clock);
     ~TokenProvider();
     TokenProvider(const TokenProvider &) = delete;
     TokenProvider &operator=(const TokenProvider &) = delete;
 
-    /// The token to send with.
+    /// Calls \p handler with the current access token, loading it from the TokenStore if necessary.
     void requestToken(Handler handler);
-    /// A request with \p accessToken got 401: answers with another token, refreshing where needed. A token
-    /// that was refused within a minute of its refresh, before accepted(), ends the session.
+    /// Reports that the server rejected \p accessToken with 401, and calls \p handler with a newer token.
+    ///
+    /// The session ends if a token is rejected within a minute of its refresh and markAccepted() was not
+    /// called for it.
     void requestTokenAfterRejection(const QString &accessToken, Handler handler);
-    /// The server answered something else than 401 to \p accessToken.
+    /// Reports that the server responded to \p accessToken with a status other than 401.
     void markAccepted(const QString &accessToken);
-    /// The person signed in again: forgets what is held and reads the stored pair anew.
+    /// Discards the cached tokens and aborts any refresh. Call this after the user has signed in again.
     void reset();
 
 private:
@@ -79,7 +83,7 @@ private:
     void endSession();
     void fail(TokenResult::Kind kind, const Error &error, std::optional<Milliseconds> retryAfter = {});
     void finish(const TokenResult &finish);
-    /// \p step, unless the session is gone or was renewed by then.
+    /// Wraps \p callback so that it does nothing after this object is destroyed or reset.
     template<typename Step>
     auto guarded(Step callback);
 
@@ -90,15 +94,15 @@ private:
     const Clock &m_clock;
 
     std::optional<TokenPair> m_tokenPair;
-    bool m_isTokenRejected = false;       ///< the server answered 401 to it
-    std::optional<Instant> m_refreshedAt; ///< where the server has not accepted the pair so far
+    bool m_isTokenRejected = false;       ///< the server responded with 401
+    std::optional<Instant> m_refreshedAt; ///< cleared after the server accepts the token
     bool m_hasSessionEnded = false;
 
     std::vector<Handler> m_pendingHandlers;
-    bool m_isBusy = false; ///< a step is under way that ends in answer()
+    bool m_isBusy = false; ///< true from enqueue() until finish()
     std::unique_ptr<QLockFile> m_lock;
     std::unique_ptr<TransportCall> m_call;
-    std::shared_ptr<int> m_generation = std::make_shared<int>(0); ///< counts renewed()
+    std::shared_ptr<int> m_generation = std::make_shared<int>(0); ///< incremented by reset()
 };
 
 } // namespace daybook

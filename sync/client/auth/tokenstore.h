@@ -10,7 +10,7 @@
 
 namespace daybook {
 
-/// The two tokens of a session. Never logged, never in the queue, never on a command line.
+/// The tokens of a session. They must never appear in logs, the queue or command lines.
 struct TokenPair
 {
     QString accessToken;
@@ -19,8 +19,10 @@ struct TokenPair
     bool operator==(const TokenPair &) const = default;
 };
 
-/// Seam: where the tokens of one account are kept. Answers may come later (a keychain asks the person); they
-/// come in the thread that asked, which must run an event loop.
+/// Stores the tokens of one account.
+///
+/// Callbacks may be asynchronous, because a keychain can prompt the user. They run in the calling thread,
+/// which must have an event loop.
 class TokenStore
 {
 public:
@@ -28,11 +30,12 @@ public:
     virtual void load(std::function<void(Result<std::optional<TokenPair>>)> callback) = 0;
     virtual void store(const TokenPair &tokens, std::function<void(Result<void>)> callback) = 0;
     virtual void clear(std::function<void(Result<void>)> callback) = 0;
-    /// Path of the lock file that two refreshing processes share; empty where nobody else can see these
-    /// tokens.
+    /// Returns the path of the lock file that serializes token refreshes across processes, or an empty string
+    /// if no other process can access these tokens.
     virtual QString refreshLockPath() const = 0;
 };
 
+/// Creates a TokenStore in the thread that will use it.
 using TokenStoreFactory = std::function<std::unique_ptr<TokenStore>()>;
 
 } // namespace daybook

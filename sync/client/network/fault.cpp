@@ -22,7 +22,7 @@ struct FaultKindName
     QLatin1StringView name;
 };
 
-/// In the order of the kinds.
+/// Indexed by Fault::Kind.
 constexpr std::array faultKindNames = {
     FaultKindName{Fault::Kind::LoseRequest, QLatin1StringView("lose-request")},
     FaultKindName{Fault::Kind::LoseReply, QLatin1StringView("lose-reply")},
@@ -52,7 +52,7 @@ Result<qint64> parseFaultNumber(QStringView name, QStringView text, qint64 min, 
 struct FaultOption
 {
     QStringView name;
-    QStringView value; ///< null where there is no `=`
+    QStringView value; ///< null if there is no `=`
 };
 
 FaultOption splitFaultOption(QStringView text)
@@ -75,8 +75,7 @@ Result<void> applyFaultParameter(Fault &fault, const FaultOption &option)
         return status.error();
     fault.status = static_cast<int>(*status);
     if (!fault.corruptsIfMatch() && !canInjectStatus(fault.status))
-        return invalidFaultError(
-            QStringLiteral("fault: no refusal with status %1 can be made up").arg(fault.status));
+        return invalidFaultError(QStringLiteral("fault: status %1 cannot be simulated").arg(fault.status));
     return {};
 }
 
@@ -93,8 +92,8 @@ Result<Fault> parseFaultKind(QStringView text)
         const auto applied = hasParameter ? applyFaultParameter(fault, kind) : Result<void>();
         return applied ? Result<Fault>(fault) : Result<Fault>(applied.error());
     }
-    return invalidFaultError(QStringLiteral("fault: \"%1\" is none of lose-request, lose-reply, cut-reply, "
-                                            "endless-reply, latency=MS, status=CODE, html, mix")
+    return invalidFaultError(QStringLiteral("fault: unknown kind \"%1\"; use lose-request, lose-reply, "
+                                            "cut-reply, endless-reply, latency=MS, status=CODE, html or mix")
                                  .arg(text.toString()));
 }
 
@@ -119,10 +118,9 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
         !fault.corruptsIfMatch())
         return readNumber(0, maxRetryAfterSeconds,
                           [&](qint64 seconds) { fault.retryAfter = std::chrono::seconds(seconds); });
-    return invalidFaultError(
-        QStringLiteral("fault: \"%1\" is unknown or does not belong here; times=N, percent=P and "
-                       "seed=N fit all faults, retry-after=S fits status, but not 412")
-            .arg(text.toString()));
+    return invalidFaultError(QStringLiteral("fault: invalid option \"%1\"; use times=N, percent=P, seed=N "
+                                            "or, with a status other than 412, retry-after=S")
+                                 .arg(text.toString()));
 }
 
 } // namespace
@@ -135,7 +133,8 @@ Result<Fault> Fault::fromText(const QString &text)
     for (qsizetype i = 1; fault && i < parts.size(); ++i) {
         const QStringView name = splitFaultOption(parts[i]).name;
         if (seen.contains(name))
-            return invalidFaultError(QStringLiteral("fault: \"%1\" is given twice").arg(parts[i].toString()));
+            return invalidFaultError(
+                QStringLiteral("fault: duplicate option \"%1\"").arg(parts[i].toString()));
         if (const auto applied = applyFaultOption(*fault, parts[i]); !applied)
             return applied.error();
         seen.append(name);

@@ -9,38 +9,39 @@
 
 namespace daybook {
 
-/// One fault of the network laboratory.
+/// A network fault that FaultInjectingTransport simulates.
 struct Fault
 {
     enum class Kind {
-        LoseRequest,  ///< `lose-request`: it never reaches the server; the client sees no reply
-        LoseReply,    ///< `lose-reply`: the server acts, its answer is lost
-        CutReply,     ///< `cut-reply`: the server acts, the connection breaks in the middle of its answer
-        EndlessReply, ///< `endless-reply`: the server acts, its answer never ends before the deadline
-        Latency,      ///< `latency=MS`: the reply comes that much later
-        Status,       ///< `status=CODE[,retry-after=S]`: this server's refusal instead of sending; but see
-                      ///< corruptsIfMatch()
-        Html,         ///< `html`: a sign-in page with 200 instead of sending
-        Mix,          ///< `mix`: each time another one of these, chosen by the seed
+        LoseRequest,  ///< `lose-request`: the request never reaches the server
+        LoseReply,    ///< `lose-reply`: the server handles the request, but the response is lost
+        CutReply,     ///< `cut-reply`: the connection closes in the middle of the response
+        EndlessReply, ///< `endless-reply`: the response does not finish before the timeout
+        Latency,      ///< `latency=MS`: the response is delayed
+        Status,       ///< `status=CODE[,retry-after=S]`: a simulated error; see corruptsIfMatch()
+        Html,         ///< `html`: a captive portal responds with 200
+        Mix,          ///< `mix`: a random fault for each request
     };
 
     Kind kind = Kind::LoseRequest;
     Milliseconds latency{};
     int status = 0;
     std::optional<std::chrono::seconds> retryAfter{};
-    int remainingHits = -1; ///< how many requests it still hits; -1 for all
-    int percent = 100;      ///< how likely it hits a request, 1 to 100
-    quint64 seed = 1;       ///< of the dice for `percent` and `mix`: the same seed hits the same requests
+    int remainingHits = -1; ///< -1 for unlimited
+    int percent = 100;      ///< the probability of affecting a request, 1 to 100
+    quint64 seed = 1;       ///< makes `percent` and `mix` reproducible
 
-    /// Reads the text after `--fault`, which the network lab speaks too: a kind, then `,times=N` (hits at
-    /// most N requests), `,percent=P` and `,seed=N` in any order.
+    /// Parses the argument of `--fault`: a kind, optionally followed by `,times=N`, `,percent=P` and
+    /// `,seed=N` in any order.
     static Result<Fault> fromText(const QString &text);
-    /// What fromText() reads as this.
+    /// Returns the text form that fromText() accepts.
     QString toText() const;
 
-    /// `status=412`: nobody but the server knows the version that a refusal would have to name. So a request
-    /// with If-Match goes out with one that no entry ever has, and the server refuses with its true state.
-    /// Others are not hit.
+    /// Returns true for `status=412`.
+    ///
+    /// A 412 response contains the current server state, so it cannot be simulated. Instead, the request is
+    /// sent with an invalid If-Match version and the server rejects it. Requests without If-Match are
+    /// unaffected.
     bool corruptsIfMatch() const { return kind == Kind::Status && status == 412; }
 
     bool operator==(const Fault &) const = default;

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr const char *ifMatchHeader = "If-Match";
-/// One that no entry ever has.
+/// Entry versions start at 1.
 constexpr qint64 nonexistentVersion = 0;
 
 bool isEntryUrl(const QUrl &url)
@@ -26,7 +26,7 @@ bool isEntryUrl(const QUrl &url)
     return url.path() == entries || url.path().startsWith(entries + QLatin1Char('/'));
 }
 
-/// The same request about a version that never was: the server refuses it with what it really has.
+/// Returns \p request with an If-Match version that makes the server respond with 412 and its current state.
 TransportRequest withStaleIfMatch(TransportRequest request)
 {
     for (auto &[name, value] : request.headers) {
@@ -36,7 +36,7 @@ TransportRequest withStaleIfMatch(TransportRequest request)
     return request;
 }
 
-/// What a mix does this time. Not by a std:: distribution, of which every library has its own.
+/// Picks a fault for Kind::Mix. Avoids the standard distributions, whose results differ between libraries.
 Fault randomFault(std::mt19937_64 &generator)
 {
     using Kind = Fault::Kind;
@@ -53,7 +53,7 @@ Fault randomFault(std::mt19937_64 &generator)
     return mix.at(generator() % mix.size());
 }
 
-/// An exchange that meets faults; it keeps the deadline of its request.
+/// A request with injected faults. It still honors the request's timeout.
 class FaultInjectingCall final : public TransportCall
 {
 public:
@@ -64,7 +64,7 @@ public:
     {
     }
 
-    /// \p fault is done to the answer, where a complete one comes.
+    /// Sends \p request through \p transport and applies \p fault to the response if it is complete.
     void forward(Transport &transport, const TransportRequest &request, Fault::Kind fault)
     {
         m_innerCall = transport.send(request, [this, fault](const TransportReply &reply) {
@@ -87,7 +87,7 @@ public:
         const TransportReply delivered = m_latency > remainingTime ? timeoutReply() : reply;
         QTimer::singleShot(std::min(m_latency, remainingTime), &m_context, [this, delivered] {
             const Transport::Handler handler = std::exchange(m_handler, nullptr);
-            handler(delivered); // may destroy this
+            handler(delivered); // The handler may destroy this object.
         });
     }
 
@@ -96,7 +96,7 @@ private:
     QDeadlineTimer m_deadline;
     Transport::Handler m_handler;
     std::unique_ptr<TransportCall> m_innerCall;
-    QObject m_context; ///< its end takes back what is not delivered yet
+    QObject m_context; ///< destroying it cancels a pending delivery
 };
 
 } // namespace
@@ -147,7 +147,7 @@ std::unique_ptr<TransportCall> FaultInjectingTransport::send(const TransportRequ
     return call;
 }
 
-/// What the request meets: latencies, and at most one of the others.
+/// Returns the faults to apply to \p request: any number of latencies and at most one other fault.
 QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &request)
 {
     QList<Fault> triggered;
@@ -167,8 +167,10 @@ QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &requ
     return triggered;
 }
 
-/// Whether it hits this request; if so, it has one time less. An entry's If-Match is spoilt once: what the
-/// client makes of the refusal is a new operation, which would only meet the same again, without end.
+/// Returns true and consumes one hit if \p active triggers for \p request.
+///
+/// If-Match is corrupted only once per entry. The client responds to a 412 with a new operation, so
+/// corrupting that again would loop forever.
 bool FaultInjectingTransport::tryTrigger(ActiveFault &active, const TransportRequest &request)
 {
     Fault &fault = active.fault;

@@ -14,42 +14,43 @@
 
 namespace daybook {
 
-/// One request that met a fault.
+/// Records that a fault was applied to a request.
 struct FaultHit
 {
     Instant at;
-    QString fault;       ///< Fault::toText() of what was done to it, without how often
+    QString fault;       ///< Fault::toText() without `times`, `percent` and `seed`
     QString request;     ///< method and path
-    QString operationId; ///< its Idempotency-Key; empty where it has none
+    QString operationId; ///< the Idempotency-Key, if any
 
     bool operator==(const FaultHit &) const = default;
 };
 
-/// A transport that breaks what goes through it as told. Only requests on entries are hit, so that signing in
-/// works while faults are on. A request meets every `latency` and the first of the other faults that is left
-/// and whose dice say so.
-/// **Thread:** as the transport it decorates.
+/// A Transport decorator that simulates network faults.
+///
+/// Only requests to `/v1/entries` are affected, so that signing in still works. A request receives all
+/// triggered latency faults and the first other fault that triggers. Use it only in the thread of the wrapped
+/// transport.
 class FaultInjectingTransport final : public Transport
 {
 public:
-    /// Called inside send() for each fault that a request meets, with the faults that are left then.
+    /// Called from send() for each applied fault. \p remaining lists the faults that are still active.
     using HitHandler = std::function<void(const FaultHit &hit, const QList<Fault> &remaining)>;
 
-    /// \p clock must outlive it.
+    /// \p clock must outlive this object.
     FaultInjectingTransport(std::unique_ptr<Transport> transport, const QList<Fault> &faults,
                             const Clock &clock, HitHandler hitHandler);
 
     [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                       Handler handler) override;
-    /// A fault is to hit the operation it meets, and no others.
+    /// Disables batches while faults are active, so that each fault affects exactly one operation.
     bool supportsBatches() const override { return m_activeFaults.empty() && m_transport->supportsBatches(); }
-    /// Replaces all, for requests from now on; empty for none. Their dice begin anew.
+    /// Replaces the active faults for subsequent requests and reseeds their random generators.
     void setFaults(const QList<Fault> &faults);
 
 private:
     struct ActiveFault
     {
-        Fault fault; ///< with what is left of its times
+        Fault fault; ///< remainingHits decreases with each hit
         std::mt19937_64 generator;
     };
 
@@ -61,7 +62,7 @@ private:
     const Clock &m_clock;
     HitHandler m_hitHandler;
     std::vector<ActiveFault> m_activeFaults;
-    QSet<QString> m_corruptedPaths; ///< paths whose If-Match was spoilt once
+    QSet<QString> m_corruptedPaths; ///< paths whose If-Match has already been corrupted
 };
 
 } // namespace daybook

@@ -16,7 +16,7 @@ struct InjectedProblem
     ProblemCode code;
 };
 
-/// What stands for a status.
+/// The problem code that is simulated for each status.
 constexpr std::array injectedProblems = {
     InjectedProblem{400, ProblemCode::MalformedRequest},
     InjectedProblem{401, ProblemCode::TokenExpired},
@@ -71,7 +71,7 @@ TransportReply injectedErrorReply(const Fault &fault)
     if (const std::optional<ProblemCode> code = injectedProblemCode(fault)) {
         Problem problem;
         problem.code = *code;
-        problem.detail = QStringLiteral("refused on purpose");
+        problem.detail = QStringLiteral("simulated error");
         reply.headers = {{header::protocol, protocolVersion}, {"Content-Type", problemMediaType}};
         reply.body = encodeProblem(problem);
     }
@@ -85,11 +85,11 @@ TransportReply captivePortalReply() { return htmlReply(200, "Sign in to this net
 TransportReply lostReply()
 {
     TransportReply reply;
-    reply.errorText = QStringLiteral("lost on purpose");
+    reply.errorText = QStringLiteral("simulated connection loss");
     return reply;
 }
 
-/// One without a body breaks in its headers, and then nothing is known of them.
+/// A response without a body is truncated within its headers, so Qt reports neither status nor headers.
 TransportReply truncatedReply(const TransportReply &complete)
 {
     TransportReply truncated;
@@ -97,7 +97,7 @@ TransportReply truncatedReply(const TransportReply &complete)
         truncated.status = complete.status;
         truncated.headers = complete.headers;
     }
-    truncated.errorText = QStringLiteral("cut on purpose");
+    truncated.errorText = QStringLiteral("simulated truncated response");
     return truncated;
 }
 

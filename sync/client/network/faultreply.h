@@ -5,17 +5,17 @@
 
 namespace daybook {
 
-// What a client sees of faults: each as the real network reports it.
+// These functions build the replies that NetworkTransport would produce for real network faults.
 
-/// Whether this server, or a gateway before it, has a refusal with that status.
+/// Returns true if injectedErrorReply() can simulate the HTTP \p status.
 bool canInjectStatus(int status);
-/// That refusal, for a fault of kind Status.
+/// Returns a server or gateway error response for \p fault, which must be of kind Status.
 TransportReply injectedErrorReply(const Fault &fault);
-/// The sign-in page of some network, with 200.
+/// Returns the HTML sign-in page of a captive portal, with status 200.
 TransportReply captivePortalReply();
-/// The connection was lost before anything of the reply came.
+/// Returns the reply for a connection that closed before any response arrived.
 TransportReply lostReply();
-/// The connection was lost in the middle of \p whole.
+/// Returns the reply for a connection that closed in the middle of the response \p complete.
 TransportReply truncatedReply(const TransportReply &complete);
 
 } // namespace daybook

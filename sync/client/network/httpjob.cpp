@@ -17,7 +17,7 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request)
     QNetworkRequest result(request.url);
     for (const auto &[name, value] : request.headers)
         result.setRawHeader(name, value);
-    result.setRawHeader("Accept-Encoding", "identity"); // a compressed reply would be another body and ETag
+    result.setRawHeader("Accept-Encoding", "identity"); // Compression would change the body and its ETag.
     result.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     result.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     result.setAttribute(QNetworkRequest::CacheLoadControlAttribute, QNetworkRequest::AlwaysNetwork);
@@ -42,8 +42,8 @@ QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const Transport
     return network.sendCustomRequest(networkRequest, request.method, request.body);
 }
 
-/// The reply was read to its end; an HTTP status may still make it an error to Qt, which counts the refusal
-/// of a proxy among the failed connections.
+/// Returns true if the whole response was received. Qt reports HTTP error statuses as errors too, and puts
+/// 407 in the range of connection errors.
 bool isCompleteResponse(QNetworkReply::NetworkError error, int status)
 {
     if (error == QNetworkReply::ProxyAuthenticationRequiredError)
@@ -72,13 +72,13 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
     connect(m_reply, &QNetworkReply::finished, &m_timeoutTimer, &QTimer::stop);
     connect(m_reply, &QNetworkReply::finished, this, &HttpJob::finished);
     m_timeoutTimer.setSingleShot(true);
-    m_timeoutTimer.setTimerType(Qt::PreciseTimer); // a coarse one may come 5 % early
+    m_timeoutTimer.setTimerType(Qt::PreciseTimer); // A coarse timer can fire 5% early.
     connect(&m_timeoutTimer, &QTimer::timeout, this, [this] { finish(timeoutReply(failureCompletion())); });
     m_timeoutTimer.start(request.timeout);
 }
 
-/// Only these errors are passed over, which name the certificate: the request may go out again on another
-/// connection, and find another server there.
+/// Ignores only \p errors, which are tied to this certificate. Qt may resend the request on a new connection
+/// that presents a different certificate.
 void HttpJob::handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors)
 {
     const QSslCertificate peerCertificate = m_reply->sslConfiguration().peerCertificate();
@@ -102,7 +102,7 @@ bool HttpJob::isOversized() const { return m_reply->bytesAvailable() > maximumRe
 void HttpJob::failOversized()
 {
     TransportReply oversized = replyWithHeaders();
-    oversized.errorText = QStringLiteral("the reply is over 1 MiB");
+    oversized.errorText = QStringLiteral("the response exceeds 1 MiB");
     finish(oversized);
 }
 
@@ -115,8 +115,8 @@ TransportReply HttpJob::replyWithHeaders() const
     return reply;
 }
 
-/// Which error it was says nothing: an unreachable network is an unknown one to Qt, and a refused connection
-/// may be the second of the same request.
+/// The error code cannot show whether the request was sent. Qt reports an unreachable network as an unknown
+/// error, and a refused connection may belong to Qt's own resend of the request.
 Completion HttpJob::failureCompletion() const
 {
     return m_mayHaveBeenSent ? Completion::NoReply : Completion::NotConnected;

@@ -11,11 +11,13 @@ class QNetworkAccessManager;
 
 namespace daybook {
 
-/// A reply's body may be this big; a bigger one is cut off and counts as no reply.
+/// The maximum size of a response body. A larger response is aborted and reported as NoReply.
 constexpr qint64 maximumReplyBytes = 1024 * 1024;
 
-/// One request: one end, one deadline from the moment it is handed over, also against a reply that drips for
-/// ever. **Owner:** the manager. **Ends:** deletes itself after calling the handler, or after abandon().
+/// Runs one HTTP request on a QNetworkAccessManager, which owns the job.
+///
+/// The timeout covers the whole request, unlike QNetworkRequest::setTransferTimeout(), so a slow response
+/// cannot extend it. The job deletes itself after calling the handler or after cancel().
 class HttpJob final : public QObject
 {
     Q_OBJECT
@@ -24,12 +26,13 @@ public:
     HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted,
             const TransportRequest &request, Transport::Handler handler);
 
-    /// Nobody waits for it any more: the handler is not called.
+    /// Aborts the request without calling the handler.
     void cancel();
-    /// Calls the handler, once finished() was emitted.
+    /// Passes the response to the handler. Call this after finished() has been emitted.
     void deliver();
 
 Q_SIGNALS:
+    /// Emitted when the network reply has finished and deliver() can be called.
     void finished();
 
 private:
@@ -41,11 +44,10 @@ private:
     void finish(const TransportReply &reply);
 
     Transport::Handler m_handler;
-    QNetworkReply *m_reply; ///< a child
+    QNetworkReply *m_reply; ///< a child of this object
     QTimer m_timeoutTimer;
     std::optional<ServerCertificate> m_untrustedCertificate;
-    bool m_mayHaveBeenSent =
-        false; ///< written to a socket, perhaps more than once: the manager repeats by itself
+    bool m_mayHaveBeenSent = false; ///< data was written to a socket at least once
 };
 
 } // namespace daybook

@@ -38,8 +38,9 @@ std::unique_ptr<TransportCall> NetworkTransport::send(const TransportRequest &re
     return std::make_unique<NetworkCall>(job);
 }
 
-/// Replies often come together. What the first makes the worker send only leaves between two turns of the
-/// event loop, and keeps the server busy while the next is written down.
+/// Delivers one reply and returns to the event loop. Replies often arrive together, and Qt starts the
+/// requests that a handler issues only from the event loop. This keeps the server busy while the next reply
+/// is committed.
 void NetworkTransport::deliverNext()
 {
     const QPointer<HttpJob> job = m_finishedJobs.front();

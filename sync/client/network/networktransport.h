@@ -13,8 +13,11 @@ namespace daybook {
 
 class HttpJob;
 
-/// The real network. Each lane (push, session, ...) has one of its own, since a manager runs six connections
-/// per host. Plain HTTP/1.1: no redirects, cookies, cache or compressed replies.
+/// A Transport that uses QNetworkAccessManager with HTTP/1.1 and without redirects, cookies, caching or
+/// compression.
+///
+/// A manager opens at most six connections per host. Push, pull and token refresh therefore use separate
+/// instances, so that they cannot delay each other.
 class NetworkTransport final : public Transport
 {
 public:
@@ -29,7 +32,7 @@ private:
     TrustedCertificates m_trusted;
     QNetworkAccessManager m_network;
     std::deque<QPointer<HttpJob>> m_finishedJobs;
-    QTimer m_deliveryTimer; ///< of the event loop
+    QTimer m_deliveryTimer; ///< delivers one reply per event loop iteration
 };
 
 } // namespace daybook

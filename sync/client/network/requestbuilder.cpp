@@ -10,7 +10,7 @@ namespace daybook {
 
 namespace {
 
-/// So few that no Save waits long while they are written.
+/// Keeps the transaction that applies a page short, so that it does not delay a concurrent save.
 constexpr int changesPerPage = 200;
 
 TransportRequest baseRequest(const QByteArray &method, const QString &origin, const QByteArray &path)
@@ -33,7 +33,7 @@ void authorize(TransportRequest &request, const QString &accessToken)
     request.headers.emplaceBack("Authorization", "Bearer " + accessToken.toLatin1());
 }
 
-/// In the name of an account, which the server compares with the session's.
+/// Adds the Daybook-Account header, which the server compares with the account of the access token.
 TransportRequest accountRequest(const Account &account, const QByteArray &method, const QByteArray &path,
                                 const QString &accessToken)
 {
@@ -50,7 +50,7 @@ TransportRequest jsonPostRequest(const QString &origin, const QByteArray &path, 
     return request;
 }
 
-/// The same on every attempt.
+/// Returns the idempotency key, which must be the same for every attempt.
 QByteArray idempotencyKeyFor(const Operation &operation)
 {
     const QByteArray key = operation.id.toString().toLatin1();
@@ -67,8 +67,9 @@ QByteArray httpMethodFor(OperationType type)
     return {};
 }
 
-/// `DELETE /v1/receipts`: the receipt of the operation; if there is none, the operation will not be done any
-/// more. Another account's session would not know it either, and that is no answer.
+/// Returns a `DELETE /v1/receipts` request. The server returns the receipt if it has executed the operation,
+/// and otherwise guarantees that it never will. The account header is essential, because the operation would
+/// also be unknown under another account's session.
 TransportRequest cancelOperationRequest(const Account &account, const OperationId &id,
                                         const QString &accessToken)
 {

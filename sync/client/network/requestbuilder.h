@@ -6,22 +6,25 @@
 
 namespace daybook {
 
-/// The entity tag of a version, such as `"3"` with its quotes: ETag of a reply, If-Match of a request.
+/// Returns the entity tag for \p version, including its quotation marks, as used in ETag and If-Match.
 QByteArray versionTag(qint64 version);
 
-/// One attempt of an operation. Every attempt of one operation gives the same request but for the token,
-/// until it is given up: then it is withdrawn.
+/// Returns the request for one attempt of \p operation. Attempts differ only in the access token.
+///
+/// If Operation::cancelRequested is set, returns the `DELETE /v1/receipts` request that cancels the
+/// operation.
 TransportRequest operationRequest(const Account &account, const Operation &operation,
                                   const QString &accessToken);
-/// `POST /v1/batch` with \p body, the operations of an account.
+/// Returns a `POST /v1/batch` request with the encoded operations in \p body.
 TransportRequest batchRequest(const Account &account, const QByteArray &body, const QString &accessToken);
-/// `GET /v1/receipts`: what became of an operation.
+/// Returns a `GET /v1/receipts` request for the outcome of operation \p id.
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken);
-/// `GET /v1/changes` from \p cursor on, the beginning where it is empty. Where there is nothing new, the
-/// server holds the answer for \p wait, for which the deadline makes room.
+/// Returns a `GET /v1/changes` request that starts at \p cursor, or at the beginning if \p cursor is empty.
+///
+/// The request timeout is extended by \p longPollTimeout.
 TransportRequest changesRequest(const Account &account, const QString &cursor,
                                 std::chrono::seconds longPollTimeout, const QString &accessToken);
-/// `GET /v1/entries/{id}`.
+/// Returns a `GET /v1/entries/{id}` request.
 TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id,
                                   const QString &accessToken);
 

@@ -32,7 +32,7 @@ TransportReply timeoutReply(TransportReply::Completion completion)
 {
     TransportReply reply;
     reply.completion = completion;
-    reply.errorText = QStringLiteral("no complete reply in time");
+    reply.errorText = QStringLiteral("the request timed out");
     return reply;
 }
 

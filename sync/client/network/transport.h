@@ -14,10 +14,10 @@
 
 namespace daybook {
 
-/// How long one exchange may take: connect, send, receive to the last byte.
+/// The default timeout for a request, from connecting until the last byte of the response.
 inline constexpr Milliseconds requestTimeout = std::chrono::seconds(30);
 
-/// A request as handed to the network. `url` is absolute; headers hold all there is, Authorization too.
+/// An HTTP request. The URL is absolute, and the headers include Authorization.
 struct TransportRequest
 {
     QByteArray method; ///< GET, POST, PUT, DELETE
@@ -26,60 +26,64 @@ struct TransportRequest
     QByteArray body;
     Milliseconds timeout = requestTimeout;
 
-    /// The value of the first header line of that name (case-insensitive); null where there is none.
+    /// Returns the value of the first header called \p name, ignoring case, or a null array if there is none.
     QByteArray header(const char *name) const;
 };
 
-/// How an exchange ended.
+/// An HTTP response, or the reason why none was received.
 struct TransportReply
 {
     enum class Completion {
-        Complete,     ///< status line, headers and the whole body are here
-        NotConnected, ///< nothing can have been sent: no connection, DNS, TLS, proxy
-        NoReply, ///< it may have been sent; no complete answer (deadline, connection lost, cut or oversized
-                 ///< body)
-        Aborted, ///< ended by this program
+        Complete,     ///< the status line, the headers and the whole body were received
+        NotConnected, ///< nothing was sent because of a connection, DNS, TLS or proxy error
+        NoReply,      ///< possibly sent, but the response is missing, truncated or too large
+        Aborted,      ///< aborted by the client
     };
 
     Completion completion = Completion::NoReply;
-    int status = 0; ///< 0 where no status line came
+    int status = 0; ///< 0 if no status line was received
     QList<std::pair<QByteArray, QByteArray>> headers;
     QByteArray body;
-    QString errorText; ///< the network's own words, for the log and the attempt's detail
-    std::optional<ServerCertificate> untrustedCertificate{}; ///< for its sake nothing was sent
+    QString errorText;                                       ///< for the log and the attempt history
+    std::optional<ServerCertificate> untrustedCertificate{}; ///< set if it prevented the request
 
-    /// The value of the only header line of that name (case-insensitive); empty where there is none or there
-    /// are several.
+    /// Returns the value of the header called \p name, ignoring case, or no value if it is missing or
+    /// repeated.
     std::optional<QByteArray> header(const char *name) const;
 };
 
-/// What is told of an exchange whose deadline came first: without the head, since what had come until then
-/// says nothing.
+/// Returns the reply for a request that timed out. It omits any partially received response.
 TransportReply timeoutReply(TransportReply::Completion completion = TransportReply::Completion::NoReply);
 
-/// One exchange under way. Destroying it aborts it without calling the handler; allowed in the handler too.
+/// A handle for a request in flight.
+///
+/// Destroying it aborts the request without calling the handler. The handler itself may destroy it.
 class TransportCall
 {
 public:
     virtual ~TransportCall() = default;
 };
 
-/// Seam: requests out, replies in. **Thread:** the one that made it; handlers are called from its event loop,
-/// exactly once per request and never from inside send(); a handler must not destroy the transport.
+/// The interface for sending HTTP requests. Tests substitute a fake.
+///
+/// Use a transport only in the thread that created it.
 class Transport
 {
 public:
     using Handler = std::function<void(const TransportReply &)>;
 
     virtual ~Transport() = default;
+    /// Sends \p request and calls \p handler exactly once, unless the returned call is destroyed first.
+    ///
+    /// The handler runs from the event loop, never within send(), and must not destroy the transport.
     [[nodiscard]] virtual std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                               Handler handler) = 0;
     /// Calls send() and discards the response if its Daybook-Account header differs from that of \p request,
-    /// which can happen behind a shared cache. \p handler then receives End::NoReply without headers or body.
-    /// Accepts a response without the header, because older servers do not send it.
+    /// which can happen behind a shared cache. \p handler then receives Completion::NoReply without headers
+    /// or body. Accepts a response without the header, because older servers do not send it.
     [[nodiscard]] std::unique_ptr<TransportCall> sendForAccount(const TransportRequest &request,
                                                                 Handler handler);
-    /// Whether several operations may go out as one request.
+    /// Returns true if several operations may be sent in one batch request.
     virtual bool supportsBatches() const { return false; }
 };
 

@@ -6,17 +6,20 @@
 
 namespace daybook {
 
-/// The certificates that a person trusts by their fingerprints, one for each server, in a file that all
-/// programs on a data folder share. **Thread:** any.
+/// The certificates that the user has chosen to trust, pinned by fingerprint, one per server.
+///
+/// They are stored in a file that all processes with the same data folder share. Thread-safe.
 class TrustedCertificates
 {
 public:
-    /// \p path of the file, which need not be there; empty where none is trusted but by the system.
+    /// Uses the file at \p path, which need not exist. If \p path is empty, only the system's CAs are
+    /// trusted.
     explicit TrustedCertificates(QString path = {}) : m_path(std::move(path)) {}
 
-    /// Empty where there is none.
+    /// Returns the SHA-256 fingerprint that is pinned for \p server, or an empty array.
     QByteArray trustedFingerprint(const QString &server) const;
-    /// In place of the one that was trusted for this server. False where that cannot be kept.
+    /// Pins \p certificate, replacing any earlier pin for its server. Returns false if the file cannot be
+    /// written.
     bool trust(const ServerCertificate &certificate) const;
 
 private:

@@ -6,18 +6,21 @@
 
 namespace daybook {
 
-/// No timer runs longer while something waits: a sleep or a changed clock is noticed then.
+/// The worker checks the clock at least this often while work is pending, to notice suspends and clock
+/// changes.
 inline constexpr Milliseconds maxTimerInterval = std::chrono::seconds(60);
-/// After this a local store that failed is tried again.
+/// The delay before the worker retries after a local database error.
 inline constexpr Milliseconds storeRetryInterval = std::chrono::seconds(60);
 
-/// Seam: one pending call-back after a time. Setting it again replaces what was pending.
-/// **Thread:** the one that made it.
+/// A single-shot timer. Tests substitute a fake to control time.
+///
+/// Use a timer only in the thread that created it.
 class AbstractTimer
 {
 public:
     virtual ~AbstractTimer() = default;
     virtual void setCallback(std::function<void()> handler) = 0;
+    /// Calls the callback from the event loop after \p delay. Replaces any pending timeout.
     virtual void start(Milliseconds delay) = 0;
     virtual void stop() = 0;
 };

@@ -4,8 +4,7 @@
 
 namespace daybook {
 
-/// The waits of a pass as they stand in the store, where the next run and other programs of this account find
-/// them. **Owner:** SyncWorker.
+/// Persists the account's BackoffState, so that it survives a restart and applies to other processes.
 class BackoffStore
 {
 public:
@@ -16,11 +15,12 @@ public:
     {
     }
 
-    /// Takes over what is in the store.
+    /// Loads the stored state into the state machine.
     Result<void> load();
-    /// Where another program was told to wait meanwhile, the longer wait counts.
+    /// Stores the state machine's state. If another process was throttled concurrently, the later end time
+    /// wins.
     Result<void> save();
-    /// Also those of single operations.
+    /// Clears the backoff of the account and of all its operations.
     Result<ChangedEntries> clear();
 
 private:

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Wakeup over the event loop's timer.
+/// An AbstractTimer that uses QTimer.
 class EventLoopTimer final : public AbstractTimer
 {
 public:

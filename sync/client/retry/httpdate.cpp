@@ -19,7 +19,7 @@ bool isTwoDigits(const QByteArray &text)
     return text.size() == 2 && isDigit(text[0]) && isDigit(text[1]);
 }
 
-/// RFC 9110, 5.6.7: what would be more than 50 years ahead is the past century's.
+/// RFC 9110, section 5.6.7: a year more than 50 years in the future belongs to the previous century.
 int fullYear(int twoDigits, Instant now)
 {
     const int thisYear = toUtcDateTime(now).date().year();
@@ -59,7 +59,7 @@ std::optional<Instant> fromHttpDate(const QByteArray &text, Instant now)
 std::optional<Milliseconds> clockOffset(const TransportReply &reply, Instant sentAt, Instant receivedAt)
 {
     const auto date = fromHttpDate(reply.header("Date").value_or(QByteArray()), receivedAt);
-    if (!date || receivedAt < sentAt) // set back meanwhile
+    if (!date || receivedAt < sentAt) // The local clock was set back during the request.
         return std::nullopt;
     const Instant serverTime = *date + Milliseconds(500);
     return serverTime - (sentAt + (receivedAt - sentAt) / 2);

@@ -6,12 +6,14 @@
 
 namespace daybook {
 
-/// An HTTP date in any of the three forms of RFC 9110, 5.6.7. \p now settles the century of a two-digit year.
+/// Parses an HTTP date in any of the three formats of RFC 9110, section 5.6.7. \p now determines the century
+/// of a two-digit year.
 std::optional<Instant> fromHttpDate(const QByteArray &text, Instant now);
 
-/// How far the clock of whoever replied is ahead of the one here, by the reply's Date. That has whole seconds
-/// only, and when on its way it was written is not known: exact to half a second and half the time the
-/// exchange took. Empty where there is no Date.
+/// Estimates how far the server's clock is ahead of the local clock, from the Date header of \p reply.
+///
+/// The error is at most 0.5 s plus half of the round-trip time. Returns no value if there is no valid Date
+/// header.
 std::optional<Milliseconds> clockOffset(const TransportReply &reply, Instant sentAt, Instant receivedAt);
 
 } // namespace daybook

@@ -7,7 +7,7 @@
 namespace daybook {
 
 /// Collects the evidence that distinguishes an outage from a failure of individual entries, such as a
-/// firewall rule that matches one note. See "Failure isolation" in README.md.
+/// firewall rule that matches one note. See "Failure isolation" in resources/docs/architecture.md.
 class OutageDetector
 {
 public:

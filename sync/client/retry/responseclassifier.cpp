@@ -23,7 +23,7 @@ bool isSuccess(const TransportReply &reply)
     return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300;
 }
 
-/// These block the account whoever says them: a gateway is as overloaded as the server behind it.
+/// Returns true for statuses that pause the account, whether they come from the server or from a gateway.
 bool isThrottlingStatus(int status)
 {
     return status == 408 || status == 425 || status == 429 || status == 502 || status == 503 || status == 504;
@@ -76,7 +76,7 @@ ClassifiedResponse classifyIncomplete(const TransportReply &reply)
     case Completion::NoReply:
     case Completion::Complete: break;
     }
-    if (reply.status != 0) // it began to answer: what is cut or endless is no answer of this server
+    if (reply.status != 0) // The response started but was truncated or too large.
         return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
                             reply.errorText);
     return makeResponse(Kind::Unknown, AttemptResult::Unknown, reply, clientcode::noReply, reply.errorText);
@@ -84,9 +84,9 @@ ClassifiedResponse classifyIncomplete(const TransportReply &reply)
 
 ClassifiedResponse unexpectedResponse(const TransportReply &reply)
 {
-    QString detail = QStringLiteral("HTTP %1, not an answer of a Daybook server").arg(reply.status);
+    QString detail = QStringLiteral("HTTP %1, the response is not from a Daybook server").arg(reply.status);
     if (reply.status >= 300 && reply.status < 400)
-        detail = QStringLiteral("HTTP %1, a redirect, which is not followed").arg(reply.status);
+        detail = QStringLiteral("HTTP %1, redirects are not followed").arg(reply.status);
     else if (hasProtocolHeader(reply))
         detail = QStringLiteral("HTTP %1, the response does not match the request").arg(reply.status);
     return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
@@ -101,7 +101,7 @@ QString formatProblemDetail(const QString &detail, const QList<ValidationError> 
     return parts.join(QStringLiteral("; "));
 }
 
-/// Refusals that mean the same for every request; what is left is Refused.
+/// Classifies the errors that have the same meaning for every request. All other errors are Rejected.
 ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString &code, const QString &detail,
                                      bool isRetryable)
 {
@@ -154,7 +154,7 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
     if (reply.status == 407)
         return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
                                            clientcode::notReachable,
-                                           QStringLiteral("HTTP 407, the proxy asks for a sign-in")));
+                                           QStringLiteral("HTTP 407, the proxy requires authentication")));
 
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
     const std::optional<ClassifiedResponse> rejection = serverRejection(reply, problem);
@@ -212,7 +212,7 @@ std::optional<ServerState> entryState(const Operation &operation, const Transpor
                        false};
 }
 
-/// 204 has no body to tell a Daybook server by; its two headers do instead.
+/// A 204 response has no body, so the ETag and Idempotent-Replayed headers must validate it.
 std::optional<ServerState> deletedState(const TransportReply &reply)
 {
     const QByteArray tag = entityTag(reply);
@@ -223,14 +223,14 @@ std::optional<ServerState> deletedState(const TransportReply &reply)
     return ServerState{{}, version, {}, true};
 }
 
-/// What the operation made of its entry.
+/// Returns the server state that \p operation produced as \p version.
 ServerState stateAfterOperation(const Operation &operation, qint64 version)
 {
     const bool deletes = operation.type == OperationType::DeleteEntry;
     return {{}, version, deletes ? EntryFields() : payloadFields(operation).value(), deletes};
 }
 
-/// What the server has now, in an answer that reports success.
+/// Returns the server state in a success response, or no value if the response does not match \p operation.
 std::optional<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
 {
     const auto state =
@@ -243,7 +243,8 @@ ServerState toServerState(const CurrentEntry &current)
     return {current.entryId, current.version, current.fields, current.deleted};
 }
 
-/// The server has the entry no more and may not say since which version: later than what the operation knew.
+/// Returns the tombstone in \p problem. If there is none, assumes the version after the operation's base
+/// version.
 ServerState tombstone(const Operation &operation, const Problem &problem)
 {
     if (problem.current && problem.current->deleted)
@@ -276,7 +277,7 @@ ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerS
     return rejected;
 }
 
-/// The refusals that mean something of their own to an operation on an entry.
+/// Refines \p rejected for the error codes that depend on the operation type.
 ClassifiedResponse classifyEntryRejection(const Operation &operation, const TransportReply &reply,
                                           const Problem &problem, ClassifiedResponse rejected)
 {
@@ -294,7 +295,7 @@ ClassifiedResponse classifyEntryRejection(const Operation &operation, const Tran
         return asConflict(rejected, tombstone(operation, problem));
     case ProblemCode::VersionConflict:
     case ProblemCode::ClientEntryIdTaken:
-        // Without the entry as it is now nothing can be merged or decided.
+        // Merging and resolving both require the current server state.
         return problem.current ? asConflict(rejected, toServerState(*problem.current))
                                : unexpectedResponse(reply);
     default: return rejected;
@@ -347,7 +348,7 @@ ClassifiedResponse classifyReceipt(const Operation &operation, const TransportRe
         return result;
     if (problem && problem->code == ProblemCode::OperationUnknown)
         result.outcome.result = AttemptResult::NotExecuted;
-    else // a refused question is no answer
+    else // A rejected receipt request does not reveal the operation's outcome.
         result.kind = Kind::ServerError;
     return result;
 }

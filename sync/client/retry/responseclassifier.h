@@ -9,46 +9,49 @@
 
 namespace daybook {
 
-/// What the end of an exchange means for the operation, the account and the pass.
+/// The meaning of a response for the operation and for the account.
 struct ClassifiedResponse
 {
     enum class Kind {
-        Acknowledged,     ///< the server has it; `server` is what it has
-        AlreadyDeleted,   ///< a delete of what is gone already; `server` is the tombstone
-        ReceiptRequired,  ///< executed long ago, the answer is gone: the receipt tells what it was
-        Conflict,         ///< the server's state is another; `server` is empty where it has no such entry
-        Rejected,         ///< for good: the person must change something
-        DependencyFailed, ///< an operation before it failed: again when its turn comes
-        BatchRejected,    ///< what was said is about the batch it came in: again, in a smaller one
-        InProgress,       ///< the first copy still runs: this operation waits for `retryAfter`
-        Throttled,        ///< the whole account waits for `retryAfter`, else for its backoff
-        ServerError,      ///< this operation waits for its backoff
-        SessionExpired,   ///< refresh the session, then again
-        AccountMismatch,  ///< the session is another account's: the account pauses
-        NotReachable,     ///< nothing was sent: the pass ends, a probe follows
-        Unknown,          ///< sent, no complete answer: this operation waits for its backoff
-        Unexpected,       ///< not an answer of this server: as Unknown, and the pass ends
-        Aborted,          ///< ended by this program: unknown, nobody's fault
+        Acknowledged,     ///< the server applied the operation
+        AlreadyDeleted,   ///< a deletion found the entry already deleted; serverState is the tombstone
+        ReceiptRequired,  ///< executed earlier, but the stored response has expired
+        Conflict,         ///< the server state differs; serverState is empty if the entry is missing
+        Rejected,         ///< rejected permanently; the user must act
+        DependencyFailed, ///< not executed because an earlier operation failed; retry without backoff
+        BatchRejected,    ///< the response applies to the whole batch; retry in a smaller batch
+        InProgress,       ///< an earlier attempt is still running; retry after retryAfter
+        Throttled,        ///< pause the account for retryAfter or the probe backoff
+        ServerError,      ///< retry after the operation's backoff
+        SessionExpired,   ///< refresh the access token and retry
+        AccountMismatch,  ///< the token belongs to another account; pause syncing
+        NotReachable,     ///< nothing was sent; back off and then probe the server
+        Unknown,          ///< no response; retry after the operation's backoff
+        Unexpected,       ///< not a valid Daybook response; like Unknown, but the account also backs off
+        Aborted,          ///< aborted by the client; retry without backoff
     };
 
     Kind kind = Kind::Unknown;
-    AttemptOutcome outcome;                 ///< for the attempt's row
-    std::optional<ServerState> serverState; ///< Confirmed, AlreadyDeleted, Conflict
-    std::optional<Milliseconds> retryAfter; ///< more than zero, at most 24 h; no jitter in it yet
+    AttemptOutcome outcome;                 ///< recorded in the attempt log
+    std::optional<ServerState> serverState; ///< for Acknowledged, AlreadyDeleted and Conflict
+    std::optional<Milliseconds> retryAfter; ///< positive, at most 24 hours, without jitter
 };
 
-/// The table "What a result means" for the reply to an operation on an entry. Only an answer of this server
-/// is believed, success or refusal. Of an operation that was given up the reply is its receipt.
+/// Classifies the \p reply to operationRequest().
+///
+/// A success or rejection counts only if it is a complete response from a Daybook server that matches \p
+/// operation. If the operation was canceled, the reply is classified as a receipt.
 ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now);
 
-/// The same for the reply to receiptRequest(): Confirmed with what the operation made of its entry, whatever
-/// others made of it since; Refused where the server never did it; or the reason why that is not known yet.
+/// Classifies the \p reply to receiptRequest().
+/// \returns Acknowledged with the state that \p operation produced, regardless of later changes; Rejected if
+/// the server never applied it; or another kind if the outcome is still unknown.
 ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now);
 
-/// What a reply that is not the expected success means for any request. A 2xx is Unexpected here.
+/// Classifies a \p reply to any request after the caller has ruled out success. A 2xx status is Unexpected.
 ClassifiedResponse classifyFailure(const TransportReply &reply, Instant now);
 
-/// The reply bears the Daybook-Protocol header, so its body is worth reading.
+/// Returns true if \p reply has the Daybook-Protocol header, which distinguishes it from a proxy's response.
 bool hasProtocolHeader(const TransportReply &reply);
 
 } // namespace daybook

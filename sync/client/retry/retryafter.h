@@ -8,9 +8,11 @@ namespace daybook {
 
 constexpr Milliseconds maximumRetryAfter = std::chrono::hours(24);
 
-/// The wait a reply asks for (RFC 9110, 10.2.3), from 0 to maximumRetryAfter: seconds, or a date measured
-/// against the reply's own Date, so that this computer's clock does not matter (\p now only where it has
-/// none). A date that has passed is 0. Empty where there is none or it makes no sense.
+/// Returns the delay in the Retry-After header (RFC 9110, section 10.2.3), limited to the range from 0 to
+/// maximumRetryAfter, or no value if the header is missing or invalid.
+///
+/// A date is measured against the Date header, so that the local clock does not matter. \p now is the
+/// fallback if there is no Date header.
 std::optional<Milliseconds> retryAfter(const TransportReply &reply, Instant now);
 
 } // namespace daybook

@@ -11,12 +11,12 @@ using std::chrono::seconds;
 constexpr Milliseconds initialBackoff = seconds(1);
 constexpr Milliseconds maxOperationBackoff = std::chrono::hours(1);
 constexpr Milliseconds maxProbeBackoff = seconds(300);
-constexpr int retryAfterJitterDivisor = 10; ///< a tenth
+constexpr int retryAfterJitterDivisor = 10;
 
-/// 1 s, 2 s, 4 s ... \p longest.
+/// Returns 1 s for step 1 and doubles with each further step, up to \p max.
 Milliseconds exponentialBackoff(int step, Milliseconds max)
 {
-    const int doublings = std::clamp(step - 1, 0, 20); // far beyond the longest wait, far below an overflow
+    const int doublings = std::clamp(step - 1, 0, 20); // Exceeds every maximum without overflowing.
     return std::min(initialBackoff * (1 << doublings), max);
 }
 

@@ -5,17 +5,19 @@
 
 namespace daybook {
 
-// How long to wait, as pure functions. Jitter keeps clients that failed together from coming back together.
+// Backoff functions. Jitter prevents clients that failed together from retrying together.
 
-/// Backoff of one operation after \p chargedAttempts (1 and up) without success: anything from 0 to 1 s, then
-/// to 2 s, 4 s ... 1 h ("full jitter").
+/// Returns the backoff of an operation after \p failedAttempts (1 or more), with full jitter.
+///
+/// The result is uniformly distributed between 0 and a limit that starts at 1 s and doubles up to 1 hour.
 Milliseconds operationBackoff(int failedAttempts, Random &random);
 
-/// Until the next probe of a server that could not be reached \p step times in a row (1 and up): 1 s, 2 s,
-/// 4 s ... 5 min, of which the second half is left to chance.
+/// Returns the delay before the next probe after \p step (1 or more) consecutive failures, with equal jitter.
+///
+/// The result is between 50% and 100% of a limit that starts at 1 s and doubles up to 5 minutes.
 Milliseconds probeBackoff(int step, Random &random);
 
-/// What the server asked for as a floor, plus up to a tenth of it.
+/// Returns \p retryAfter plus up to 10% of jitter.
 Milliseconds retryAfterWithJitter(Milliseconds retryAfter, Random &random);
 
 } // namespace daybook

@@ -15,7 +15,7 @@ namespace {
 using boost::json::error_code;
 using boost::json::string_view;
 
-/// Makes the tree out of the parser's events. The names are those that basic_parser calls.
+/// Builds a JsonValue from parser events. boost::json::basic_parser dictates the snake_case names.
 class TreeBuilder
 {
 public:
@@ -38,7 +38,7 @@ public:
         return appendPart(part) && add({takeText()});
     }
     bool on_number_part(string_view part, error_code &) { return appendPart(part); }
-    // The parser's own numbers are rounded to 64 bits; only the digits count.
+    // Ignore the parsed numbers, which are rounded to 64 bits, and keep their text.
     bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_uint64(std::uint64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_double(double, string_view part, error_code &) { return addNumber(part); }
@@ -48,11 +48,10 @@ public:
     bool on_comment(string_view, error_code &) { return false; }
 
     JsonValue takeRoot() { return std::move(m_root); }
-    /// The member that stood twice; empty when that was not what ended the reading.
+    /// Returns the duplicate key that stopped the parser, if any.
     const std::optional<QString> &duplicateKey() const { return m_duplicateKey; }
-    /// Whether that was what ended the reading.
     bool hasTooManyValues() const { return m_valueCount > maximumJsonValues; }
-    /// Where the value that was being read stands.
+    /// Returns the JSON Pointer of the value that is being parsed.
     QString pointer() const;
 
 private:
@@ -60,7 +59,7 @@ private:
     struct Container
     {
         JsonValue value;
-        QString name; ///< of the member being read
+        QString name; ///< the key of the member that is being parsed
     };
 
     bool openContainer(JsonValue empty)
@@ -94,12 +93,12 @@ private:
 
     JsonValue m_root;
     std::vector<Container> m_stack;
-    std::string m_buffer; ///< what has come so far of a string, a name or a number
+    std::string m_buffer; ///< the partial text of the current string, key or number
     std::optional<QString> m_duplicateKey;
     int m_valueCount = 0;
 };
 
-/// Not QString::fromUtf8(), which takes a leading U+FEFF for a byte order mark and drops it.
+/// Avoids QString::fromUtf8(), which drops a leading U+FEFF as a byte order mark.
 QString TreeBuilder::takeText()
 {
     using Flag = QStringDecoder::Flag;
@@ -109,7 +108,7 @@ QString TreeBuilder::takeText()
     return text;
 }
 
-/// Whether the object has the member that is being read already.
+/// Returns true if \p object already has a member with the current key.
 bool TreeBuilder::hasDuplicateKey(const Container &object)
 {
     const auto &members = std::get<JsonObject>(object.value.content);
@@ -152,7 +151,8 @@ QString TreeBuilder::pointer() const
 
 Problem malformedJsonProblem(const QString &detail)
 {
-    return {.code = ProblemCode::MalformedJson, .detail = QStringLiteral("The body is not JSON: ") + detail};
+    return {.code = ProblemCode::MalformedJson,
+            .detail = QStringLiteral("The body is not valid JSON: ") + detail};
 }
 
 } // namespace
@@ -174,8 +174,7 @@ Decoded<JsonValue> readJson(const QByteArray &text)
     const std::size_t consumed = parser.write_some(false, text.constData(), size, error);
     TreeBuilder &builder = parser.handler();
     if (builder.duplicateKey())
-        return malformedJsonProblem(
-            QStringLiteral("the member \"%1\" stands twice.").arg(*builder.duplicateKey()));
+        return malformedJsonProblem(QStringLiteral("duplicate member \"%1\".").arg(*builder.duplicateKey()));
     if (builder.hasTooManyValues())
         return malformedJsonProblem(QStringLiteral("it has more than %1 values.").arg(maximumJsonValues));
     if (error == boost::json::error::exponent_overflow)
@@ -183,7 +182,7 @@ Decoded<JsonValue> readJson(const QByteArray &text)
     if (error)
         return malformedJsonProblem(QString::fromStdString(error.message()) + QLatin1Char('.'));
     if (consumed != size)
-        return malformedJsonProblem(QStringLiteral("there is text behind it."));
+        return malformedJsonProblem(QStringLiteral("unexpected data after the value."));
     return builder.takeRoot();
 }
 

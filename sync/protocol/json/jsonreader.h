@@ -11,17 +11,18 @@
 
 namespace daybook {
 
-/// JSON nested deeper is refused.
+/// The maximum nesting depth.
 constexpr int maximumJsonDepth = 32;
-/// An object with more members is refused: each is compared with all before it.
+/// The maximum number of members per object. It bounds the quadratic check for duplicate keys.
 constexpr std::size_t maximumJsonMembers = 64;
-/// A text with more values is refused: small ones take far more time and memory than their bytes.
+/// The maximum number of values per document. Small values cost far more time and memory than their text
+/// size.
 constexpr int maximumJsonValues = 20'000;
 
 struct JsonMember;
 struct JsonValue;
 
-/// A number as it was written, with all its digits.
+/// The original text of a JSON number, which preserves all digits.
 struct JsonNumber
 {
     std::string text;
@@ -30,7 +31,7 @@ struct JsonNumber
 using JsonArray = std::vector<JsonValue>;
 using JsonObject = std::vector<JsonMember>;
 
-/// A JSON value that has lost nothing of what was written: numbers keep their digits, members their order.
+/// A JSON value. Unlike QJsonValue, it preserves the digits of numbers and the order of members.
 struct JsonValue
 {
     std::variant<std::nullptr_t, bool, JsonNumber, QString, JsonArray, JsonObject> content;
@@ -44,12 +45,13 @@ struct JsonMember
     JsonValue value;
 };
 
-/// Reads one JSON text strictly (RFC 8259, UTF-8 without a byte order mark). What is no such text, names a
-/// member twice in one object or is beyond these bounds is MALFORMED_JSON. A number whose
-/// exponent is beyond any use is VALIDATION_FAILED with its JSON Pointer.
+/// Parses \p text strictly (RFC 8259, UTF-8 without a byte order mark).
+///
+/// Returns MALFORMED_JSON for a syntax error, a duplicate key or an exceeded limit. Returns VALIDATION_FAILED
+/// with a JSON Pointer if the exponent of a number overflows.
 Decoded<JsonValue> readJson(const QByteArray &text);
 
-/// \p name as one step of a JSON Pointer (RFC 6901), with the slash before it.
+/// Returns \p name as an escaped JSON Pointer segment (RFC 6901), including the leading slash.
 QString jsonPointerSegment(const QString &name);
 
 } // namespace daybook

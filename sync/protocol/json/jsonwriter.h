@@ -11,8 +11,10 @@ namespace daybook {
 
 struct JsonValue;
 
-/// Writes one JSON object without white space, its members in the order of the calls: equal calls give equal
-/// bytes. Names are plain ASCII.
+/// Builds one compact JSON object.
+///
+/// Members appear in call order, so the output is deterministic. Names are not escaped and must be plain
+/// ASCII.
 class JsonWriter
 {
 public:
@@ -20,21 +22,23 @@ public:
     JsonWriter &number(QLatin1StringView name, qint64 value);
     JsonWriter &number(QLatin1StringView name, const Decimal &value);
     JsonWriter &boolean(QLatin1StringView name, bool value);
-    /// RFC 3339 in UTC.
+    /// Adds \p value as an RFC 3339 timestamp in UTC.
     JsonWriter &time(QLatin1StringView name, Instant value);
-    /// \p value is JSON already.
+    /// Adds \p value, which must be serialized JSON.
     JsonWriter &rawJson(QLatin1StringView name, const QByteArray &value);
 
+    /// Returns the serialized object.
     QByteArray object() const { return '{' + m_members + '}'; }
 
 private:
     QByteArray m_members;
 };
 
+/// Returns \p text as a quoted and escaped JSON string.
 QByteArray jsonString(const QString &text);
-/// Without white space, every number with the digits it was read with.
+/// Serializes \p value without whitespace. Numbers keep their original digits.
 QByteArray serializeJson(const JsonValue &value);
-/// \p elements are JSON already.
+/// Returns a JSON array of \p elements, which must be serialized JSON.
 QByteArray jsonArray(const QList<QByteArray> &elements);
 
 } // namespace daybook

@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A full list would let a small request ask for a large reply.
+/// Prevents a small request from producing a large response.
 constexpr qsizetype maxReportedErrors = 32;
 
 std::optional<qint64> toInteger(const JsonNumber &number)
@@ -119,7 +119,7 @@ qint64 ObjectReader::integer(QLatin1StringView name, qint64 minimum, qint64 maxi
     const std::optional<qint64> whole = toInteger(*number);
     if (whole && *whole >= minimum && *whole <= maximum)
         return *whole;
-    reject(name, QStringLiteral("must be a whole number of at least %1").arg(minimum));
+    reject(name, QStringLiteral("must be an integer of at least %1").arg(minimum));
     return minimum;
 }
 
@@ -161,7 +161,7 @@ QList<int> ObjectReader::integers(QLatin1StringView name)
         if (whole && *whole >= 0 && *whole <= std::numeric_limits<int>::max())
             integers.append(static_cast<int>(*whole));
         else
-            reject(name, QStringLiteral("must hold whole numbers"));
+            reject(name, QStringLiteral("must contain integers"));
     }
     return integers;
 }
@@ -173,7 +173,7 @@ QStringList ObjectReader::texts(QLatin1StringView name)
         if (const auto *text = std::get_if<QString>(&element.content))
             texts.append(*text);
         else
-            reject(name, QStringLiteral("must hold strings"));
+            reject(name, QStringLiteral("must contain strings"));
     }
     return texts;
 }
@@ -196,7 +196,7 @@ void ObjectReader::rejectUnknownMembers()
         return;
     for (const JsonMember &member : *m_members)
         if (std::find(m_knownNames.begin(), m_knownNames.end(), member.name) == m_knownNames.end())
-            addError(jsonPointerSegment(member.name), QStringLiteral("is not known"));
+            addError(jsonPointerSegment(member.name), QStringLiteral("is not a known member"));
 }
 
 void ObjectReader::addError(const QString &pointer, const QString &detail)
@@ -209,7 +209,7 @@ Problem ObjectReader::problem() const
 {
     if (m_isSchemaUnsupported)
         return {.code = ProblemCode::SchemaVersionUnsupported,
-                .detail = QStringLiteral("This server does not know that schemaVersion; see /v1/config."),
+                .detail = QStringLiteral("The server does not support this schemaVersion. See /v1/config."),
                 .errors = {{QStringLiteral("/schemaVersion"), QStringLiteral("is not supported")}}};
     return validationFailed(m_errors);
 }

@@ -13,45 +13,48 @@ namespace daybook {
 constexpr int unlimitedLength = std::numeric_limits<int>::max();
 constexpr qint64 unlimitedInteger = std::numeric_limits<qint64>::max();
 
-/// Reads the members of one JSON object by their names and notes each that is not acceptable; what could not
-/// be read is a default value. It keeps a reference: the value must outlive it.
+/// Reads and validates the members of one JSON object.
+///
+/// If a member is missing or invalid, the accessor records an error and returns a default value. Check
+/// isValid() after reading all members. The JsonValue must outlive the reader.
 class ObjectReader
 {
 public:
-    /// What is no object is noted with the pointer "" and nothing else.
+    /// If \p value is not an object, records a single error with an empty pointer.
     explicit ObjectReader(const JsonValue &value);
 
     QString text(QLatin1StringView name, int maximumCodePoints = unlimitedLength);
-    /// Held to a rule of its own.
+    /// Reads a string and checks it with \p validate.
     QString text(QLatin1StringView name, Result<void> (*validate)(const QString &));
-    /// Absent and null are "".
+    /// Reads a string. Returns an empty string if the member is absent or null.
     QString optionalText(QLatin1StringView name, int maximumCodePoints = unlimitedLength);
     Decimal decimal(QLatin1StringView name);
     OffsetDateTime time(QLatin1StringView name);
     bool boolean(QLatin1StringView name);
-    /// A whole number in any spelling (`3`, `3.0`).
+    /// Reads an integer in any JSON notation, such as `3` or `3.0`.
     qint64 integer(QLatin1StringView name, qint64 minimum = 0, qint64 maximum = unlimitedInteger);
     ClientEntryId entryId(QLatin1StringView name);
-    /// An object, to be read with a reader of its own. Null where there is none.
+    /// Returns a nested object for use with another ObjectReader, or null after recording an error.
     const JsonValue *object(QLatin1StringView name);
-    /// Whole numbers from 0.
+    /// Reads an array of non-negative integers.
     QList<int> integers(QLatin1StringView name);
     QStringList texts(QLatin1StringView name);
-    /// Empty where there is none.
+    /// Returns an array, or an empty array after recording an error.
     const JsonArray &array(QLatin1StringView name);
-    /// Of any type; null where it is absent or null.
+    /// Returns an optional member of any type, or null if it is absent or null.
     const JsonValue *any(QLatin1StringView name);
-    /// Present and not null.
+    /// Returns true if the member is present and not null.
     bool has(QLatin1StringView name) const;
 
-    /// Payloads of another version are not judged member by member: see problem().
+    /// Reads `schemaVersion`. If it differs from \p supported, problem() reports only that error.
     void requireSchemaVersion(int supported);
+    /// Records an error for the member \p name.
     void reject(QLatin1StringView name, const QString &detail);
-    /// Notes every member that was not asked for.
+    /// Records an error for each member that has not been read.
     void rejectUnknownMembers();
 
     bool isValid() const { return m_errors.isEmpty() && !m_isSchemaUnsupported; }
-    /// VALIDATION_FAILED with all that was noted, or SCHEMA_VERSION_UNSUPPORTED.
+    /// Returns SCHEMA_VERSION_UNSUPPORTED, or VALIDATION_FAILED with the recorded errors.
     Problem problem() const;
 
 private:
@@ -60,13 +63,13 @@ private:
     const T *required(QLatin1StringView name, QLatin1StringView typeName);
     void addError(const QString &pointer, const QString &detail);
 
-    const JsonObject *m_members; ///< null where the value is no object
+    const JsonObject *m_members; ///< null if the value is not an object
     QList<QLatin1StringView> m_knownNames;
     QList<ValidationError> m_errors;
     bool m_isSchemaUnsupported = false;
 };
 
-/// A request's body: everything that \p read notes is refused, and so is every member it did not ask for.
+/// Decodes a request \p body with \p read. Returns a Problem if a member is invalid or unknown.
 template<typename Read>
 auto decodeRequest(const QByteArray &body, Read read)
     -> Decoded<decltype(read(std::declval<ObjectReader &>()))>
@@ -82,7 +85,8 @@ auto decodeRequest(const QByteArray &body, Read read)
     return message;
 }
 
-/// A reply's body: as strict as a request's, but members of a newer server are passed over.
+/// Decodes a response \p body with \p read. Returns no value if a member is invalid. Ignores unknown members,
+/// which a newer server may send.
 template<typename Read>
 auto decodeResponse(const QByteArray &body, Read read)
     -> std::optional<decltype(read(std::declval<ObjectReader &>()))>

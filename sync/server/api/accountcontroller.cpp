@@ -7,7 +7,7 @@
 namespace daybook::server {
 namespace {
 
-/// The message in a JSON body, or what is wrong with it.
+/// Checks the content type of \p request and decodes its body with \p decode.
 template<typename T>
 Decoded<T> decodeJsonBody(const ServerRequest &request, Decoded<T> (*decode)(const QByteArray &))
 {
@@ -79,7 +79,8 @@ void AccountController::signOut(const ServerRequest &request, ResponseCallback r
                  std::move(respond)));
 }
 
-/// Who asks is found on a thread of the storage, which the check of the password then must not hold.
+// Authenticates on a database thread, then moves to the password worker, because hashing would block the
+// database thread.
 void AccountController::changePassword(const ServerRequest &request, ResponseCallback respond)
 {
     const auto decoded =

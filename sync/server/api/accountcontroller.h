@@ -6,8 +6,9 @@
 
 namespace daybook::server {
 
-/// What people ask about their accounts and sessions. **Thread:** any. **Ends:** stop() before the storage,
-/// the destructor behind it.
+/// Handles the account and session endpoints.
+///
+/// Thread-safe. Call stop() before destroying the executor, and destroy the controller after it.
 class AccountController
 {
 public:
@@ -19,6 +20,7 @@ public:
     void refresh(const ServerRequest &request, ResponseCallback respond);
     void signOut(const ServerRequest &request, ResponseCallback respond);
     void changePassword(const ServerRequest &request, ResponseCallback respond);
+    /// Stops the password worker. Queued and later password checks fail with 503.
     void stop() { m_passwordWorker.stop(); }
 
 private:

@@ -10,7 +10,7 @@
 namespace daybook::server {
 namespace {
 
-/// The request that \p operation would be if it came alone; its body cannot be anything but JSON.
+/// Converts \p operation to the equivalent standalone request. Its body is always JSON.
 ServerRequest toStandaloneRequest(const BatchOperation &operation)
 {
     ServerRequest request{
@@ -37,10 +37,10 @@ Decoded<EntryOperation> parseOperation(const Route &route, const ServerRequest &
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
         return validationFailed(
-            {{QStringLiteral("/path"), QStringLiteral("must be that of an operation on an entry")}});
+            {{QStringLiteral("/path"), QStringLiteral("must be the path of an entry operation")}});
     if (request.body.size() > maxRequestBodyBytes)
         return Problem{ProblemCode::PayloadTooLarge,
-                       QStringLiteral("The body of this operation is too long.")};
+                       QStringLiteral("The body of this operation is too large.")};
     return parseEntryOperation(*type, route.entryId, request);
 }
 
@@ -58,7 +58,7 @@ ServerResponse executeInSavepoint(const EntryOperation &operation, bool dependen
     std::optional<Problem> blocker;
     if (dependencyFailed)
         blocker = {ProblemCode::DependencyFailed,
-                   QStringLiteral("An earlier operation of this batch on the same entry was refused.")};
+                   QStringLiteral("An earlier operation on the same entry in this batch failed.")};
     ServerResponse response;
     const auto failure = transaction.withSavepoint([&] { response = gate.execute(operation, blocker); });
     return failure ? storageErrorResponse(TransactionExecutor::toOutcome(failure)) : response;
@@ -71,7 +71,7 @@ Decoded<Batch> Batch::parse(const ServerRequest &request)
     if (const auto problem = checkJsonContent(request))
         return *problem;
     if (request.body.size() > maximumBatchBytes)
-        return Problem{ProblemCode::PayloadTooLarge, QStringLiteral("A batch has at most 1 MiB.")};
+        return Problem{ProblemCode::PayloadTooLarge, QStringLiteral("A batch must not exceed 1 MiB.")};
     const Decoded<std::vector<BatchElement>> elements = decodeBatch(request.body);
     if (const auto *problem = std::get_if<Problem>(&elements))
         return *problem;

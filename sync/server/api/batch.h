@@ -5,34 +5,38 @@
 
 namespace daybook::server {
 
-/// The operations of one `POST /v1/batch`, each of them judged as if it had come alone. Those on one entry
-/// are a chain: behind a refused one nothing new is done.
+/// The operations of one `POST /v1/batch` request.
+///
+/// Each operation gets the same result as a standalone request, with one exception: after an operation fails,
+/// new operations on the same entry fail with 424.
 class Batch
 {
 public:
-    /// Empty: one more operation may go on.
+    /// Counts one operation. Returns a 429 response if the account is over its limit.
     using RateLimitCheck = std::function<std::optional<ServerResponse>()>;
 
-    /// Told of each operation that could be read; it is durable only when the whole transaction is.
+    /// Receives the result of each valid operation, before the transaction commits.
     using OperationObserver = std::function<void(OperationType, const ServerResponse &)>;
 
-    /// Reads what can be read before anything is looked up. A problem is one of the whole frame.
+    /// Parses \p request without accessing the database. Returns a problem only if the envelope is invalid;
+    /// an invalid element gets its own error result.
     static Decoded<Batch> parse(const ServerRequest &request);
 
-    /// In the order given, within one transaction; a fault in one operation undoes that one alone.
+    /// Executes the operations in order. An internal error rolls back only the operation that caused it.
     ServerResponse execute(Transaction &transaction, IdempotencyGate &gate,
                            const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const;
-    /// The same reply to each operation.
+    /// Returns a batch response with \p response as the result of every operation.
     ServerResponse respondToAll(const ServerResponse &response) const;
-    /// Of the operations that could be read.
+    /// Returns the IDs of the valid operations.
     QByteArrayList operationIds() const;
 
 private:
     struct Element
     {
-        QString operationId; ///< as it was sent; null where there was none
+        QString operationId; ///< as sent by the client; null if missing
         ClientEntryId entryId;
-        std::variant<EntryOperation, ServerResponse> operation; ///< or what it is refused with
+        std::variant<EntryOperation, ServerResponse>
+            operation; ///< the error response if the element is invalid
     };
 
     static Element parseElement(const BatchElement &element);

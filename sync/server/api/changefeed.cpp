@@ -12,18 +12,19 @@ namespace daybook::server {
 namespace {
 
 constexpr int maxPageSize = 500;
-constexpr int maxLongPollSeconds = 30; // seconds
-/// Of one account at a time: each change makes all of them look.
+constexpr int maxLongPollSeconds = 30;
+/// Limits the load, because every write makes each long poll of the account query again.
 constexpr qsizetype maxLongPollsPerAccount = 64;
 
 struct ChangeQuery
 {
-    std::optional<ChangeCursor> cursor; ///< empty: from the beginning
+    std::optional<ChangeCursor> cursor; ///< empty to read from the start
     int limit = maxPageSize;
     std::chrono::seconds wait{};
 };
 
-/// A number from \p least on; more than \p most counts as that.
+/// Parses a decimal number and clamps it to \p max. Returns nothing if \p text is not a number or is less
+/// than \p min.
 std::optional<int> parseClampedNumber(const QString &text, int min, int max)
 {
     const bool isNumber = !text.isEmpty() && std::all_of(text.begin(), text.end(), [](QChar c) {
@@ -41,15 +42,16 @@ Decoded<ChangeQuery> parseChangeQuery(const ServerRequest &request)
     if (const QString cursor = text("cursor"); !cursor.isEmpty()) {
         query.cursor = ChangeCursor::fromString(cursor);
         if (!query.cursor)
-            return Problem{ProblemCode::InvalidCursor,
-                           QStringLiteral("This server gave out no such cursor.")};
+            return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor is not valid.")};
     }
     const auto limit = parseClampedNumber(
         text("limit").isEmpty() ? QString::number(maxPageSize) : text("limit"), 1, maxPageSize);
     const auto wait = parseClampedNumber(text("wait").isEmpty() ? QStringLiteral("0") : text("wait"), 0,
                                          maxLongPollSeconds);
     if (!limit || !wait)
-        return Problem{ProblemCode::MalformedRequest, QStringLiteral("limit and wait are whole numbers.")};
+        return Problem{
+            ProblemCode::MalformedRequest,
+            QStringLiteral("The limit and wait parameters must be integers; limit must be at least 1.")};
     query.limit = *limit;
     query.wait = std::chrono::seconds(*wait);
     return query;
@@ -57,7 +59,7 @@ Decoded<ChangeQuery> parseChangeQuery(const ServerRequest &request)
 
 } // namespace
 
-/// Who asks, and how long there is time.
+/// The state of one change feed request.
 struct ChangeFeed::Poll
 {
     Poll(const ServerRequest &httpRequest, ResponseCallback respond)
@@ -73,8 +75,8 @@ struct ChangeFeed::Poll
     const Decoded<ChangeQuery> query;
     std::chrono::steady_clock::time_point deadline;
     OnceResponder responder;
-    QByteArray accountId;           ///< known when the first look has ended
-    std::atomic_flag isCheckQueued; ///< a look that has not begun sees whatever is committed until it does
+    QByteArray accountId;           ///< set by the first check
+    std::atomic_flag isCheckQueued; ///< coalesces wake-ups: a queued check sees all earlier commits
 };
 
 ChangeFeed::ChangeFeed(TransactionExecutor &executor, Authenticator &authenticator, const Clock &clock,
@@ -130,20 +132,20 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
 {
     if (!registerLongPoll(poll))
         return poll->responder.respond(withAccountHeader(
-            rateLimitedResponse(QStringLiteral("Too many wait for changes of this account."),
+            rateLimitedResponse(QStringLiteral("This account has too many long polls open."),
                                 std::chrono::seconds(5)),
             poll->accountId));
     const auto remaining = poll->deadline - std::chrono::steady_clock::now();
-    // Weak: whoever has been answered is not kept until then.
+    // A weak pointer lets a completed poll be freed before the timer fires.
     m_timer.schedule(std::chrono::ceil<std::chrono::milliseconds>(remaining),
                      [this, weak = std::weak_ptr(poll)] {
                          if (const auto pending = weak.lock(); pending && !pending->responder.hasResponded())
                              check(pending, Pass::Recheck);
                      });
-    check(poll, Pass::Recheck); // something may have changed before it was known to wait
+    check(poll, Pass::Recheck); // A change may have committed before the poll was registered.
 }
 
-/// False: there are too many.
+/// Returns false if the account already has the maximum number of long polls.
 bool ChangeFeed::registerLongPoll(const PollPointer &poll)
 {
     const std::lock_guard lock(m_mutex);

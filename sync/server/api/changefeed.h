@@ -9,8 +9,10 @@
 
 namespace daybook::server {
 
-/// `GET /v1/changes`: what has become of an account's entries since a cursor. A request may wait for the next
-/// change. **Thread:** any. **Ends:** stopLongPolls() before the storage.
+/// Handles `GET /v1/changes`, which returns the entries that changed after a cursor and supports long
+/// polling.
+///
+/// Thread-safe. Call stopLongPolls() before destroying the executor.
 class ChangeFeed
 {
 public:
@@ -18,9 +20,9 @@ public:
                TimerThread &timer);
 
     void handle(const ServerRequest &request, ResponseCallback respond);
-    /// Something of the account has changed, durably: whoever waits for it looks again, in every process.
+    /// Wakes the long polls of \p accountId in all server processes. Call after the change has committed.
     void notifyChanged(const QByteArray &accountId);
-    /// Who waits gets what there is, and so does who comes later.
+    /// Completes all long polls. Later requests return without waiting.
     void stopLongPolls();
 
 private:
@@ -29,9 +31,9 @@ private:
 
     enum class Pass { First, Recheck };
 
-    /// Answers if there is something, or no time left to wait for it.
+    /// Queries the feed and responds if there are changes, an error occurs or the deadline has passed.
     void check(const PollPointer &poll, Pass pass);
-    /// Those of the account, or all where \p accountId is empty.
+    /// Checks the long polls of \p accountId again, or all long polls if \p accountId is empty.
     void wakeLongPolls(const QByteArray &accountId);
     void startLongPoll(const PollPointer &poll);
     bool registerLongPoll(const PollPointer &poll);
@@ -43,9 +45,9 @@ private:
     const Clock &m_clock;
     TimerThread &m_timer;
     std::mutex m_mutex;
-    QMultiHash<QByteArray, PollPointer> m_longPolls; ///< by account id
+    QMultiHash<QByteArray, PollPointer> m_longPolls; ///< by account ID
     bool m_longPollsEnabled = true;
-    std::optional<PostgresNotifier> m_notifier; ///< where others may work on the same database
+    std::optional<PostgresNotifier> m_notifier; ///< PostgreSQL only
 };
 
 } // namespace daybook::server

@@ -48,7 +48,7 @@ ResponseCallback EntryController::trackInFlight(const QByteArrayList &ids, const
         respond = withTimeout(request, inProgress, std::move(respond));
     return [this, account, newKeys, respond = std::move(respond)](ServerResponse response) {
         m_inFlight.remove(newKeys);
-        if (response.status < 300) // a refusal changes nothing, and what it calls the account may be anything
+        if (response.status < 300) // A failed request changed nothing, and its account header is unverified.
             m_changes.notifyChanged(account);
         respond(std::move(response));
     };
@@ -66,7 +66,7 @@ ResponseCallback EntryController::withTimeout(const ServerRequest &request,
                     responder->respond(std::move(response));
                 });
         });
-    // Weak: whoever has been answered is not kept until then.
+    // A weak pointer lets a completed request be freed before the timer fires.
     m_timer.schedule(duplicateTimeout, [weak = std::weak_ptr(onTimeout)] {
         if (const auto callback = weak.lock())
             (*callback)();
@@ -74,8 +74,7 @@ ResponseCallback EntryController::withTimeout(const ServerRequest &request,
     return [responder, onTimeout](ServerResponse response) { responder->respond(std::move(response)); };
 }
 
-/// The request is read here, on the caller's thread; who asks comes first all the same, so that a stranger
-/// learns nothing from the other errors.
+// Parse errors are reported only after authentication, so that an unauthenticated client always gets 401.
 void EntryController::handleOperation(OperationType type, const ClientEntryId &pathId,
                                       const ServerRequest &request, ResponseCallback callback)
 {
@@ -109,7 +108,7 @@ void EntryController::handleBatch(const ServerRequest &request, ResponseCallback
     const auto batch = std::make_shared<const Batch>(std::get<Batch>(std::move(parsed)));
     const auto results = std::make_shared<std::vector<std::pair<OperationType, ServerResponse>>>();
     const auto execute = [this, batch, results](Transaction &transaction, const Actor &actor) {
-        results->clear(); // of a run that came to nothing
+        results->clear(); // The transaction may be retried.
         IdempotencyGate accountGate = gate(transaction, actor);
         return batch->execute(
             transaction, accountGate, [&] { return m_authenticator.checkRateLimit(transaction, actor); },
@@ -133,7 +132,8 @@ void EntryController::handleBatch(const ServerRequest &request, ResponseCallback
     submitWrite(request, m_authenticator.withAuth(request, AccountHeader::Required, execute), recordMetrics);
 }
 
-/// Those of one session wait for each other here, and not in the database for the row of their account.
+/// Serializes the writes of each session in memory. Otherwise they would occupy several writer threads while
+/// waiting for the account's row lock.
 void EntryController::submitWrite(const ServerRequest &request, TransactionalHandler handler,
                                   ResponseCallback respond)
 {
@@ -162,7 +162,8 @@ void EntryController::handleWithdraw(const ServerRequest &request, ResponseCallb
     queryGate(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(respond));
 }
 
-/// Asked behind all writes that have arrived: an operation still on its way to the disk is not unknown.
+/// Runs \p query as a write, behind all queued writes, so that an in-flight operation is not reported as
+/// unknown.
 void EntryController::queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
                                 ResponseCallback respond)
 {

@@ -7,8 +7,10 @@
 
 namespace daybook::server {
 
-/// What somebody who has signed in asks about entries: read on the caller's thread, decided and stored in one
-/// transaction, answered when that is durable. **Thread:** any. **Ends:** behind the storage.
+/// Handles the entry, batch and receipt endpoints.
+///
+/// A request is parsed on the calling thread and executed in one transaction. The response is sent after the
+/// commit. Thread-safe. Must outlive the executor.
 class EntryController
 {
 public:
@@ -27,17 +29,19 @@ private:
     using ResponseFactory = std::function<ServerResponse()>;
     using GateQuery = ServerResponse (IdempotencyGate::*)(const QByteArray &);
 
-    /// Whoever may ask gets \p answer; the others learn nothing from it.
+    /// Responds with the result of \p makeResponse if \p request passes authentication and the rate limit.
     void respondIfAuthenticated(const ServerRequest &request, const ResponseFactory &makeResponse,
                                 ResponseCallback respond);
     void submitWrite(const ServerRequest &request, TransactionalHandler handler, ResponseCallback respond);
     void queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
                    ResponseCallback respond);
-    /// \p done for the operations \p ids, which are handed to the writer next; \p inProgress is the answer
-    /// while their first copies run.
+    /// Marks the operations \p ids as in flight, and returns a callback that unmarks them, wakes long polls
+    /// and calls \p respond. If all of them are already in flight, the request is a duplicate and times out
+    /// with \p inProgress.
     ResponseCallback trackInFlight(const QByteArrayList &ids, const ServerRequest &request,
                                    const ResponseFactory &inProgress, ResponseCallback respond);
-    /// \p done, which gets the reply \p instead when it has waited for two seconds.
+    /// Returns a callback for \p respond that sends \p timeoutResponse instead if it is not called within two
+    /// seconds.
     ResponseCallback withTimeout(const ServerRequest &request, const ResponseFactory &timeoutResponse,
                                  ResponseCallback respond);
     IdempotencyGate gate(Transaction &transaction, const Actor &actor) const

@@ -7,11 +7,11 @@
 
 namespace daybook::server {
 
-/// The keys of the operations that the writer has been given and that are not answered yet. **Thread:** any.
+/// The idempotency keys of the operations that are queued or executing in this process. Thread-safe.
 class InFlightKeys
 {
 public:
-    /// Returns those that were not running yet.
+    /// Adds \p keys and returns the keys that were not in the set before.
     QByteArrayList add(const QByteArrayList &keys)
     {
         const std::lock_guard lock(m_mutex);

@@ -18,7 +18,7 @@ namespace {
 
 using std::chrono::steady_clock;
 
-constexpr const char *noRoute = "none"; ///< the route of what has none
+constexpr const char *noRoute = "none"; ///< the label for unrouted requests
 
 QString levelName(QtMsgType type)
 {
@@ -32,7 +32,7 @@ QString levelName(QtMsgType type)
     return u"error"_s;
 }
 
-/// In one write, so that the lines of several threads do not mix.
+/// Uses a single write, so that lines from different threads do not interleave.
 void writeJsonLogLine(QtMsgType type, const QMessageLogContext &context, const QString &message)
 {
     const QString category = QString::fromUtf8(context.category);
@@ -54,11 +54,11 @@ void logRequestLine(int status, const JsonWriter &line)
         qCInfo(lcRequests, "%s", line.object().constData());
 }
 
-/// What is known of a request before its reply.
+/// The request data that is kept until the response is logged.
 struct RequestLogContext
 {
     QByteArray route = noRoute;
-    QByteArray keyHash; ///< hashed
+    QByteArray keyHash;
     QString peer;
     steady_clock::time_point receivedAt = steady_clock::now();
 };

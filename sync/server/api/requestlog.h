@@ -7,17 +7,18 @@
 
 namespace daybook::server {
 
-/// One line for each request, an object of JSON: Info, and Warning where the server itself failed.
+/// The access log, with one JSON object per request. Status 5xx is logged as a warning, all others as info.
 Q_DECLARE_LOGGING_CATEGORY(lcRequests)
 
-/// From now on everything that is logged goes to standard error, one object of JSON a line. \p level is the
-/// least that is written: `debug`, `info` or `warning`; QT_LOGGING_RULES may say otherwise.
+/// Sends all log messages to standard error as JSON lines. The minimum \p level is `debug`, `info` or
+/// `warning`; QT_LOGGING_RULES overrides it.
 void installJsonLogger(const QString &level);
 
-/// \p done, which also counts the request and writes its line. Neither holds what came in the request, but
-/// where it went and a short hash of its key. \p metrics must outlive the reply.
+/// Returns a callback that logs \p request, records it in \p metrics and calls \p respond. The log contains
+/// the route, the client address and a hash of the idempotency key, but no content. \p metrics must outlive
+/// the callback.
 ResponseCallback withAccessLog(const ServerRequest &request, Metrics &metrics, ResponseCallback respond);
-/// The same for what was refused before anybody could tell where it was going.
+/// Logs and counts a request that the HTTP server rejected before routing.
 void logRejectedRequest(const Problem &problem, const QString &peer, Metrics &metrics);
 
 } // namespace daybook::server

@@ -13,7 +13,7 @@ struct RouteDefinition
 {
     const char *method;
     const char *path;
-    bool hasEntryId; ///< followed by `/` and the id
+    bool hasEntryId; ///< the path is followed by `/{clientEntryId}`
     Endpoint endpoint;
 };
 
@@ -61,7 +61,7 @@ std::variant<Route, ServerResponse> route(const ServerRequest &request)
 {
     const QByteArray path = stripQuery(request.target);
     const ClientEntryId entryId = entryIdFromTarget(path);
-    const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // `http` leaves the body out
+    const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
         if (definition.hasEntryId ? entryId.isNull() : path != definition.path)
@@ -73,9 +73,9 @@ std::variant<Route, ServerResponse> route(const ServerRequest &request)
             allowed.append("HEAD");
     }
     if (allowed.isEmpty())
-        return problemResponse({ProblemCode::NotFound, QStringLiteral("There is nothing at this path.")});
+        return problemResponse({ProblemCode::NotFound, QStringLiteral("This path does not exist.")});
     ServerResponse response = problemResponse(
-        {ProblemCode::MethodNotAllowed, QStringLiteral("The Allow header says what can be done here.")});
+        {ProblemCode::MethodNotAllowed, QStringLiteral("This method is not allowed. See the Allow header.")});
     response.headers.emplaceBack("Allow", allowed.join(", "));
     return response;
 }

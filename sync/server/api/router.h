@@ -7,7 +7,7 @@
 
 namespace daybook::server {
 
-/// What this server can be asked.
+/// The endpoints of the HTTP API.
 enum class Endpoint {
     SignUp,
     ChangePassword,
@@ -32,16 +32,16 @@ enum class Endpoint {
 struct Route
 {
     Endpoint endpoint = Endpoint::Live;
-    ClientEntryId entryId; ///< from the path; null where there is none
+    ClientEntryId entryId; ///< null unless the path contains an entry ID
 };
 
-/// The id behind `/v1/entries/`; null for any other path. The query is not looked at.
+/// Returns the ID in a `/v1/entries/{id}` target, or a null ID for other paths. Ignores the query.
 ClientEntryId entryIdFromTarget(const QByteArray &target);
 
-/// The endpoint that method and path name, or 404 or 405 (with Allow). The query is not looked at.
+/// Returns the route for the method and path of \p request, or a 404 or 405 response. Ignores the query.
 std::variant<Route, ServerResponse> route(const ServerRequest &request);
 
-/// As openapi.json describes them: `PUT /v1/entries/{clientEntryId}`.
+/// Returns the method and path as in openapi.json, such as `PUT /v1/entries/{clientEntryId}`.
 QByteArray name(Endpoint endpoint);
 QByteArrayList allEndpoints();
 

@@ -11,7 +11,7 @@ namespace {
 
 using Outcome = TransactionExecutor::Outcome;
 
-/// Records before entries: an operation that is said to be done has its entry.
+/// Idempotency records are deleted before entries, so that a completed operation never lacks its entry.
 constexpr std::array batchDeleteStatements = {
     "DELETE FROM outbox WHERE actor_id = ? AND event_number IN"
     " (SELECT event_number FROM outbox WHERE actor_id = ? LIMIT 500)",
@@ -21,7 +21,8 @@ constexpr std::array batchDeleteStatements = {
     " (SELECT client_entry_id FROM entries WHERE actor_id = ? LIMIT 500)",
 };
 
-/// Empty: there is no such account. Without a password nobody signs in any more.
+/// Clears the password hash, which prevents sign-in, and revokes all sessions.
+/// \returns the actor ID, or nothing if the account does not exist.
 std::optional<qint64> disableAccount(Transaction &transaction, const QString &username)
 {
     Rows rows = transaction.execute(
@@ -33,12 +34,12 @@ std::optional<qint64> disableAccount(Transaction &transaction, const QString &us
     return rows.integer(0);
 }
 
-/// Whether nothing is left.
+/// Deletes one batch of the account's rows. Returns true when the account is completely removed.
 bool removeNextBatch(Transaction &transaction, qint64 actorId)
 {
-    // What was admitted before the sessions ended may still be writing.
+    // A request that was authenticated before the sessions were revoked may still be writing.
     transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR UPDATE", {actorId});
-    // Or somebody else has removed it, and its number may be that of a new one.
+    // Another process may have finished the removal, and a new account may have reused the ID.
     if (!transaction.execute("SELECT 1 FROM accounts WHERE actor_id = ? AND password_hash = ''", {actorId})
              .next())
         return true;
@@ -61,7 +62,7 @@ Result<void> removeAccount(TransactionExecutor &executor, const QString &usernam
     Outcome outcome = executor.writeBlocking(
         [&](Transaction &transaction) { actorId = disableAccount(transaction, username); });
     if (outcome == Outcome::Committed && !actorId)
-        return Error{ErrorKind::NotFound, QStringLiteral("There is no account with this user name.")};
+        return Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
     for (bool isDone = false; outcome == Outcome::Committed && !isDone;) {
         const auto startedAt = std::chrono::steady_clock::now();
         outcome = executor.writeBlocking(
@@ -72,7 +73,7 @@ Result<void> removeAccount(TransactionExecutor &executor, const QString &usernam
     if (outcome == Outcome::Committed)
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("The account could not be removed entirely; remove it again.")};
+                 QStringLiteral("The account was only partly removed. Run the command again.")};
 }
 
 } // namespace daybook::server

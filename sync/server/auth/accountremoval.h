@@ -4,9 +4,7 @@
 
 namespace daybook::server {
 
-/// Takes an account away with all that is its own. Its sessions end first; the rest goes in steps so short
-/// that no writer waits for them. Where that is cut short nobody can sign in to what is left, and the next
-/// time removes it.
+/// Deletes the account \p username and all of its data.
 Result<void> removeAccount(TransactionExecutor &executor, const QString &username);
 
 } // namespace daybook::server

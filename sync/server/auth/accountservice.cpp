@@ -13,14 +13,13 @@ using Outcome = TransactionExecutor::Outcome;
 
 ServerResponse usernameTaken()
 {
-    return problemResponse(
-        {ProblemCode::UsernameTaken, QStringLiteral("Another account has this user name.")});
+    return problemResponse({ProblemCode::UsernameTaken, QStringLiteral("This user name is already taken.")});
 }
 
 ServerResponse invalidCredentials()
 {
     return problemResponse(
-        {ProblemCode::InvalidCredentials, QStringLiteral("User name or password is not right.")});
+        {ProblemCode::InvalidCredentials, QStringLiteral("The user name or password is incorrect.")});
 }
 
 } // namespace
@@ -64,7 +63,8 @@ ServerResponse AccountService::createAccount(const SignUpRequest &request)
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    return added ? jsonResponse(201, encodeAccount(account)) : signUp(request); // somebody was faster
+    // lost a race with another sign-up
+    return added ? jsonResponse(201, encodeAccount(account)) : signUp(request);
 }
 
 ServerResponse AccountService::signIn(const SignInRequest &request)
@@ -73,7 +73,7 @@ ServerResponse AccountService::signIn(const SignInRequest &request)
     if (const Outcome outcome = findAccount(request.username, stored); outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
     if (!stored) {
-        hashPassword(request.password); // so that the time does not tell who has an account
+        hashPassword(request.password); // Prevents timing from revealing whether the account exists.
         return invalidCredentials();
     }
     if (!verifyPassword(request.password, stored->passwordHash))
@@ -81,8 +81,8 @@ ServerResponse AccountService::signIn(const SignInRequest &request)
 
     std::optional<SessionResource> session;
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
-        // The password may have been changed while it was checked; who changes it ends the sessions there
-        // are.
+        // The password may have changed during verification. That change revokes only existing sessions, so
+        // check the hash again under the lock.
         transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {stored->actorId});
         if (!transaction
                  .execute("SELECT 1 FROM accounts WHERE actor_id = ? AND password_hash = ?",
@@ -124,12 +124,12 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    return changed ? success : changePassword(actor, change); // somebody was faster
+    return changed ? success : changePassword(actor, change); // lost a race with another change
 }
 
 Result<void> AccountService::changePassword(const QString &username, const QString &newPassword)
 {
-    const Error storeError{ErrorKind::StoreUnavailable, QStringLiteral("The password could not be stored.")};
+    const Error storeError{ErrorKind::StoreUnavailable, QStringLiteral("Cannot store the password.")};
     const QByteArray passwordHash = hashPassword(newPassword);
     if (passwordHash.isEmpty())
         return storeError;
@@ -137,7 +137,7 @@ Result<void> AccountService::changePassword(const QString &username, const QStri
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute(
             "UPDATE accounts SET password_hash = ? WHERE username_key = ? AND password_hash <> ''"
-            " RETURNING actor_id", // else it is being removed
+            " RETURNING actor_id", // An empty hash marks an account that is being removed.
             {QString::fromLatin1(passwordHash), usernameKey(username)});
         changed = rows.next();
         if (changed)
@@ -146,7 +146,7 @@ Result<void> AccountService::changePassword(const QString &username, const QStri
     if (outcome != Outcome::Committed)
         return storeError;
     if (!changed)
-        return Error{ErrorKind::NotFound, QStringLiteral("There is no account with this user name.")};
+        return Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
     return {};
 }
 

@@ -7,21 +7,25 @@
 
 namespace daybook::server {
 
-/// Sign-up, sign-in and password changes. **Thread:** any but those of the storage, which it waits for; each
-/// call takes as long as Argon2id wants, and as long for an unknown name as for a wrong password.
+/// Creates and removes accounts, verifies passwords and starts sessions.
+///
+/// All functions block on the executor, so they must not be called from its threads. Checking a password
+/// takes one Argon2id run, whether or not the user name exists.
 class AccountService
 {
 public:
     AccountService(TransactionExecutor &executor, const Clock &clock,
                    std::chrono::seconds accessTokenLifetime);
 
-    /// 201 the account, 200 if it exists with this very password, else 409.
+    /// Creates an account and returns 201. If the user name exists, returns 200 for the same password and 409
+    /// for a different one.
     ServerResponse signUp(const SignUpRequest &request);
-    /// 201 a new session, or 401.
+    /// Starts a session and returns 201, or 401 if the credentials are wrong.
     ServerResponse signIn(const SignInRequest &request);
-    /// 204, for a repeat too: what \p change asks for is so already. The account's other sessions end.
+    /// Changes the password of \p actor, revokes the account's other sessions and returns 204. A retry also
+    /// returns 204 if the new password is already set.
     ServerResponse changePassword(const Actor &actor, const PasswordChange &change);
-    /// For an operator: no old password is asked for; all sessions of the account end.
+    /// Sets the password without checking the old one and revokes all sessions. Used by the command line.
     Result<void> changePassword(const QString &username, const QString &newPassword);
 
 private:
@@ -40,7 +44,7 @@ private:
     const std::chrono::seconds m_accessTokenLifetime;
 };
 
-/// What two spellings of one user name have in common.
+/// Returns the case-folded NFKC form of \p username, which is unique among accounts.
 QString usernameKey(const QString &username);
 
 } // namespace daybook::server

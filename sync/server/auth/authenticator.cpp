@@ -21,7 +21,8 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Accou
         const Decoded<Actor> actor =
             SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).authenticate(request);
         if (const auto *problem = std::get_if<Problem>(&actor)) {
-            if (transaction.isPreviousCommitInDoubt()) // the session has ended in between
+            if (transaction
+                    .isPreviousCommitInDoubt()) // A 401 would wrongly imply that nothing was committed.
                 transaction.requestRetry();
             return problemResponse(*problem);
         }
@@ -48,13 +49,13 @@ TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &re
 std::optional<ServerResponse> Authenticator::checkRateLimit(const Transaction &transaction,
                                                             const Actor &actor)
 {
-    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt()) // it has been counted
+    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt()) // counted by the previous attempt
         return std::nullopt;
     const std::chrono::seconds retryAfter =
         m_rateLimiter->tryAcquire(QByteArray::number(actor.id), m_clock.steady());
     if (retryAfter == std::chrono::seconds::zero())
         return std::nullopt;
-    return rateLimitedResponse(QStringLiteral("This account asks too often."), retryAfter);
+    return rateLimitedResponse(QStringLiteral("This account has exceeded its request limit."), retryAfter);
 }
 
 } // namespace daybook::server

@@ -6,24 +6,24 @@
 
 namespace daybook::server {
 
-/// What comes before everything else in a request of somebody who has signed in: whose token it is, whether
-/// the account is the one the request names, how often that account asks. **Thread:** any.
+/// Wraps request handlers with the access token check, the Daybook-Account header check and the per-account
+/// rate limit. Thread-safe.
 class Authenticator
 {
 public:
     using ActorHandler = std::function<ServerResponse(Transaction &, const Actor &)>;
 
-    /// \p requestsPerMinute of one account; 0: as many as it likes.
+    /// Limits each account to \p requestsPerMinute, or not at all if it is 0.
     Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
 
-    /// Runs \p handler with the actor of the request's token, or answers 401, 400 or 403.
-    /// Adds the Daybook-Account header to the handler's response.
+    /// Returns a handler that authenticates \p request and then runs \p handler, or responds with 400, 401 or
+    /// 403. Adds the Daybook-Account header to the response of \p handler.
     TransactionalHandler withAuth(const ServerRequest &request, AccountHeader accountHeader,
                                   ActorHandler handler) const;
-    /// The same, and 429 where the account asks too often.
+    /// Like withAuth(), but also responds with 429 if the account is over its rate limit.
     TransactionalHandler withAuthAndRateLimit(const ServerRequest &request, AccountHeader accountHeader,
                                               ActorHandler handler);
-    /// Counts one request of the account. Empty: it may go on.
+    /// Counts one request of \p actor. Returns a 429 response if the account is over its limit.
     std::optional<ServerResponse> checkRateLimit(const Transaction &transaction, const Actor &actor);
 
 private:

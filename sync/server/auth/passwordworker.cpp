@@ -6,9 +6,9 @@
 namespace daybook::server {
 namespace {
 
-/// One thread checks some fifteen passwords a second: whoever comes behind so many waits too long.
+/// The thread checks about 15 passwords per second, so a full queue takes about four seconds.
 constexpr std::size_t maxQueuedAttempts = 64;
-/// Of one address, so that it takes no more than a second from the others.
+/// Limits the delay that one address can cause to about one second.
 constexpr std::size_t maxQueuedAttemptsPerAddress = 16;
 
 constexpr int attemptBurst = 10;
@@ -46,18 +46,20 @@ void PasswordWorker::enqueue(const QString &username, const ServerRequest &reque
     Attempt attempt{usernameKey(username).toUtf8() + address, std::move(check), std::move(respond)};
     if (const auto rejected =
             isAddressOverLimit ? std::optional(std::move(attempt)) : m_queue.push(std::move(attempt)))
-        rejected->respond(m_queue.isClosed()
-                              ? shuttingDownResponse()
-                              : problemResponse({ProblemCode::RateLimited,
-                                                 QStringLiteral("Too many are signing in at the moment.")}));
+        rejected->respond(
+            m_queue.isClosed()
+                ? shuttingDownResponse()
+                : problemResponse({ProblemCode::RateLimited,
+                                   QStringLiteral("The server is handling too many sign-in requests.")}));
 }
 
-/// Counted when its turn comes, so that many at once are not more than many in a row.
+/// Applies the rate limit here rather than in enqueue(), so that concurrent attempts count like sequential
+/// ones.
 ServerResponse PasswordWorker::process(const Attempt &attempt)
 {
     const std::chrono::seconds retryAfter = m_rateLimiter.tryAcquire(attempt.rateLimitKey, m_clock.steady());
     if (retryAfter > std::chrono::seconds::zero())
-        return rateLimitedResponse(QStringLiteral("Too many attempts with a wrong password."), retryAfter);
+        return rateLimitedResponse(QStringLiteral("Too many failed password attempts."), retryAfter);
     ServerResponse response = attempt.check();
     if (response.status < 300 || response.status >= 500)
         m_rateLimiter.reset(attempt.rateLimitKey);

@@ -8,9 +8,10 @@
 
 namespace daybook::server {
 
-/// The thread that checks passwords one after the other, so that they never hold the writer. Who keeps trying
-/// one account from one address has to wait, and takes no time from the others. **Thread:** any. **Ends:**
-/// stop() answers what still waits, and whatever comes later, with 503.
+/// Runs password checks one at a time on a dedicated thread, so that hashing never blocks the database
+/// threads.
+///
+/// Attempts are rate-limited per user name and client address. Thread-safe.
 class PasswordWorker
 {
 public:
@@ -19,10 +20,11 @@ public:
     explicit PasswordWorker(const Clock &clock);
     Q_DISABLE_COPY_MOVE(PasswordWorker)
 
-    /// Runs \p check of the password that \p request brings for \p username and hands its reply to \p done:
-    /// success ends the count of the attempts. 429 after too many of them, or at once where too many wait.
+    /// Queues \p check and passes its response to \p respond. A successful check resets the rate limit.
+    /// Responds with 429 if there were too many failed attempts or if the queue is full.
     void enqueue(const QString &username, const ServerRequest &request, Check check,
                  ResponseCallback respond);
+    /// Stops the thread. Queued and later checks fail with 503.
     void stop();
 
 private:

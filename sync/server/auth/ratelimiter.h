@@ -9,17 +9,17 @@
 
 namespace daybook::server {
 
-/// How often each of many may do something: a number of times in a row, and from then on once every interval.
-/// **Thread:** any.
+/// A per-key rate limiter (generic cell rate algorithm). Allows a burst of requests and then one request per
+/// interval. Thread-safe.
 class RateLimiter
 {
 public:
     RateLimiter(int burst, std::chrono::microseconds interval) : m_burst(burst), m_interval(interval) {}
 
-    /// Counts one more and returns zero; or counts nothing and returns after how long there is room for one.
-    /// \p now is steady time.
+    /// Counts a request for \p key and returns zero. If the key is over its limit, returns the time until the
+    /// next request is allowed instead. \p now must be monotonic.
     std::chrono::seconds tryAcquire(const QByteArray &key, Milliseconds now);
-    /// Gives back all that \p who has taken.
+    /// Restores the full burst for \p key.
     void reset(const QByteArray &key);
 
 private:
@@ -28,8 +28,9 @@ private:
     const int m_burst;
     const std::chrono::microseconds m_interval;
     std::mutex m_mutex;
-    std::unordered_map<QByteArray, std::chrono::microseconds> m_refilledAt; ///< when all is given back
-    std::size_t m_evictionThreshold = 1024;                                 ///< so many are too many to keep
+    /// when the full burst is available again
+    std::unordered_map<QByteArray, std::chrono::microseconds> m_refilledAt;
+    std::size_t m_evictionThreshold = 1024; ///< map size that triggers eviction
 };
 
 } // namespace daybook::server

@@ -7,8 +7,8 @@
 namespace daybook::server {
 namespace {
 
-/// For so long after the first use of a pair the previous refresh token is a race of two processes of the
-/// same device; later it is a stolen token.
+/// Within this time after the first use of a pair, the previous refresh token is treated as a race between
+/// two processes on one device. After that, it is treated as stolen.
 constexpr std::chrono::seconds refreshGracePeriod{60};
 
 Problem unauthenticated(const char *detail)
@@ -35,10 +35,10 @@ std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &a
         return std::nullopt;
     if (lines.size() != 1 || lines.first().isEmpty())
         return Problem{ProblemCode::AccountHeaderMissing,
-                       QStringLiteral("One Daybook-Account header with the account's id is needed.")};
+                       QStringLiteral("A single Daybook-Account header with the account ID is required.")};
     if (QString::fromLatin1(lines.first()) != actor.account.accountId)
         return Problem{ProblemCode::AccountMismatch,
-                       QStringLiteral("The operation belongs to another account than the session.")};
+                       QStringLiteral("The Daybook-Account header does not match the signed-in account.")};
     return std::nullopt;
 }
 
@@ -54,7 +54,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
 {
     const QString token = bearerToken(request);
     if (token.isEmpty())
-        return unauthenticated("Sign in: one Authorization header with a bearer token is needed.");
+        return unauthenticated("A single Authorization header with a bearer token is required.");
     Actor actor;
     qint64 number = 0;
     bool unused = false;
@@ -65,7 +65,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
             " WHERE access_hash = ?",
             {tokenHash(token)});
         if (!rows.next())
-            return unauthenticated("This session is not known or has ended.");
+            return unauthenticated("The access token is invalid or the session has ended.");
         if (m_now >= fromEpochMilliseconds(rows.integer(2)))
             return Problem{ProblemCode::TokenExpired, QStringLiteral("The access token has expired.")};
         actor = {rows.integer(4), rows.integer(0), {rows.text(5), rows.text(6), rows.text(7)}};
@@ -75,7 +75,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
     if (unused && !m_transaction.isWritable())
         m_transaction.restartAsWrite();
     else if (unused && !recordFirstUse(actor.sessionId, number))
-        return unauthenticated("This session has just been renewed.");
+        return unauthenticated("The access token was replaced by a concurrent refresh.");
     return actor;
 }
 
@@ -95,7 +95,7 @@ SessionResource SessionRepository::create(qint64 actorId, const AccountResource 
 
 Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
 {
-    const Problem invalidToken = unauthenticated("This refresh token is not valid any more.");
+    const Problem invalidToken = unauthenticated("The refresh token is no longer valid.");
     m_transaction.lock("SELECT 1 FROM sessions WHERE session_id = (SELECT session_id FROM token_pairs"
                        " WHERE refresh_hash = ?) FOR UPDATE",
                        {tokenHash(refreshToken)});
@@ -121,7 +121,7 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
         return addPair(sessionId, newest.current + 1, account);
     if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
         return invalidToken;
-    qCWarning(lcServer, "An old refresh token was used: its session ends");
+    qCWarning(lcServer, "An old refresh token was reused; revoking its session");
     revoke(sessionId);
     return invalidToken;
 }
@@ -153,8 +153,8 @@ void SessionRepository::revokeAll(qint64 actorId, qint64 exceptSessionId)
                           {actorId, exceptSessionId});
 }
 
-/// No pair that was used is deleted while its session lives: only its hash tells a stolen old refresh token,
-/// which ends the session, from one that never was.
+/// Used pairs are kept for the life of the session, so that a stolen old refresh token can be distinguished
+/// from an unknown one.
 SessionResource SessionRepository::addPair(qint64 sessionId, qint64 number, const AccountResource &account)
 {
     const SessionResource session{newToken(), m_accessTokenLifetime, newToken(), account};
@@ -165,7 +165,7 @@ SessionResource SessionRepository::addPair(qint64 sessionId, qint64 number, cons
     return session;
 }
 
-/// False: it has been voided in the meantime.
+/// Returns false if a concurrent refresh has deleted the pair.
 bool SessionRepository::recordFirstUse(qint64 sessionId, qint64 number)
 {
     return m_transaction
@@ -175,7 +175,7 @@ bool SessionRepository::recordFirstUse(qint64 sessionId, qint64 number)
         .hasAffectedRows();
 }
 
-/// False: it has been used.
+/// Returns false if the pair has been used.
 bool SessionRepository::deleteIfUnused(qint64 sessionId, qint64 number)
 {
     return m_transaction

@@ -7,7 +7,7 @@
 
 namespace daybook::server {
 
-/// Who is asking, from the access token.
+/// The authenticated account and session of a request.
 struct Actor
 {
     qint64 id = 0;
@@ -15,37 +15,38 @@ struct Actor
     AccountResource account;
 };
 
-/// Empty: there is not exactly one.
+/// Returns the bearer token, or an empty string unless \p request has exactly one.
 QString bearerToken(const ServerRequest &request);
 
-/// Empty: the Daybook-Account header names the actor's account. Operations on entries need it, elsewhere it
-/// may be absent.
+/// Whether an endpoint requires the Daybook-Account header.
 enum class AccountHeader { Required, Optional };
+/// Returns a problem if the Daybook-Account header is invalid, names an account other than that of \p actor,
+/// or is missing although required.
 std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
                                     AccountHeader accountHeader);
 
-/// The sessions and their token pairs as one transaction sees them.
+/// Reads and writes sessions and their token pairs.
 ///
-/// A session is a family of pairs: each refresh adds one. The newest pair is the current one; the one it was
-/// made from is the previous one. A pair whose reply was lost is voided when the previous refresh token comes
-/// again.
+/// Each refresh adds a pair of access and refresh tokens to the session. If the previous refresh token is
+/// presented again while the current pair is unused, the response was lost, and the current pair is replaced.
 class SessionRepository
 {
 public:
     SessionRepository(Transaction &transaction, Instant now, std::chrono::seconds accessTokenLifetime);
 
-    /// The actor of the request's bearer token, or a 401. Notes the first use of a pair, so that the previous
-    /// refresh token cannot void it any more.
+    /// Returns the actor for the bearer token of \p request, or a 401 problem. Records the first use of a
+    /// pair, after which the previous refresh token can no longer replace it.
     Decoded<Actor> authenticate(const ServerRequest &request);
     SessionResource create(qint64 actorId, const AccountResource &account, const QString &deviceName);
-    /// The rotation rules of the protocol.
+    /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
+    /// revokes the session.
     Decoded<SessionResource> refresh(const QString &refreshToken);
     void revoke(qint64 sessionId);
-    /// All but \p spared.
+    /// Revokes all sessions of \p actorId except \p exceptSessionId.
     void revokeAll(qint64 actorId, qint64 exceptSessionId = 0);
 
 private:
-    /// The two newest pairs of a session; 0 where there is none.
+    /// The numbers of the two newest pairs of a session, or 0 for a missing pair.
     struct NewestPairs
     {
         qint64 current = 0;

@@ -10,8 +10,8 @@
 
 namespace daybook::server {
 
-/// What threads hand over to the threads that work on it, in the order it arrived. **Thread:** any.
-/// **Ends:** close() first; whoever takes gets all that was put before it.
+/// A thread-safe FIFO queue with an optional capacity. Items pushed before close() can still be taken after
+/// it.
 template<typename T>
 class BlockingQueue
 {
@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// Gives back what there is no room for, or what comes after close().
+    /// Appends \p item. Returns it instead if the queue is full or closed.
     std::optional<T> push(T item)
     {
         {
@@ -34,7 +34,8 @@ public:
         return std::nullopt;
     }
 
-    /// Waits for something and takes up to \p most of what is there. Empty: closed, and nothing is left.
+    /// Blocks until items are available, then removes and returns up to \p maxCount. Returns an empty list if
+    /// the queue is closed and empty.
     std::vector<T> take(std::size_t maxCount)
     {
         std::unique_lock lock(m_mutex);

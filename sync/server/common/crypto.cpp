@@ -10,7 +10,7 @@
 namespace daybook::server {
 namespace {
 
-/// One text for all the ways a keyboard may compose it (RFC 8265, OpaqueString).
+/// Normalizes to NFC, so that the password does not depend on the input method (RFC 8265, OpaqueString).
 QByteArray passwordBytes(const QString &password)
 {
     return password.normalized(QString::NormalizationForm_C).toUtf8();

@@ -5,26 +5,26 @@
 
 namespace daybook::server {
 
-/// Must have succeeded once before anything else here.
+/// Initializes libsodium. Must succeed before any other function in this file is called.
 bool initCrypto();
 
-/// Argon2id with a random salt, in libsodium's text form; empty when there is no memory for it. Takes about a
-/// tenth of a second and 64 MiB: not on a thread that others wait for.
+/// Returns the salted Argon2id hash of \p password in libsodium's string format, or an empty array if memory
+/// runs out. Takes about 100 ms and 64 MiB, so it must not run on an I/O or database thread.
 QByteArray hashPassword(const QString &password);
-/// Takes as long as hashPassword().
+/// Returns whether \p password matches \p hash. Costs as much as hashPassword().
 bool verifyPassword(const QString &password, const QByteArray &hash);
 
-/// 256 random bits as base64url.
+/// Returns 256 random bits in base64url.
 QString newToken();
-/// What is stored of a token. A plain hash is enough for 256 random bits.
+/// Returns the SHA-256 hash under which \p token is stored. Random tokens need no salt or key stretching.
 QByteArray tokenHash(const QString &token);
 
-/// For webhooks: 256 random bits as Standard Webhooks spells them, `whsec_` and base64.
+/// Returns a Standard Webhooks secret: `whsec_` followed by 256 random bits in base64.
 QString newSigningSecret();
-/// `v1,` and the HMAC-SHA256 of \p text in base64.
+/// Returns a Standard Webhooks signature: `v1,` followed by the HMAC-SHA256 of \p text in base64.
 QByteArray hmacSignature(const QString &secret, const QByteArray &text);
 
-/// What may stand in a log for a key or an id.
+/// Returns eight hexadecimal digits that identify \p key in logs and cursors without revealing it.
 QByteArray shortHash(const QByteArray &key);
 
 } // namespace daybook::server

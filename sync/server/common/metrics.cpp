@@ -19,14 +19,14 @@ using prometheus::Family;
 using prometheus::Gauge;
 using prometheus::Histogram;
 
-/// Seconds: from a read on an idle server to a client that has given up.
+/// In seconds, from a read on an idle server up to a typical client timeout.
 const Histogram::BucketBoundaries durationBuckets = {0.001, 0.0025, 0.005, 0.01, 0.025, 0.05,
                                                      0.1,   0.25,   0.5,   1,    2.5,   10};
 
 constexpr std::array operationTypes = {OperationType::CreateEntry, OperationType::UpdateEntry,
                                        OperationType::DeleteEntry};
 
-/// The value of a header of \p reply; empty where there is none.
+/// Returns the value of the header \p name, or an empty array.
 QByteArray headerValue(const ServerResponse &response, const char *name)
 {
     for (const auto &[lineName, value] : response.headers) {
@@ -69,27 +69,28 @@ struct Metrics::Private
 
     prometheus::Registry registry;
     Family<Counter> &requests = counters("http_requests_total", "Requests by route and status.");
-    Family<Histogram> &requestDurations = prometheus::BuildHistogram()
-                                              .Name("http_request_duration_seconds")
-                                              .Help("From the whole request to its reply, by route.")
-                                              .Register(registry);
+    Family<Histogram> &requestDurations =
+        prometheus::BuildHistogram()
+            .Name("http_request_duration_seconds")
+            .Help("Time from receiving a request to its response, by route.")
+            .Register(registry);
     Family<Counter> &outcomes = counters(
         "idempotency_requests_total",
-        "Operations on entries: executed, replayed, conflict (another payload), refused (not stored).");
+        "Entry operations by outcome: executed, replayed, conflict (key reused) or refused (not recorded).");
     Family<Counter> &replays =
-        counters("idempotency_replays_total", "Operations answered with the stored response.");
+        counters("idempotency_replays_total", "Operations answered with a stored response.");
     Counter &conflicts =
-        counters("idempotency_conflicts_total", "Keys that came again with another payload.").Add({});
+        counters("idempotency_conflicts_total", "Idempotency keys reused with a different payload.").Add({});
     Gauge &connections = gauge("http_connections", "Open connections.");
-    Gauge &pendingWrites = gauge("storage_writes_waiting", "Writes that the writer has not begun.");
+    Gauge &pendingWrites = gauge("storage_writes_waiting", "Writes that are queued and not yet started.");
     Gauge &groupSize = gauge("storage_group_size", "Writes in the last transaction.");
-    Gauge &outboxDepth = gauge("outbox_events", "Events that webhooks have not taken yet.");
-    Gauge &outboxAge = gauge("outbox_oldest_seconds", "How long the oldest of them has waited.");
+    Gauge &outboxDepth = gauge("outbox_events", "Undelivered webhook events.");
+    Gauge &outboxAge = gauge("outbox_oldest_seconds", "Age of the oldest undelivered webhook event.");
 };
 
 Metrics::Metrics() : d(std::make_unique<Private>())
 {
-    // From the start, so that a rate can be told from the first one on.
+    // Export the series from the start, so that rate() includes the first increment.
     for (const char *outcome : {"executed", "replayed", "conflict", "refused"})
         d->outcomes.Add({{"outcome", outcome}});
     for (const OperationType type : operationTypes)

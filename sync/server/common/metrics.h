@@ -8,31 +8,31 @@
 
 namespace daybook::server {
 
-/// What changes all the time and is asked for when somebody looks.
+/// Executor load, sampled when the metrics are requested.
 struct LoadStats
 {
-    std::size_t pendingWrites = 0; ///< for the writer
-    std::size_t lastGroupSize = 0; ///< how many writes the last COMMIT held
+    std::size_t pendingWrites = 0; ///< queued and not yet started
+    std::size_t lastGroupSize = 0; ///< writes in the last commit
 };
 
-/// The figures for the operator, as `GET /metrics` tells them. No label ever names an account or a key.
-/// **Thread:** any.
+/// Collects the Prometheus metrics for `GET /metrics`. Labels never contain account names or keys.
+/// Thread-safe.
 class Metrics
 {
 public:
     Metrics();
     ~Metrics();
 
-    /// Of any request; \p route as the router spells it.
+    /// Counts a response. \p route is the endpoint name from the router.
     void recordResponse(const QByteArray &route, int status);
     void recordDuration(const QByteArray &route, std::chrono::duration<double> duration);
-    /// One operation on an entry, whether it came alone or with others.
+    /// Counts the outcome of an entry operation, standalone or in a batch.
     void recordOperation(OperationType type, const ServerResponse &response);
     void setConnectionCount(std::size_t count);
-    /// \p depth events wait for their receivers, one of them for \p oldest.
+    /// Sets the number of undelivered webhook events and the age of the oldest.
     void setOutboxStats(qint64 depth, std::chrono::duration<double> oldest);
 
-    /// Prometheus' text format.
+    /// Returns all metrics in the Prometheus text format.
     QByteArray serialize(const LoadStats &load) const;
 
 private:

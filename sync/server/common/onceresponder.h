@@ -6,7 +6,7 @@
 
 namespace daybook::server {
 
-/// One reply that several may give: only the first gets through. **Thread:** any.
+/// Forwards only the first of several competing responses to a callback. Thread-safe.
 class OnceResponder
 {
 public:

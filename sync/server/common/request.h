@@ -10,28 +10,28 @@
 
 namespace daybook::server {
 
-/// What a single request may carry; longer ones are 413.
+/// The maximum body size of a request other than a batch. Larger requests fail with 413.
 inline constexpr qint64 maxRequestBodyBytes = 64 * 1024;
 
-/// A request without its socket: what the handlers see.
+/// An HTTP request, independent of the transport.
 struct ServerRequest
 {
     QByteArray method;
-    QByteArray target;                                ///< path and query as they came
-    QList<std::pair<QByteArray, QByteArray>> headers; ///< in their order, repeated lines kept apart
+    QByteArray target;                                ///< path and query, not decoded
+    QList<std::pair<QByteArray, QByteArray>> headers; ///< in order; repeated headers are not joined
     QByteArray body;
-    QString peerAddress; ///< for rate limits only
+    QString peerAddress; ///< client key for rate limits and the access log
 
-    /// The values of all header lines of that name, case-insensitive.
+    /// Returns the values of all headers called \p name, ignoring case.
     QList<QByteArray> headerValues(const char *name) const;
 };
 
-/// A reply without its socket. `Daybook-Protocol`, `Cache-Control`, `Date` and `Content-Length` are added by
-/// `http`.
+/// An HTTP response, independent of the transport. HttpServer adds `Daybook-Protocol`, `Cache-Control`,
+/// `Date` and `Content-Length`.
 struct ServerResponse
 {
     int status = 200;
-    QByteArray contentType; ///< empty where there is no body
+    QByteArray contentType; ///< empty if there is no body
     QList<std::pair<QByteArray, QByteArray>> headers;
     QByteArray body;
 };

@@ -48,12 +48,13 @@ ServerResponse shuttingDownResponse()
 ServerResponse inProgressResponse()
 {
     return problemResponse(
-        {ProblemCode::OperationInProgress, QStringLiteral("The first copy of this operation still runs.")});
+        {ProblemCode::OperationInProgress,
+         QStringLiteral("An earlier request with this Idempotency-Key is still in progress.")});
 }
 
 QByteArray entityTag(qint64 version) { return '"' + QByteArray::number(version) + '"'; }
 
-/// Kept, since most replies of a thread say the same one for a second.
+// Caches the last result, because consecutive responses usually fall within the same second.
 QByteArray httpDate(Instant at)
 {
     thread_local std::pair<std::chrono::sys_seconds, QByteArray> last;

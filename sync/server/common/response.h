@@ -6,22 +6,22 @@
 namespace daybook::server {
 
 ServerResponse jsonResponse(int status, const QByteArray &body);
-/// With the headers the code asks for: WWW-Authenticate, Retry-After.
+/// Encodes \p problem and adds WWW-Authenticate or Retry-After if its code requires them.
 ServerResponse problemResponse(const Problem &problem);
-/// 429, to come again after \p wait.
+/// Returns 429 with a Retry-After header of \p retryAfter.
 ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds retryAfter);
 
-/// Returns \p reply with a Daybook-Account header that names \p accountId.
+/// Returns \p response with a Daybook-Account header that names \p accountId.
 ServerResponse withAccountHeader(ServerResponse response, const QByteArray &accountId);
 
-/// 409 to a repeat, while somebody else is at it.
+/// Returns the 409 response for a duplicate of an operation that is still running.
 ServerResponse inProgressResponse();
-/// 503 while the server ends.
+/// Returns the 503 response that is sent during shutdown.
 ServerResponse shuttingDownResponse();
 
-/// An entity tag of this server is the version in quotes.
+/// Returns the ETag for \p version, which is the number in quotes.
 QByteArray entityTag(qint64 version);
-/// IMF-fixdate (RFC 9110).
+/// Formats \p at as an IMF-fixdate (RFC 9110).
 QByteArray httpDate(Instant at);
 
 } // namespace daybook::server

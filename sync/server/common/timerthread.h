@@ -9,14 +9,14 @@
 
 namespace daybook::server {
 
-/// Calls back when a time has passed, on a thread of its own: what is called must not take long. **Thread:**
-/// any. **Ends:** after stop() nothing is called any more.
+/// Runs delayed callbacks on a dedicated thread. Callbacks must return quickly. Thread-safe.
 class TimerThread
 {
 public:
     TimerThread();
 
     void schedule(std::chrono::milliseconds delay, std::function<void()> callback);
+    /// Joins the thread. Pending callbacks are never called.
     void stop();
 
 private:
@@ -26,7 +26,7 @@ private:
 
     std::mutex m_mutex;
     std::multimap<Clock::time_point, std::function<void()>> m_scheduled;
-    std::condition_variable_any m_deadlineChanged; ///< something is due before all that was
+    std::condition_variable_any m_deadlineChanged; ///< signaled when the earliest deadline changes
     std::jthread m_thread;
 };
 

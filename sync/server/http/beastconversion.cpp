@@ -21,7 +21,7 @@ boost::beast::string_view toView(const QByteArray &bytes)
     return {bytes.constData(), static_cast<std::size_t>(bytes.size())};
 }
 
-/// The last address is what the proxy wrote itself; those before it came from the client.
+/// Returns the last X-Forwarded-For address, which the proxy added. The client can forge the others.
 QString forwardedClient(const ServerRequest &request)
 {
     const QList<QByteArray> lines = request.headerValues("X-Forwarded-For");
@@ -48,7 +48,7 @@ HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &opti
     out.result(static_cast<unsigned>(response.status));
     out.keep_alive(options.keepAlive);
     if (!options.keepAlive)
-        out.set(http::field::connection, "close"); // Beast leaves it out in 1.0
+        out.set(http::field::connection, "close"); // Beast omits this for HTTP/1.0.
     out.set(header::protocol, protocolVersion);
     out.set(http::field::cache_control, "no-store");
     out.set(http::field::date, toView(httpDate(SystemClock().now())));

@@ -9,18 +9,19 @@ namespace daybook::server {
 
 using HttpResponse = boost::beast::http::response<boost::beast::http::string_body>;
 
-/// What the client's next bytes depend on: how the reply to its request has to be written.
+/// The properties of a request that determine how its response is written.
 struct ResponseOptions
 {
-    unsigned version = 11; ///< as Beast counts: 10 or 11
+    unsigned version = 11; ///< 10 for HTTP/1.0, 11 for HTTP/1.1
     bool keepAlive = false;
-    bool isHead = false; ///< the length of the body, but not the body
+    bool isHead = false; ///< send Content-Length but omit the body
 };
 
-/// The request without its body. Where \p peerAddress is empty, a trusted proxy sent it and says for whom.
+/// Converts \p header to a request without a body. An empty \p peerAddress denotes the trusted proxy; the
+/// client is then taken from X-Forwarded-For.
 ServerRequest toServerRequest(const boost::beast::http::request_header<> &header, const QString &peerAddress);
 
-/// The reply as it goes out, with what every reply of this server carries.
+/// Converts \p response to a Beast message and adds the headers that every response carries.
 HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &options);
 
 } // namespace daybook::server

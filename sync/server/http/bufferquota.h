@@ -8,14 +8,17 @@
 
 namespace daybook::server {
 
-/// Places for what takes much memory, for all addresses together. One alone gets half of them, so that others
-/// find one whatever it does. **Thread:** any. **Owner:** outlives whoever holds a place.
+/// Limits the number of concurrent large buffers. One client address may hold at most half of the slots,
+/// rounded up.
+///
+/// Thread-safe. Must outlive all acquired slots.
 class BufferQuota
 {
 public:
     explicit BufferQuota(std::size_t slotCount) : m_free(slotCount) {}
 
-    /// Keeps the place until it is destroyed; null where there is none.
+    /// Returns a handle that holds a slot until it is destroyed, or null if \p address cannot have another
+    /// slot.
     std::shared_ptr<BufferQuota> acquire(const QString &address)
     {
         const std::lock_guard lock(m_mutex);

@@ -9,10 +9,11 @@
 
 namespace daybook::server {
 
-/// Empty where it is none. An IPv4 address is one also where a socket for both kinds says it as one of IPv6.
+/// Parses an IP address, converting IPv4-mapped IPv6 addresses to IPv4. Returns nothing if \p text is
+/// invalid.
 std::optional<boost::asio::ip::address> parseAddress(const std::string &text);
-/// Who is at an IP address, as limits are kept: who has one IPv6 address mostly has all of its /64. Empty
-/// where it is no IP address.
+/// Returns the key under which per-client limits are counted, or an empty string if \p address is invalid.
+/// IPv6 addresses are reduced to their /64 prefix, because a client usually controls the whole prefix.
 QString clientKey(const std::string &address);
 
 } // namespace daybook::server

@@ -34,7 +34,7 @@ void ConnectionRegistry::remove(const HttpConnection *connection)
         m_becameEmpty.notify_all();
 }
 
-/// Under the lock, so that the last one told is the last count.
+/// Must be called with the mutex held, so that the counts are reported in order.
 void ConnectionRegistry::notifyCount() const
 {
     if (m_countChanged)

@@ -12,12 +12,14 @@ namespace daybook::server {
 
 class HttpConnection;
 
-/// Who is connected, and from where: keeps the limits on connections, and reaches all of them when the server
-/// ends. Those of a trusted proxy have no address, and only share the limit for all. **Thread:** any.
+/// Tracks the open connections, to enforce the connection limits and to close them at shutdown.
+///
+/// Connections from the trusted proxy have an empty address and count only toward the total limit.
+/// Thread-safe.
 class ConnectionRegistry
 {
 public:
-    /// \p changed is told how many there are; may be empty.
+    /// Calls \p countChanged, if set, with the new number of connections.
     ConnectionRegistry(const HttpLimits &limits, std::function<void(std::size_t)> countChanged)
         : m_limits(limits),
           m_countChanged(std::move(countChanged))
@@ -26,7 +28,7 @@ public:
 
     bool canAccept(const QString &address) const;
     void add(const std::shared_ptr<HttpConnection> &connection, const QString &address);
-    /// Called by every connection when it ends; the second time is nothing.
+    /// Removes \p connection. Does nothing if it was already removed.
     void remove(const HttpConnection *connection);
 
     std::vector<std::shared_ptr<HttpConnection>> connections() const;

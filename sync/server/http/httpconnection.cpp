@@ -27,8 +27,8 @@ std::string_view bufferedInput(const boost::beast::flat_buffer &buffer)
     return {static_cast<const char *>(buffer.data().data()), buffer.size()};
 }
 
-/// Where a reply goes, from whatever thread and however late. The order of the members matters: the
-/// connection's socket must be gone before the io_context is.
+/// Keeps a connection alive until its response arrives. The member order matters: the connection's socket
+/// must be destroyed before the io_context.
 struct ResponseTarget
 {
     std::shared_ptr<net::io_context> io;
@@ -88,7 +88,7 @@ void HttpConnection::awaitRequest()
 void HttpConnection::readHeader()
 {
     while (bufferedInput(m_buffer).substr(0, 2) == "\r\n")
-        m_buffer.consume(2); // empty lines before a request do not count (RFC 9112, 2.2)
+        m_buffer.consume(2); // Ignore empty lines before a request (RFC 9112, 2.2).
     if (m_phase == Phase::Idle && m_buffer.size() > 0 && bufferedInput(m_buffer) != "\r") {
         m_phase = Phase::Reading;
         startDeadline(m_context->limits.requestTimeout);
@@ -101,7 +101,7 @@ void HttpConnection::readHeader()
     scan.complete ? parseHeader() : receive(readChunkSize, &HttpConnection::readHeader);
 }
 
-/// \p next looks at what has come, and at all that was there before.
+/// Appends up to \p maxBytes to the buffer and then calls \p next.
 void HttpConnection::receive(std::size_t maxBytes, void (HttpConnection::*next)())
 {
     m_stream.async_read_some(m_buffer.prepare(maxBytes),
@@ -130,13 +130,14 @@ void HttpConnection::parseHeader()
     if (const auto problem = checkFraming(header))
         return reject(*problem);
 
-    // Taken before the body, so that fields behind a chunked body cannot change what the request says.
+    // Copy the headers before parsing the body, so that chunked trailers cannot add to them.
     m_request = toServerRequest(header, m_peerAddress);
     m_client = m_request.peerAddress;
     if (m_parser->is_done())
         return handle();
     if (!reserveBodyBuffer(maxBodySize))
-        return reject({ProblemCode::RateLimited, QStringLiteral("Too many long requests at the moment.")});
+        return reject(
+            {ProblemCode::RateLimited, QStringLiteral("The server is handling too many large requests.")});
     const bool expectsContinue =
         header.version() == 11 && boost::beast::iequals(header[http::field::expect], "100-continue");
     if (expectsContinue && m_buffer.size() == 0)
@@ -144,7 +145,8 @@ void HttpConnection::parseHeader()
     readBody();
 }
 
-/// Strangers may send as much as anybody: what all of them may hold in memory has a bound.
+/// Reserves a quota slot if the body may be large. This bounds the memory that unauthenticated clients can
+/// occupy.
 bool HttpConnection::reserveBodyBuffer(std::size_t limit)
 {
     const std::size_t smallBodyLimit = m_context->limits.maxBodyBytes;
@@ -169,14 +171,15 @@ void HttpConnection::sendContinue()
                      });
 }
 
-/// Part by part, each of which looks at the deadline: one that has ended cannot be cancelled.
+/// Reads the body in single steps that each check the deadline. A composed read could miss a cancellation
+/// between two of its steps.
 void HttpConnection::readBody()
 {
     error_code error;
     m_buffer.consume(parseBody(*m_parser, bufferedInput(m_buffer), error));
     const std::size_t freeSpace = m_buffer.max_size() - m_buffer.size();
     if (!error && freeSpace == 0)
-        error = http::error::buffer_overflow; // the part that is not complete will never be
+        error = http::error::buffer_overflow; // The buffer is full, so the chunk header can never complete.
     if (error)
         return reject(problemFromParser(error).value_or(Problem{}));
     if (m_parser->is_done()) {
@@ -210,7 +213,8 @@ void HttpConnection::reject(const Problem &problem)
     write(problemResponse(problem));
 }
 
-/// Whoever asks for much and reads nothing holds it in this server's memory.
+/// Reserves a quota slot if \p response is large. This bounds the memory held for clients that do not read
+/// their responses.
 bool HttpConnection::reserveResponseBuffer(const ServerResponse &response)
 {
     if (static_cast<std::size_t>(response.body.size()) <= m_context->limits.maxBodyBytes)
@@ -224,7 +228,7 @@ void HttpConnection::write(ServerResponse response)
     m_phase = Phase::Writing;
     m_largeBodySlot.reset();
     if (!reserveResponseBuffer(response))
-        return close(); // as if lost on the way: any status would say that nothing was done, and much may be
+        return close(); // An error status would wrongly imply that nothing was committed.
     if (m_finishing)
         m_responseOptions.keepAlive = false;
     m_response = toHttpResponse(std::move(response), m_responseOptions);
@@ -238,8 +242,8 @@ void HttpConnection::write(ServerResponse response)
     });
 }
 
-/// Closing at once while the client still sends would reset the connection and could destroy the reply on its
-/// way (RFC 9112, 9.6).
+/// Discards input for a while before closing. Closing while the client is still sending would reset the
+/// connection and could discard the response (RFC 9112, 9.6).
 void HttpConnection::linger()
 {
     m_phase = Phase::Lingering;
@@ -247,7 +251,7 @@ void HttpConnection::linger()
     m_stream.async_shutdown([self = shared_from_this()](error_code) {
         self->m_deadlineExpired ? self->close() : self->discardInput();
     });
-    error_code ignored; // the farewell of TLS is on its way; an answer to it is not waited for
+    error_code ignored; // The TLS close_notify is already sent; do not wait for the peer's.
     m_socket.shutdown(HttpStream::Socket::shutdown_send, ignored);
 }
 
@@ -267,7 +271,7 @@ void HttpConnection::close()
     m_largeResponseSlot.reset();
     error_code ignored;
     m_socket.close(ignored);
-    m_context->registry.remove(this); // not only in the destructor: the handler may keep its reply function
+    m_context->registry.remove(this); // The handler may keep this object alive.
 }
 
 void HttpConnection::startDeadline(std::chrono::milliseconds timeout)
@@ -279,7 +283,7 @@ void HttpConnection::startDeadline(std::chrono::milliseconds timeout)
 void HttpConnection::awaitDeadline(std::chrono::milliseconds timeout)
 {
     m_deadline.expires_after(timeout);
-    // Weak: a connection without a pending read or write is over, whatever its deadline.
+    // The timer must not keep the connection alive.
     m_deadline.async_wait([weak = weak_from_this()](error_code error) {
         if (const auto self = weak.lock(); self && !error)
             self->handleDeadline();
@@ -292,9 +296,9 @@ void HttpConnection::stopDeadline()
     m_deadline.expires_at(net::steady_timer::time_point::max());
 }
 
-/// Ends the pending read or write; its handler finds out why. A write is made of parts, and the one after a
-/// part that has just ended would not be cancelled: only closing ends them all. A wait that had ended before
-/// it was replaced by a later one does not count.
+/// Cancels the pending read, whose handler then reports the timeout. A write is ended by closing the socket,
+/// because a composed write could miss a cancellation between two of its steps. Ignores a timer that fired
+/// just before it was restarted.
 void HttpConnection::handleDeadline()
 {
     if (m_deadline.expiry() > net::steady_timer::clock_type::now())
@@ -306,10 +310,12 @@ void HttpConnection::handleDeadline()
         return;
     }
     m_socket.cancel(ignored);
-    awaitDeadline(m_context->limits.lingerTimeout); // TLS may have begun another read in between
+    awaitDeadline(
+        m_context->limits.lingerTimeout); // TLS may have started another read, which is not canceled.
 }
 
-/// True, and dealt with, when the time for reading is over: silence is closed, half a request is told so.
+/// If the deadline has expired, closes an idle connection or rejects an incomplete request with 408, and
+/// returns true.
 bool HttpConnection::handleReadTimeout()
 {
     if (!m_deadlineExpired)
@@ -317,7 +323,7 @@ bool HttpConnection::handleReadTimeout()
     if (m_phase == Phase::Idle)
         close();
     else
-        reject({ProblemCode::RequestTimeout, QStringLiteral("The whole request must arrive within %1 ms.")
+        reject({ProblemCode::RequestTimeout, QStringLiteral("The request was not received within %1 ms.")
                                                  .arg(m_context->limits.requestTimeout.count())});
     return true;
 }

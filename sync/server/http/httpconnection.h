@@ -16,7 +16,7 @@
 
 namespace daybook::server {
 
-/// What the connections of one server share.
+/// The state shared by all connections of a server.
 struct HttpContext
 {
     HttpContext(const HttpOptions &options, std::optional<boost::asio::ssl::context> tlsContext,
@@ -36,20 +36,20 @@ struct HttpContext
     const std::function<void(const Problem &, const QString &)> requestRejected;
     const HttpHandler handler;
     const std::weak_ptr<boost::asio::io_context> io;
-    std::optional<boost::asio::ssl::context> tls; ///< empty: plain HTTP
+    std::optional<boost::asio::ssl::context> tls; ///< empty for plain HTTP
     ConnectionRegistry registry;
     BufferQuota largeBodies;
     BufferQuota largeResponses;
 };
 
-/// One client's connection: reads a request, hands it over, writes the reply, and only then looks at the
-/// next.
+/// A client connection. Reads a request, passes it to the handler and writes the response before reading the
+/// next request.
 ///
-///     idle ──first byte──► reading ──whole request──► handling ──reply──► writing ──► idle
-///                             └──refused or too slow──────────────────────► └─last─► lingering ──► closed
+/// The phases are Idle, Reading, Handling and Writing, and then Idle again. A rejected or timed-out request
+/// skips Handling. After its last response, the connection enters Lingering and closes.
 ///
-/// **Thread:** its strand; finish() and abort() from any. **Owner:** its pending read or write; while the
-/// request is being handled, the handler's reply function. **Ends:** when nothing is pending any more.
+/// Runs on its socket's strand; finish() and abort() are thread-safe. The object is kept alive by its pending
+/// read or write, or by the handler's response callback.
 class HttpConnection : public std::enable_shared_from_this<HttpConnection>
 {
 public:
@@ -58,8 +58,9 @@ public:
     ~HttpConnection();
 
     void start();
-    /// Takes no new request; one that has begun is still answered.
+    /// Closes the connection after the active request, or immediately if it is idle.
     void finish();
+    /// Closes the connection immediately.
     void abort();
 
 private:
@@ -88,16 +89,16 @@ private:
 
     const std::shared_ptr<HttpContext> m_context;
     HttpStream m_stream;
-    HttpStream::Socket &m_socket; // of m_stream, below TLS
+    HttpStream::Socket &m_socket; // the TCP socket of m_stream
     boost::asio::steady_timer m_deadline;
     const QString m_peerAddress; ///< empty for a trusted proxy
-    QString m_client;            ///< whose request it is, by address
+    QString m_client;            ///< client key of the current request
     boost::beast::flat_buffer m_buffer;
     std::optional<BodyParser> m_parser;
     ServerRequest m_request;
     ResponseOptions m_responseOptions;
     HttpResponse m_response;
-    std::shared_ptr<BufferQuota> m_largeBodySlot; ///< the place that it takes
+    std::shared_ptr<BufferQuota> m_largeBodySlot;
     std::shared_ptr<BufferQuota> m_largeResponseSlot;
     Phase m_phase = Phase::Idle;
     bool m_deadlineExpired = false;

@@ -36,26 +36,26 @@ Error listenError(const tcp::endpoint &endpoint, const error_code &error)
     const QString address = formatEndpoint(endpoint);
     if (error == net::error::address_in_use)
         return {ErrorKind::Network,
-                QStringLiteral("%1 is in use by another program: end that one, or choose another port with "
-                               "--listen.")
+                QStringLiteral(
+                    "%1 is already in use. Stop the other program or choose another port with --listen.")
                     .arg(address)};
     if (error == net::error::access_denied)
-        return {ErrorKind::Network,
-                QStringLiteral("The system does not permit listening on %1: choose a port above 1023 with "
-                               "--listen.")
-                    .arg(address)};
-    return {ErrorKind::Network, QStringLiteral("Listening on %1 is not possible (%2): choose another address "
-                                               "with --listen.")
-                                    .arg(address, QString::fromStdString(error.message()))};
+        return {
+            ErrorKind::Network,
+            QStringLiteral("Permission to listen on %1 was denied. Choose a port above 1023 with --listen.")
+                .arg(address)};
+    return {ErrorKind::Network,
+            QStringLiteral("Cannot listen on %1 (%2). Choose another address with --listen.")
+                .arg(address, QString::fromStdString(error.message()))};
 }
 
 Error tlsFileError(const QString &fileKind, const QString &path, const error_code &error)
 {
-    return {ErrorKind::InvalidArgument, QStringLiteral("The TLS %1 %2 cannot be used: %3.")
+    return {ErrorKind::InvalidArgument, QStringLiteral("Cannot use the TLS %1 %2: %3.")
                                             .arg(fileKind, path, QString::fromStdString(error.message()))};
 }
 
-/// TLS 1.2 and later.
+/// Returns a context for TLS 1.2 or later, or nothing if no certificate is configured.
 Result<std::optional<net::ssl::context>> createTlsContext(const HttpOptions &options)
 {
     if (options.tlsCertificate.isEmpty())
@@ -72,7 +72,7 @@ Result<std::optional<net::ssl::context>> createTlsContext(const HttpOptions &opt
     return std::optional(std::move(tls));
 }
 
-/// Tells a client that there are too many, without waiting for anything: it has no place here to wait in.
+/// Sends 429 without blocking, because a connection over the limit must not hold any resources.
 void rejectConnection(tcp::socket socket)
 {
     const Problem problem{ProblemCode::RateLimited, QStringLiteral("Too many connections.")};
@@ -98,11 +98,11 @@ struct HttpServer::Private
     void startConnection(tcp::socket socket, const tcp::endpoint &peer);
     void stopAccepting();
 
-    // Shared with replies that are still to come, which may outlive the server; destroyed last.
+    // Shared with pending response callbacks, which may outlive the server. Must be destroyed last.
     std::shared_ptr<net::io_context> io = std::make_shared<net::io_context>(ioThreadCount);
     std::shared_ptr<HttpContext> context;
     const std::optional<net::ip::address> trustedProxy;
-    tcp::endpoint endpoint; // with the port that was taken
+    tcp::endpoint endpoint; // with the bound port
     tcp::acceptor acceptor{net::make_strand(*io)};
     net::steady_timer acceptRetryTimer{acceptor.get_executor()};
     std::optional<net::executor_work_guard<net::io_context::executor_type>> workGuard{io->get_executor()};
@@ -135,7 +135,7 @@ void HttpServer::Private::handleAccept(const error_code &error, tcp::socket sock
 {
     if (!acceptor.is_open())
         return;
-    if (error) { // such as no file descriptor left: trying again at once would only burn time
+    if (error) { // For example, out of file descriptors: an immediate retry would spin.
         acceptRetryTimer.expires_after(acceptRetryDelay);
         acceptRetryTimer.async_wait([this](const error_code &cancelled) {
             if (!cancelled && acceptor.is_open())
@@ -153,7 +153,7 @@ void HttpServer::Private::handleAccept(const error_code &error, tcp::socket sock
 void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoint &peer)
 {
     const std::string address = peer.address().to_string();
-    const bool isProxy = parseAddress(address) == trustedProxy; // whose requests tell who asks
+    const bool isProxy = parseAddress(address) == trustedProxy; // Its requests identify the client.
     const QString client = isProxy ? QString() : clientKey(address);
     if (!context->registry.canAccept(client))
         return context->tls ? void() : rejectConnection(std::move(socket));
@@ -162,7 +162,7 @@ void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoin
     connection->start();
 }
 
-/// Returns when no connection can be added any more and all have been told.
+/// Blocks until the acceptor is closed and every connection has been asked to finish.
 void HttpServer::Private::stopAccepting()
 {
     std::promise<void> stopped;
@@ -194,7 +194,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpOptions &option
     const auto address = net::ip::make_address(options.host.toStdString(), error);
     if (error)
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("\"%1\" is no IP address to listen on.").arg(options.host)};
+                     QStringLiteral("Cannot listen on \"%1\": not an IP address.").arg(options.host)};
     auto tls = createTlsContext(options);
     if (!tls)
         return tls.error();

@@ -12,63 +12,65 @@
 
 namespace daybook::server {
 
-/// What one client may take of the server, in bytes, time and connections.
+/// Size, time and connection limits of an HttpServer.
 struct HttpLimits
 {
     std::size_t maxUriBytes = 2 * 1024;
-    std::size_t maxHeaderBytes = 8 * 1024; ///< request line included
+    std::size_t maxHeaderBytes = 8 * 1024; ///< including the request line
     std::size_t maxBodyBytes = maxRequestBodyBytes;
-    std::size_t maxBatchBytes = maximumBatchBytes; ///< the same for `POST /v1/batch`
-    std::size_t maxLargeBodies = 100;              ///< at a time, over maxBodyBytes each; half
-                                                   ///< of them from one address
-    std::size_t maxLargeResponses = 300;           ///< the same, until they are read
-    std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< from its first byte to its last
-    std::chrono::milliseconds idleTimeout = std::chrono::seconds(30);    ///< between two requests
-    std::chrono::milliseconds writeTimeout = std::chrono::seconds(30);   ///< for one whole reply
-    std::chrono::milliseconds lingerTimeout =
-        std::chrono::seconds(2); ///< after the last reply, for it to be read
+    std::size_t maxBatchBytes = maximumBatchBytes; ///< replaces maxBodyBytes for `POST /v1/batch`
+    std::size_t maxLargeBodies = 100;              ///< concurrent bodies over maxBodyBytes
+    std::size_t maxLargeResponses = 300;           ///< unsent responses over maxBodyBytes
+    std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< first to last byte
+    std::chrono::milliseconds idleTimeout = std::chrono::seconds(30);    ///< between requests
+    std::chrono::milliseconds writeTimeout = std::chrono::seconds(30);   ///< for a whole response
+    std::chrono::milliseconds lingerTimeout = std::chrono::seconds(2);   ///< after the last response
     std::size_t maxConnections = 10'000;
     std::size_t maxConnectionsPerAddress = 2'000;
 };
 
+/// The listening address, TLS files and callbacks of an HttpServer.
 struct HttpOptions
 {
     QString host = QStringLiteral("127.0.0.1"); ///< an IP address
-    quint16 port = 0;                           ///< 0 takes a free one
-    QString tlsCertificate = {};                ///< PEM file, the whole chain; empty: plain HTTP
+    quint16 port = 0;                           ///< 0 selects a free port
+    QString tlsCertificate = {};                ///< PEM file with the full chain; empty for plain HTTP
     QString tlsKey = {};                        ///< PEM file
-    QString trustedProxy = {}; ///< IP address of one that says in `X-Forwarded-For` who asks; empty: none
+    QString trustedProxy = {}; ///< IP address whose `X-Forwarded-For` header is trusted; may be empty
     HttpLimits limits = {};
 
-    // Called from the server's threads; may be empty.
-    std::function<void(const Problem &, const QString &peer)> requestRejected =
-        {}; ///< answered without the handler
+    // Optional callbacks, called from the I/O threads.
+    std::function<void(const Problem &, const QString &peer)> requestRejected = {}; ///< bypassed the handler
     std::function<void(std::size_t count)> connectionsChanged = {};
 };
 
-/// Whether only programs of this computer reach \p host; empty when it is no IP address.
+/// Returns whether \p host is a loopback address, or nothing if it is not an IP address.
 std::optional<bool> isLoopback(const QString &host);
 
-/// What answers the requests: called from the server's threads, and answers from any thread, once.
+/// Handles a request. Called from the I/O threads; must call the callback exactly once, from any thread.
 using HttpHandler = std::function<void(ServerRequest, ResponseCallback)>;
 
-/// The HTTP/1.1 front: sockets, framing, limits and deadlines; what a request means is the handler's matter.
-/// Requests of one connection are handed over one at a time and answered in their order. Whatever is
-/// malformed is answered here and the connection closed, so that no byte behind it is taken for a request.
-/// **Thread:** all functions from the one that made it. **Ends:** once drain() or the destructor has
-/// returned, the handler is not called any more; replies that come later are dropped, at any time safely.
+/// An HTTP/1.1 server that handles sockets, TLS, framing, limits and timeouts, and passes requests to a
+/// handler.
+///
+/// The requests of a connection are handled one at a time, in order. A malformed request is rejected and its
+/// connection closed, so that the remaining bytes cannot be mistaken for another request.
+///
+/// Call all functions from the creating thread. The handler is not called after drain() or the destructor
+/// returns, and later responses are safely dropped.
 class HttpServer
 {
 public:
-    /// Listens and serves from now on.
+    /// Starts serving. Fails if the address or the TLS files cannot be used.
     static Result<std::unique_ptr<HttpServer>> listen(const HttpOptions &options, HttpHandler handler);
-    /// Cuts every connection that is still there.
+    /// Closes all connections without waiting for responses.
     ~HttpServer();
 
-    /// Such as `http://127.0.0.1:8640` (or `https:`), with the port that was taken.
+    /// Returns the URL with the bound port, such as `http://127.0.0.1:8640`.
     QString url() const;
 
-    /// Stops accepting, lets requests that have begun be answered for at most \p grace, then cuts the rest.
+    /// Stops accepting connections, waits up to \p grace for active requests, and then closes all
+    /// connections.
     void drain(std::chrono::milliseconds grace);
 
 private:

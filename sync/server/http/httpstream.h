@@ -9,14 +9,14 @@
 
 namespace daybook::server {
 
-/// A client's socket, inside TLS where the server has a certificate; read and written alike.
+/// An Asio stream over a TCP socket, with or without TLS.
 class HttpStream
 {
 public:
     using Socket = boost::asio::ip::tcp::socket;
     using executor_type = Socket::executor_type;
 
-    /// \p tls: null for plain HTTP.
+    /// Uses plain TCP if \p tls is null.
     HttpStream(Socket socket, boost::asio::ssl::context *tls) : m_socket(std::move(socket))
     {
         if (tls != nullptr)
@@ -26,7 +26,7 @@ public:
     executor_type get_executor() { return m_socket.get_executor(); }
     Socket &socket() { return m_socket; }
 
-    // Plain HTTP has nothing to say before and behind what is read and written.
+    // Without TLS, the handshake and the shutdown complete immediately.
     template<typename Handler>
     void async_handshake(Handler &&handler)
     {

@@ -19,10 +19,10 @@ Problem malformedRequest(const char *detail)
 
 Problem sizeLimitExceeded(ProblemCode code, const char *subject, std::size_t bytes)
 {
-    return {code, QStringLiteral("%1 may have at most %2 bytes.").arg(QLatin1StringView(subject)).arg(bytes)};
+    return {code, QStringLiteral("%1 must not exceed %2 bytes.").arg(QLatin1StringView(subject)).arg(bytes)};
 }
 
-/// The target of a request line that may still be incomplete.
+/// Returns the target from a request line that may be incomplete.
 std::string_view requestTarget(std::string_view received)
 {
     const std::string_view line = received.substr(0, received.find('\n'));
@@ -65,11 +65,11 @@ HeaderScan scanHeader(std::string_view received, const HttpLimits &limits)
     std::size_t begin = 0;
     for (std::size_t end = header.find('\n'); end != std::string_view::npos; end = header.find('\n', begin)) {
         if (end == begin || header[end - 1] != '\r')
-            return {false, malformedRequest("Every line of the header must end with CR and LF.")};
+            return {false, malformedRequest("Header lines must end with CRLF.")};
         if (end == begin + 1)
             return {true, {}};
         if (header[begin] == ' ' || header[begin] == '\t')
-            return {false, malformedRequest("A line of the header must not begin with white space.")};
+            return {false, malformedRequest("Header lines must not start with whitespace.")};
         begin = end + 1;
     }
     if (received.size() >= limits.maxHeaderBytes)
@@ -82,29 +82,29 @@ std::optional<Problem> checkFraming(const http::request_header<> &header)
     const bool isHttp11 = header.version() == 11;
     const auto hosts = header.count(http::field::host);
     if (hosts > 1 || (isHttp11 && hosts == 0))
-        return malformedRequest("A request must have exactly one Host line.");
+        return malformedRequest("The request must have exactly one Host header.");
     if (hosts == 1 && (header[http::field::host].empty() ||
                        header[http::field::host].find_first_of(" \t,/?#@\\") != std::string_view::npos))
-        return malformedRequest("The Host line must name one host.");
+        return malformedRequest("The Host header must contain a single host.");
 
     const auto lengths = header.count(http::field::content_length);
     if (lengths > 1 || (lengths == 1 && !isDigits(header[http::field::content_length])))
-        return malformedRequest("Content-Length must be one number in one line.");
+        return malformedRequest("Content-Length must appear once and contain a single number.");
 
     const auto encodings = header.count(http::field::transfer_encoding);
     if (encodings > 0 && lengths > 0)
-        return malformedRequest("Content-Length and Transfer-Encoding exclude each other.");
+        return malformedRequest("Content-Length and Transfer-Encoding must not be combined.");
     if (encodings > 1 ||
         (encodings == 1 &&
          (!isHttp11 || !boost::beast::iequals(header[http::field::transfer_encoding], "chunked"))))
-        return malformedRequest("Transfer-Encoding must be absent, or exactly chunked in HTTP/1.1.");
+        return malformedRequest("The only supported Transfer-Encoding is chunked, in HTTP/1.1.");
     return {};
 }
 
 std::size_t parseBody(BodyParser &parser, std::string_view received, boost::beast::error_code &error)
 {
-    // So much of a chunked body is always still to come; Beast 1.81 asserts that its end comes in no smaller
-    // part.
+    // Beast 1.81 asserts if the final chunk arrives in pieces shorter than this. An unfinished chunked body
+    // always has at least this many bytes left, so it is safe to wait for them.
     constexpr std::size_t shortestEnd = std::string_view("0\r\n\r\n").size();
     if (received.empty() || (parser.chunked() && received.size() < shortestEnd))
         return 0;
@@ -124,10 +124,10 @@ std::optional<Problem> problemFromParser(const boost::beast::error_code &error)
     Problem problem = malformedRequest("The request is not well-formed HTTP/1.1.");
     if (error == http::error::body_limit) {
         problem.code = ProblemCode::PayloadTooLarge;
-        problem.detail = QStringLiteral("The body of the request is too large.");
+        problem.detail = QStringLiteral("The request body is too large.");
     } else if (error == http::error::header_limit) {
         problem.code = ProblemCode::HeadersTooLarge;
-        problem.detail = QStringLiteral("The header of the request is too large.");
+        problem.detail = QStringLiteral("The request header is too large.");
     }
     return problem;
 }

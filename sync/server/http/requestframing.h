@@ -15,33 +15,33 @@ namespace daybook::server {
 
 using BodyParser = boost::beast::http::request_parser<boost::beast::http::string_body>;
 
-/// What the bytes of a request's header say so far.
+/// The result of scanning a possibly incomplete request header.
 struct HeaderScan
 {
-    bool complete = false;          ///< the empty line is there
-    std::optional<Problem> problem; ///< nothing more has to be read to refuse it
+    bool complete = false;          ///< the terminating empty line was received
+    std::optional<Problem> problem; ///< set if the request is already known to be invalid
 };
 
-/// Looks at the raw header before Beast does, for what Beast joins, waits for in vain or has no word for:
-/// folded lines, bare line feeds, a request target that is too long. \p received begins at the request line.
+/// Checks the raw header for errors that Beast accepts or does not report: folded lines, bare line feeds and
+/// an overlong target. \p received must start at the request line.
 HeaderScan scanHeader(std::string_view received, const HttpLimits &limits);
 
-/// Path and query of a request target that may be written as for a proxy, which every server has to take:
-/// with `http://host` before them (RFC 9112, 3.2.2).
+/// Returns the path and query of \p target. Servers must also accept the absolute form, which starts with
+/// `http://host` (RFC 9112, 3.2.2).
 std::string_view originForm(std::string_view target);
 
-/// How long a body may be, by the request line that \p received begins with.
+/// Returns the maximum body size in bytes for the request line at the start of \p received.
 std::size_t bodyLimit(std::string_view received, const HttpLimits &limits);
 
-/// Why a header that Beast accepts is refused all the same: anything about where the request ends, or whom it
-/// is for, that another program on the way might read differently (RFC 9112, 3.2 and 6.3).
+/// Returns a problem if the host or the body length in \p header is ambiguous. A proxy could interpret such a
+/// request differently, which allows request smuggling (RFC 9112, 3.2 and 6.3).
 std::optional<Problem> checkFraming(const boost::beast::http::request_header<> &header);
 
-/// Gives the parser, which has read the header, what there is of the body; returns how much of it is used up.
-/// What it waits for is no error: it is done, or wants more.
+/// Feeds \p received to \p parser, which has already parsed the header, and returns the number of bytes
+/// consumed. An incomplete body does not set \p error.
 std::size_t parseBody(BodyParser &parser, std::string_view received, boost::beast::error_code &error);
 
-/// The problem to answer with when Beast refuses a request; empty when the connection itself has failed.
+/// Converts a Beast parser \p error to a problem. Returns nothing for connection errors.
 std::optional<Problem> problemFromParser(const boost::beast::error_code &error);
 
 } // namespace daybook::server

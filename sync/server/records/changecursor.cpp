@@ -8,10 +8,10 @@
 namespace daybook::server {
 namespace {
 
-/// Clients take no reply of more than 1 MiB.
+/// Clients reject responses larger than 1 MiB.
 constexpr qsizetype maxPageBytes = 900'000;
 
-/// At most so many bytes as JSON: a control character takes six.
+/// Returns an upper bound for the JSON size of \p entry. An escaped control character takes six bytes.
 qsizetype maxEncodedSize(const StoredEntry &entry)
 {
     return 400 + 6 * (entry.resource.fields.category.size() + entry.resource.fields.note.size());
@@ -19,8 +19,9 @@ qsizetype maxEncodedSize(const StoredEntry &entry)
 
 QString shortHashString(const QByteArray &id) { return QString::fromLatin1(shortHash(id)); }
 
-/// Whether the cursor's number was given to another change, or to none yet: then the database is a copy from
-/// before, and nobody has said so. Not known where that entry has changed again.
+/// Returns whether \p cursor shows that the database was restored without running `restored`: its change
+/// number is unused or belongs to a different operation. The second case cannot be detected if that entry has
+/// changed again.
 bool wasRestored(const EntryRepository &entries, const ChangeCursor &cursor, qint64 latest)
 {
     if (cursor.number == 0 || cursor.number > latest)
@@ -30,8 +31,8 @@ bool wasRestored(const EntryRepository &entries, const ChangeCursor &cursor, qin
            shortHashString(next.front().lastOperationId) != cursor.operationHash;
 }
 
-/// As `restored` does for all accounts: the others who read this one begin anew as well, and no version is
-/// given twice.
+/// Does for one account what the `restored` command does for all: expires every cursor and raises the lowest
+/// version, so that no version is issued twice.
 void beginAccountEpoch(Transaction &transaction, const Actor &actor, qint64 lowestVersion, Instant now)
 {
     if (!transaction.isWritable())
@@ -60,7 +61,7 @@ ChangePage pageAfter(ChangeCursor cursor, const EntryRepository &entries, int li
 
 } // namespace
 
-/// With a checksum: a cursor that was mangled on its way must not pass for one of a restored database.
+// The checksum prevents a corrupted cursor from being mistaken for evidence of a restore.
 QString ChangeCursor::toString() const
 {
     const QString position =
@@ -99,13 +100,14 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
         return pageAfter(start, entries, limit);
     const bool isCurrentEpoch = after->epoch == start.epoch;
     if (isCurrentEpoch && after->accountHash != start.accountHash)
-        return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor is that of another account.")};
+        return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor belongs to another account.")};
     const bool isRestoreDetected = isCurrentEpoch && wasRestored(entries, *after, latest);
     if (isRestoreDetected)
         beginAccountEpoch(transaction, actor, lowestVersion, now);
     if (isRestoreDetected || !isCurrentEpoch)
-        return Problem{ProblemCode::CursorExpired,
-                       QStringLiteral("The database has been restored since: read everything anew.")};
+        return Problem{
+            ProblemCode::CursorExpired,
+            QStringLiteral("The database was restored from a backup. Read the feed again from the start.")};
     return pageAfter(*after, entries, limit);
 }
 

@@ -5,20 +5,23 @@
 
 namespace daybook::server {
 
-/// A place in the changes of one account, as one database has numbered them.
+/// A position in the change feed of one account. It is valid only within its epoch, which changes when the
+/// database is restored from a backup.
 struct ChangeCursor
 {
     QString epoch;
     QString accountHash;
-    QString operationHash; ///< whose change has the number
+    QString operationHash; ///< of the operation that made this change
     qint64 number = 0;
 
     QString toString() const;
     static std::optional<ChangeCursor> fromString(const QString &text);
 };
 
-/// At most \p limit of the account's entries that have changed since \p after (empty: ever), or why that
-/// place is gone. \p now: for the epoch that begins where the database turns out to have been restored.
+/// Returns up to \p limit entries that changed after the cursor \p after, or from the start if it is empty.
+///
+/// Fails with InvalidCursor for another account's cursor and with CursorExpired after a restore. If the
+/// cursor reveals a restore, starts a new epoch for the account at time \p now.
 Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
                                 const std::optional<ChangeCursor> &after, int limit, Instant now);
 

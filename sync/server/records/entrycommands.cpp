@@ -35,7 +35,7 @@ OperationResult rejectedResult(ProblemCode code, const char *detail, const std::
     return {problemResponse(problem), entry->resource.entryId, entry->resource.version};
 }
 
-/// What a create or an update asks for is the content it has now, however it is spelled.
+/// Returns whether \p entry already has the content that the create or update \p operation requests.
 bool hasSameContent(const StoredEntry &entry, const EntryOperation &operation)
 {
     return fingerprint(operation.type, operation.entryId, &entry.resource.fields) == operation.fingerprint;
@@ -65,7 +65,6 @@ OperationResult createEntry(EntryRepository &entries, const std::optional<Stored
     return acceptedResult(201, entry);
 }
 
-/// The state that follows \p entry.
 StoredEntry nextVersion(StoredEntry entry, const EntryOperation &operation, Instant now)
 {
     entry.resource.version += 1;
@@ -74,7 +73,7 @@ StoredEntry nextVersion(StoredEntry entry, const EntryOperation &operation, Inst
     return entry;
 }
 
-/// With the tombstone's version it brings a deleted entry back.
+/// Also restores a deleted entry, if the request names the tombstone's version.
 OperationResult updateEntry(EntryRepository &entries, const StoredEntry &existing,
                             const EntryOperation &operation, Instant now)
 {
@@ -90,7 +89,7 @@ OperationResult deleteEntry(EntryRepository &entries, const StoredEntry &existin
 {
     StoredEntry tombstone = nextVersion(existing, operation, now);
     tombstone.deleted = true;
-    tombstone.resource.fields = {}; // what was deleted is not kept
+    tombstone.resource.fields = {}; // Tombstones keep no user data.
     writeEntry(entries, tombstone);
     return deletedResult(tombstone);
 }
@@ -125,13 +124,14 @@ OperationResult confirmOperation(const StoredEntry &entry)
 OperationResult rejectOperation(OperationType type, const std::optional<StoredEntry> &entry)
 {
     if (!entry)
-        return rejectedResult(ProblemCode::EntryNotFound, "There is no such entry.", entry);
+        return rejectedResult(ProblemCode::EntryNotFound, "The entry does not exist.", entry);
     if (entry->deleted)
         return rejectedResult(ProblemCode::EntryDeleted, "The entry has been deleted.", entry);
     if (type == OperationType::CreateEntry)
         return rejectedResult(ProblemCode::ClientEntryIdTaken,
-                              "There is an entry with this id and other content.", entry);
-    return rejectedResult(ProblemCode::VersionConflict, "The entry has changed since that version.", entry);
+                              "An entry with this ID and different content already exists.", entry);
+    return rejectedResult(ProblemCode::VersionConflict,
+                          "The entry has changed since the version in If-Match.", entry);
 }
 
 ServerResponse readEntry(const EntryRepository &entries, const ClientEntryId &id)

@@ -5,26 +5,27 @@
 
 namespace daybook::server {
 
-/// What an operation came to: the reply, and the entry it is about.
+/// The response to an operation, and the entry state that it refers to.
 struct OperationResult
 {
     ServerResponse response;
-    QString entryId; ///< empty where there is no entry
+    QString entryId; ///< empty if the entry does not exist
     qint64 version = 0;
 };
 
-// One handler per request; each decides and writes within the transaction of \p log.
-
-/// Executes the operation. One that turns out to be the entry's last writer already is confirmed instead: a
-/// late repeat, whose record is gone, changes nothing. Empty: the last writer was another request with this
-/// id.
+/// Applies \p operation to \p entries.
+///
+/// If the entry was last written by this operation, confirms it without writing. This covers retries whose
+/// idempotency record has been purged. Returns nothing if the entry was last written by a different request
+/// with the same operation ID.
 std::optional<OperationResult> executeOperation(EntryRepository &entries, const EntryOperation &operation,
                                                 Instant now);
-/// Success without doing anything: the reply to the operation that last wrote \p entry.
+/// Returns the success result for the operation that last wrote \p entry.
 OperationResult confirmOperation(const StoredEntry &entry);
-/// The refusal of an operation that could not be done, by what the entry is now.
+/// Returns the error result for an operation that cannot be applied to the current state of \p entry.
 OperationResult rejectOperation(OperationType type, const std::optional<StoredEntry> &entry);
 
+/// Returns the response to `GET /v1/entries/{id}`.
 ServerResponse readEntry(const EntryRepository &entries, const ClientEntryId &id);
 
 } // namespace daybook::server

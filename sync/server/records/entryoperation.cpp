@@ -9,7 +9,7 @@ namespace daybook::server {
 namespace {
 
 constexpr int maxKeyLength = 255;
-constexpr int maxVersionDigits = 18; // fits a qint64
+constexpr int maxVersionDigits = 18; // fits in qint64
 
 Problem makeProblem(ProblemCode code, const char *detail) { return {code, QString::fromLatin1(detail)}; }
 
@@ -19,27 +19,27 @@ bool isKeyCharacter(char c)
            (c != '\0' && QByteArrayView("._~:+/=-").contains(c));
 }
 
-/// The text between the quotes, or the text itself where there are none.
+/// Removes the enclosing double quotes, if any.
 QByteArray unquoted(const QByteArray &text)
 {
     const bool quoted = text.size() >= 2 && text.startsWith('"') && text.endsWith('"');
     return quoted ? text.mid(1, text.size() - 2) : text;
 }
 
-/// `"3"`: one entity tag as this server makes them.
+/// Accepts exactly one entity tag in the form that this server issues, such as `"3"`.
 Decoded<qint64> parseIfMatch(const ServerRequest &request)
 {
     const QList<QByteArray> lines = request.headerValues("If-Match");
     if (lines.isEmpty())
         return makeProblem(ProblemCode::PreconditionRequired,
-                           "If-Match with the version that is to be replaced is needed.");
+                           "An If-Match header with the current version is required.");
     const QByteArray digits = unquoted(lines.first());
     const bool canonical = lines.size() == 1 && digits.size() + 2 == lines.first().size() &&
                            digits.size() <= maxVersionDigits &&
                            QByteArray::number(digits.toLongLong()) == digits;
     if (!canonical || digits.startsWith('-'))
         return makeProblem(ProblemCode::MalformedRequest,
-                           "If-Match must be one version in quotes, such as \"3\".");
+                           "If-Match must be a single quoted version, such as \"3\".");
     return digits.toLongLong();
 }
 
@@ -47,7 +47,7 @@ Decoded<EntryRequest> parseEntryBody(OperationType type, const ServerRequest &re
 {
     if (type == OperationType::DeleteEntry) {
         if (!request.body.isEmpty())
-            return makeProblem(ProblemCode::MalformedRequest, "A DELETE has no body.");
+            return makeProblem(ProblemCode::MalformedRequest, "A DELETE request must not have a body.");
         return EntryRequest{};
     }
     if (const auto problem = checkJsonContent(request))
@@ -85,21 +85,21 @@ Decoded<QByteArray> parseIdempotencyKey(const ServerRequest &request)
 {
     const QList<QByteArray> lines = request.headerValues(header::idempotencyKey);
     if (lines.isEmpty())
-        return makeProblem(ProblemCode::IdempotencyKeyMissing, "An Idempotency-Key header is needed.");
+        return makeProblem(ProblemCode::IdempotencyKeyMissing, "An Idempotency-Key header is required.");
     const QByteArray key = unquoted(lines.first());
     const bool valid = lines.size() == 1 && !key.isEmpty() && key.size() <= maxKeyLength &&
                        std::all_of(key.begin(), key.end(), isKeyCharacter);
     if (!valid)
         return makeProblem(
             ProblemCode::IdempotencyKeyInvalid,
-            "One Idempotency-Key with 1 to 255 of the characters A-Z a-z 0-9 . _ ~ : + / = - is needed.");
+            "Idempotency-Key must appear once and have 1 to 255 characters from A-Z a-z 0-9 . _ ~ : + / = -");
     return key;
 }
 
 std::optional<Problem> checkJsonContent(const ServerRequest &request)
 {
     const Problem unsupported =
-        makeProblem(ProblemCode::UnsupportedMediaType, "The content must be application/json in UTF-8.");
+        makeProblem(ProblemCode::UnsupportedMediaType, "Content-Type must be application/json in UTF-8.");
     const QList<QByteArray> lines = request.headerValues("Content-Type");
     if (lines.size() != 1)
         return unsupported;

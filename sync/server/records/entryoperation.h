@@ -5,25 +5,25 @@
 
 namespace daybook::server {
 
-/// A request that writes an entry, read and in canonical form, before anything has been looked up.
+/// A parsed and validated request to create, update or delete an entry.
 struct EntryOperation
 {
-    QByteArray id; ///< the idempotency key without quotes
+    QByteArray id; ///< the idempotency key, without quotes
     OperationType type = OperationType::CreateEntry;
     ClientEntryId entryId;
-    EntryFields fields;                  ///< meaningless in a delete
-    QByteArray fingerprint;              ///< what the request means
-    Decoded<qint64> expectedVersion = 0; ///< If-Match, or what is wrong with it; not looked at in a create
+    EntryFields fields;                  ///< unused in a delete
+    QByteArray fingerprint;              ///< hash of the canonical request
+    Decoded<qint64> expectedVersion = 0; ///< If-Match or its error; unused in a create
 };
 
-/// Reads the request of that type; \p pathId is the id in the path, null in a create. A problem (400, 415,
-/// 422) means that the key is not used up.
+/// Parses \p request as an operation of \p type. \p pathId is the entry ID from the path, and null for a
+/// create. A problem (400, 415 or 422) does not consume the idempotency key.
 Decoded<EntryOperation> parseEntryOperation(OperationType type, const ClientEntryId &pathId,
                                             const ServerRequest &request);
 
-/// The operation id of the request: one line, bare or as a quoted string (RFC 8941).
+/// Returns the value of the single Idempotency-Key header, which may be a quoted string (RFC 8941).
 Decoded<QByteArray> parseIdempotencyKey(const ServerRequest &request);
-/// Empty: the body is declared to be JSON in UTF-8.
+/// Returns a problem unless the Content-Type is JSON in UTF-8.
 std::optional<Problem> checkJsonContent(const ServerRequest &request);
 
 } // namespace daybook::server

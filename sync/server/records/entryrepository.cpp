@@ -8,7 +8,7 @@ namespace daybook::server {
 
 namespace {
 
-/// From the columns that find() names.
+/// Expects the columns that find() selects.
 StoredEntry entryFromRow(const Rows &rows)
 {
     return {.resource = {.entryId = rows.text(0),
@@ -31,7 +31,7 @@ StoredEntry entryFromRow(const Rows &rows)
 void EntryRepository::lock()
 {
     if (!m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {m_actorId}))
-        m_transaction.requestRetry(); // the account has been removed since it was known who asks
+        m_transaction.requestRetry(); // The account was removed after authentication.
 }
 
 std::optional<StoredEntry> EntryRepository::find(const ClientEntryId &id) const
@@ -61,7 +61,7 @@ std::vector<StoredEntry> EntryRepository::changedAfter(qint64 number, int limit)
 void EntryRepository::write(StoredEntry &entry)
 {
     qint64 changeNumber = 0;
-    // The account, where a webhook wants its events: asked along, so that it costs no statement.
+    // The account ID if an active webhook applies. Selected in the same statement to save a round trip.
     QString webhookAccountId;
     {
         Rows rows = m_transaction.execute(

@@ -5,17 +5,19 @@
 
 namespace daybook::server {
 
-/// An entry as the server keeps it. A tombstone has a version like any state, and empty fields.
+/// An entry row. A deleted entry remains as a tombstone with a version and empty fields.
 struct StoredEntry
 {
     EntryResource resource;
     bool deleted = false;
-    QByteArray lastOperationId; ///< whose write this state is
-    qint64 changeNumber = 0;    ///< of that write; the next one gets its own; 0: never written
+    QByteArray lastOperationId; ///< the operation that wrote this state
+    qint64 changeNumber = 0;    ///< of that write; 0 for a new entry
 };
 
-/// The entries of one account. Each write takes the account's next change number and keeps the account locked
-/// until it is committed: whoever sees a change sees all those with lower numbers.
+/// Reads and writes the entries of one account.
+///
+/// Each write takes the account's next change number and locks the account until the commit. A reader that
+/// sees a change therefore also sees all changes with lower numbers.
 class EntryRepository
 {
 public:
@@ -23,13 +25,13 @@ public:
     {
     }
 
-    /// Keeps the entries as they are found from now on, until the transaction ends.
+    /// Blocks other writers of this account until the transaction ends.
     void lock();
     std::optional<StoredEntry> find(const ClientEntryId &id) const;
-    /// The entries whose latest change has a higher number than \p number, in the order of these changes.
+    /// Returns up to \p limit entries whose change number is greater than \p number, in ascending order.
     std::vector<StoredEntry> changedAfter(qint64 number, int limit) const;
-    /// Makes the entry, or replaces its state. After a backup was restored its version may become a higher
-    /// one.
+    /// Inserts or replaces \p entry and queues its webhook events. Raises the version of \p entry to the
+    /// account's lowest version, which is higher after a restore.
     void write(StoredEntry &entry);
 
 private:
@@ -37,7 +39,7 @@ private:
     qint64 m_actorId;
 };
 
-/// `current` in a problem.
+/// Converts \p entry to the `current` member of a problem response.
 CurrentEntry currentEntry(const StoredEntry &entry);
 
 } // namespace daybook::server

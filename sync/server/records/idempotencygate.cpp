@@ -8,7 +8,7 @@
 namespace daybook::server {
 namespace {
 
-/// The headers a replay repeats, a line each.
+/// Returns the headers that a replay must repeat, one per line.
 QByteArray serializeHeaders(const ServerResponse &response)
 {
     QByteArray lines;
@@ -50,7 +50,7 @@ ServerResponse withReplayHeaders(ServerResponse response, bool replayed, Instant
     return withReplayHeaders(std::move(response), replayed);
 }
 
-/// No request has its fingerprint.
+/// Returns an operation with an empty fingerprint, which matches no request.
 EntryOperation placeholderOperation(const QByteArray &operationId)
 {
     EntryOperation operation;
@@ -62,7 +62,7 @@ EntryOperation placeholderOperation(const QByteArray &operationId)
 Problem keyReusedProblem()
 {
     return {ProblemCode::IdempotencyKeyReused,
-            QStringLiteral("This Idempotency-Key was used for another request.")};
+            QStringLiteral("This Idempotency-Key was already used for a different request.")};
 }
 
 } // namespace
@@ -83,9 +83,9 @@ ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
             return replay(operation, *record);
         if (m_transaction.hasFailed())
             return {};
-    } // neither: a purge has forgotten it in between
+    } // The record was purged between claim() and find(), so claim it again.
     failpoint(Failpoint::ServerClaimed);
-    // Only now: whoever repeats a success must not be told off for If-Match.
+    // If-Match is validated only now, because a retry must be replayed even if its If-Match is invalid.
     const auto *problem = std::get_if<Problem>(&operation.expectedVersion);
     if (problem == nullptr && blocker)
         problem = &*blocker;
@@ -97,7 +97,7 @@ ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
     entries.lock();
     const std::optional<OperationResult> result = executeOperation(entries, operation, m_now);
     if (!result) {
-        removeRecord(operation.id); // a reused key keeps the meaning it had
+        removeRecord(operation.id); // Leave the key valid for its original request.
         return problemResponse(keyReusedProblem());
     }
     complete(operation, *result);
@@ -105,8 +105,7 @@ ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
     return withReplayHeaders(result->response, false, m_now + m_retention.response);
 }
 
-/// Whoever is at the operation holds its claim: what is free to be claimed has not been done, nor is it being
-/// done.
+// A running operation holds its claim. If the claim succeeds, the operation is neither complete nor running.
 ServerResponse IdempotencyGate::receipt(const QByteArray &operationId)
 {
     std::optional<IdempotencyRecord> record = find(operationId);
@@ -114,9 +113,9 @@ ServerResponse IdempotencyGate::receipt(const QByteArray &operationId)
         removeRecord(operationId);
     else if (!record)
         record = find(operationId);
-    if (!record || record->fingerprint.isEmpty()) // withdrawn
-        return problemResponse(
-            {ProblemCode::OperationUnknown, QStringLiteral("This account has done no such operation.")});
+    if (!record || record->fingerprint.isEmpty()) // empty if withdrawn
+        return problemResponse({ProblemCode::OperationUnknown,
+                                QStringLiteral("This account has not executed an operation with this key.")});
     return jsonResponse(200,
                         encodeReceipt({record->response.status, record->type, record->entryId,
                                        record->version, record->completedAt, record->responseExpiresAt}));
@@ -126,7 +125,7 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
 {
     const EntryOperation operation = placeholderOperation(operationId);
     if (claim(operation)) {
-        EntryRepository(m_transaction, m_actorId).lock(); // the account may have gone meanwhile
+        EntryRepository(m_transaction, m_actorId).lock(); // Detects a concurrent account removal.
         complete(operation, rejectOperation(operation.type, std::nullopt));
     }
     return receipt(operationId);
@@ -194,8 +193,8 @@ ServerResponse IdempotencyGate::replay(const EntryOperation &operation, const Id
     return withReplayHeaders(record.response, true, record.responseExpiresAt);
 }
 
-/// The names of the fields in which the request is another than the first one under its key, where the stored
-/// response still tells what that one asked for.
+/// Returns the names of the fields in which \p operation differs from the original request. The list is empty
+/// if the stored response no longer shows the original content.
 QStringList IdempotencyGate::differingFields(const EntryOperation &operation, const IdempotencyRecord &record)
 {
     const std::optional<EntryResource> stored = decodeEntry(record.response.body);
@@ -215,8 +214,9 @@ QStringList IdempotencyGate::differingFields(const EntryOperation &operation, co
     return names;
 }
 
-/// After the response has expired: what was done is confirmed by the entry where that is still as it was
-/// left, what was refused is refused by what the entry is now; nothing is executed again.
+/// Builds the response to a retry after the stored response has expired, without executing it again. A
+/// success is confirmed if the entry is unchanged since. A rejection is rebuilt from the entry's current
+/// state.
 ServerResponse IdempotencyGate::replayExpired(const EntryOperation &operation,
                                               const IdempotencyRecord &record)
 {
@@ -227,7 +227,7 @@ ServerResponse IdempotencyGate::replayExpired(const EntryOperation &operation,
     if (entry && entry->resource.version == record.version)
         return confirmOperation(*entry).response;
     return problemResponse({ProblemCode::OperationResultExpired,
-                            QStringLiteral("The operation was done; its response is not kept any more.")});
+                            QStringLiteral("The operation succeeded, but its response has expired.")});
 }
 
 } // namespace daybook::server

@@ -4,25 +4,29 @@
 
 namespace daybook::server {
 
-/// Lets every operation of an account happen at most once: claims its record, has it executed and stores the
-/// response, all within the caller's transaction; whoever comes with a known operation id gets what was
-/// stored. Nothing committed means nothing remembered.
+/// Ensures that each operation of an account is executed at most once.
+///
+/// The gate claims an idempotency record, executes the operation and stores the response, all in the caller's
+/// transaction. A retry with the same operation ID gets the stored response. If the transaction rolls back,
+/// no record remains.
 class IdempotencyGate
 {
 public:
     struct Retention
     {
-        std::chrono::seconds response{};  ///< a repeat gets the stored response
-        std::chrono::seconds tombstone{}; ///< a repeat is still known
+        std::chrono::seconds response{};  ///< how long the stored response is replayed
+        std::chrono::seconds tombstone{}; ///< how long a retry is recognized
     };
 
     IdempotencyGate(Transaction &transaction, qint64 actorId, Instant now, Retention retention);
 
-    /// \p obstacle: why it is not to be done now. A repeat of what has been done is answered all the same.
+    /// Executes \p operation, or replays its response if it has a record. If \p blocker is set, a new
+    /// operation fails with that problem and leaves no record.
     ServerResponse execute(const EntryOperation &operation, const std::optional<Problem> &blocker = {});
-    /// What became of the operation: 200 or 404.
+    /// Returns 200 with the outcome of the operation, or 404 if it was not executed.
     ServerResponse receipt(const QByteArray &operationId);
-    /// The same, and what was not done until now never will be: a copy that comes late is refused.
+    /// Like receipt(), but also reserves an unused \p operationId, so that a delayed request with it is
+    /// rejected.
     ServerResponse withdraw(const QByteArray &operationId);
 
 private:
@@ -31,8 +35,8 @@ private:
         OperationType type = OperationType::CreateEntry;
         QByteArray fingerprint;
         ClientEntryId entryId;
-        ServerResponse response;  ///< content type among the headers
-        bool hasResponse = false; ///< until a purge, even one whose clock was ahead
+        ServerResponse response;
+        bool hasResponse = false; ///< false once purged, even before responseExpiresAt
         qint64 version = 0;
         Instant completedAt;
         Instant responseExpiresAt;

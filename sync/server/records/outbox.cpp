@@ -13,9 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// What is taken up at once; the receiver that has waited longest comes first.
+// The webhooks that have waited longest are selected first.
 constexpr int maxWebhooksPerScan = 32;
-constexpr int maxEventsPerBatch = 256; ///< of each
+constexpr int maxEventsPerBatch = 256;
 
 QString eventType(const StoredEntry &entry)
 {
@@ -37,8 +37,8 @@ QByteArray eventPayload(const QString &accountId, const StoredEntry &entry)
         .object();
 }
 
-/// Those that have failed before come first, since their time has come; then the new ones in their order, but
-/// none behind an event of the same entry that has failed.
+/// Returns due retries first, then new events in order. Skips new events that are behind a failed event of
+/// the same entry.
 std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, Instant now)
 {
     Rows rows = transaction.execute(
@@ -80,7 +80,7 @@ std::vector<DeliveryBatch> Outbox::findDue(Instant now) const
     {
         Rows rows = m_transaction.execute(
             "SELECT webhook_id, url, secret, status, lease, failures FROM webhooks w WHERE free_at <= ?"
-            // Not EXISTS: PostgreSQL would read all that waits for others.
+            // With EXISTS, PostgreSQL would scan the events of all webhooks.
             " AND (SELECT due_at FROM outbox e WHERE e.webhook_id = w.webhook_id AND due_at <= ?"
             " ORDER BY due_at DESC LIMIT 1) IS NOT NULL"
             " ORDER BY free_at LIMIT ?",
@@ -96,7 +96,7 @@ std::vector<DeliveryBatch> Outbox::findDue(Instant now) const
     for (DeliveryBatch &batch : batches)
         batch.events = dueEvents(m_transaction, batch.webhookId, now);
     std::erase_if(batches, [](const DeliveryBatch &batch) { return batch.events.empty(); });
-    // All lease in one order, so that no two wait for each other.
+    // All dispatchers lease in the same order to avoid deadlocks.
     std::sort(batches.begin(), batches.end(),
               [](const DeliveryBatch &a, const DeliveryBatch &b) { return a.webhookId < b.webhookId; });
     return batches;

@@ -4,56 +4,59 @@
 
 namespace daybook::server {
 
-/// A change of an entry that one receiver has not taken yet.
+/// A change event that has not been delivered to a webhook yet.
 struct OutboxEvent
 {
     enum class State { Pending, InFlight, Delivered, Failed };
 
-    qint64 number = 0; ///< later events have higher ones
+    qint64 number = 0; ///< increases with each event
     qint64 actorId = 0;
     QString entryId;
     QByteArray operationId;
-    QByteArray id; ///< the same for every receiver and at every attempt, as are the bytes of the payload
+    QByteArray id; ///< identical for every webhook and attempt, like the payload
     QByteArray payload;
     int failures = 0;
-    Instant dueAt{}; ///< of one that has failed: when it is tried again
+    Instant dueAt{}; ///< time of the next attempt after a failure
     State state = State::Pending;
 };
 
-/// What is due for one receiver. Whoever has leased it is the only one who sends to this receiver.
+/// The due events of one webhook. Only the holder of the lease sends to that webhook.
 struct DeliveryBatch
 {
     qint64 webhookId = 0;
     QString url;
     QString secret;
-    bool isActive = true;              ///< false: the receiver has gone, its events are forgotten
-    qint64 lease = 0;                  ///< when it was read; leasing and settling each raise it by one
-    int failures = 0;                  ///< since it last took something
-    std::vector<OutboxEvent> events{}; ///< those of one entry in their order
+    bool isActive = true;              ///< false if the webhook is gone or removed; its events are discarded
+    qint64 lease = 0;                  ///< fencing token; lease() and commitResults() each increment it
+    int failures = 0;                  ///< consecutive failed batches
+    std::vector<OutboxEvent> events{}; ///< in order for each entry
 };
 
 struct OutboxStats
 {
     qint64 depth = 0;
-    Instant oldestAt; ///< means nothing where depth is 0
+    Instant oldestAt; ///< undefined if depth is 0
 };
 
-/// The events that are to leave the database: a change and its events are committed together, and an event
-/// is forgotten once its receiver has taken it. Those of one entry go out one after the other.
+/// The transactional outbox for webhook events.
+///
+/// Events are committed together with the change that causes them and deleted after delivery. The events of
+/// one entry are delivered in order.
 class Outbox
 {
 public:
     explicit Outbox(Transaction &transaction) : m_transaction(transaction) {}
 
-    /// An event of \p entry as it is now, for each receiver that wants it.
+    /// Queues an event with the state of \p entry for each webhook that applies to the account.
     void add(qint64 actorId, const QString &accountId, const StoredEntry &entry);
 
-    /// Reads, leases nothing.
+    /// Returns the batches that are due at \p now, without leasing them.
     std::vector<DeliveryBatch> findDue(Instant now) const;
-    /// False: somebody was faster, or has sent since what findDue() read.
+    /// Leases \p batch until \p until. Returns false if another dispatcher has leased the webhook since
+    /// findDue().
     bool lease(const DeliveryBatch &batch, Instant until);
-    /// Writes what became of its events; from \p freeAt on anybody may lease it again. Where somebody has
-    /// done so already, nothing is written.
+    /// Stores the delivery results of \p batch and makes the webhook available again at \p freeAt. Does
+    /// nothing if another dispatcher has taken over the lease.
     void commitResults(const DeliveryBatch &batch, int failures, Instant freeAt);
 
     OutboxStats stats() const;

@@ -9,17 +9,17 @@ namespace daybook::server {
 namespace {
 
 constexpr int retentionBatchSize = 500;
-/// Of the time that a step takes.
+/// The ratio of pause time to working time.
 constexpr int pauseFactor = 3;
 
-/// The key of a record; in its order they are gone through.
+/// The primary key of an idempotency record.
 struct RecordKey
 {
     qint64 actorId = 0;
     QString operationId;
 };
 
-/// The records of one step.
+/// The records of one batch.
 struct RecordRange
 {
     RecordKey after;
@@ -34,7 +34,7 @@ void interruptibleSleep(std::chrono::steady_clock::duration duration, const std:
     condition.wait_for(lock, stopToken, duration, [] { return false; });
 }
 
-/// Empty: there are no more.
+/// Returns nothing if no records follow \p after.
 std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKey &after)
 {
     Rows rows = transaction.execute(
@@ -45,7 +45,8 @@ std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKe
     return rows.next() ? std::optional(RecordKey{rows.integer(0), rows.text(1)}) : std::nullopt;
 }
 
-/// Up to when records may be missing is kept: `check` takes the absence of a younger one for damage.
+/// Also stores the creation time of the newest purged record. The integrity check reports a missing record
+/// only if it is newer than that.
 void purgeExpiredRecords(Transaction &transaction, const RecordRange &range, qint64 now)
 {
     qint64 newestCreatedAt = 0;
@@ -89,7 +90,7 @@ QByteArray redactedBody(const QByteArray &body, int status)
     auto problem = decodeProblem(body, status);
     if (!problem || !problem->current)
         return body;
-    problem->current->deleted = true; // which it is by now, and says nothing else
+    problem->current->deleted = true; // A tombstone is encoded without its fields.
     return encodeProblem(*problem);
 }
 
@@ -100,7 +101,7 @@ void redactDeletedEntries(Transaction &transaction, const RecordRange &range)
         Rows rows = transaction.execute(
             "SELECT actor_id, operation_id, response_body, response_status FROM idempotency_records r"
             " WHERE (actor_id, operation_id) > (?, ?) AND (actor_id, operation_id) <= (?, ?)"
-            // Not EXISTS: PostgreSQL takes the range for far more records, and would read all entries.
+            // With EXISTS, PostgreSQL overestimates the range and scans all entries.
             " AND response_body IS NOT NULL AND (SELECT deleted FROM entries e"
             " WHERE e.actor_id = r.actor_id AND e.client_entry_id = r.client_entry_id) = 1",
             {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId});

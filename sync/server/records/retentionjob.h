@@ -5,18 +5,21 @@
 
 namespace daybook::server {
 
-/// Forgets what need not be known any more: responses and then whole records whose time is over, and in the
-/// responses that stay what deleted entries held. It goes over all records in steps so short that no writer
-/// waits for them, and rests in between. **Thread:** any. **Ends:** the destructor, between two steps.
+/// Purges expired responses and idempotency records, and redacts the content of deleted entries from stored
+/// responses.
+///
+/// Works in short transactions with pauses between them, so that other writers are not delayed. Thread-safe.
+/// The destructor stops the job after the current batch.
 class RetentionJob
 {
 public:
-    /// Also runs by itself, every \p interval.
+    /// Starts a thread that runs the job every \p interval.
     RetentionJob(TransactionExecutor &executor, const Clock &clock, std::chrono::milliseconds interval);
     ~RetentionJob();
     Q_DISABLE_COPY_MOVE(RetentionJob)
 
-    /// All of it now. Anything but Durable: the rest is left for another time.
+    /// Runs the job and blocks until it finishes. After a failure, the remaining records are left for the
+    /// next run.
     TransactionExecutor::Outcome run() { return run({}); }
 
 private:
@@ -27,8 +30,8 @@ private:
     std::jthread m_thread;
 };
 
-/// Between two steps of long work, the last of which began at \p startedAt: another process on the same
-/// database must get at it as well.
+/// Sleeps three times as long as the batch that began at \p startedAt, so that other processes can acquire
+/// the write lock.
 void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt,
                          const std::stop_token &stopToken = {});
 

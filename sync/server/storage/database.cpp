@@ -13,7 +13,8 @@ Database::Database(const char *driver, bool concurrentWriters)
 {
 }
 
-/// The driver goes first: a statement that finds none has nothing to tell a server that may be gone.
+// Destroys the driver before the statements, so that they are not deallocated on a server that may be
+// unreachable.
 Database::~Database()
 {
     const QString name = m_database.connectionName();
@@ -34,7 +35,8 @@ QSqlQuery *Database::prepared(const char *sql, QSqlError &error)
     if (const auto cached = m_statements.find(sql); cached != m_statements.end())
         return &cached->second;
     QSqlQuery query(m_database);
-    query.setForwardOnly(!m_hasConcurrentWriters); // QPSQL would lose the rows when another statement runs
+    // In forward-only mode, QPSQL drops the rows when another statement runs.
+    query.setForwardOnly(!m_hasConcurrentWriters);
     if (!query.prepare(QLatin1StringView(sql))) {
         error = query.lastError();
         return nullptr;

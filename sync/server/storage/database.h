@@ -12,23 +12,27 @@
 
 namespace daybook::server {
 
-/// What a failed statement means for the work it belongs to.
+/// Classifies a failed statement by how the caller should react.
 enum class Failure {
-    InternalError, ///< of this program
-    Unavailable,   ///< disk or memory: later it may work
-    LockTimeout,   ///< somebody else did not let go of a row in time
-    ClaimTimeout,  ///< the same, of the row that says who does this work
-    Retryable,     ///< in the way of others, or the connection is gone: run again, it may work at once
+    InternalError, ///< a bug or corrupt data; a retry will not help
+    Unavailable,   ///< a disk, memory or lock error; a later retry may succeed
+    LockTimeout,   ///< another transaction held a row lock for too long
+    ClaimTimeout,  ///< a lock timeout on an idempotency record: the operation is running elsewhere
+    Retryable,     ///< a deadlock or a lost connection; an immediate retry may succeed
 };
 
-/// One connection to a database and the statements prepared on it. What SQLite and PostgreSQL need
-/// differently is in a class for each. **Thread:** the one that opened it.
+/// A database connection with a cache of prepared statements. Subclasses implement the differences between
+/// SQLite and PostgreSQL.
+///
+/// Must be used only in the thread that opened it.
 class Database
 {
 public:
     enum class OpenMode { ReadWrite, ReadOnly };
 
-    /// \p where: the path of an SQLite file (made when missing), or an address that isPostgres() knows.
+    /// Opens \p location, which is a `postgresql://` URL or the path of an SQLite file. A missing file is
+    /// created.
+    ///
     /// With ReadOnly, an SQLite file is neither created nor modified. PostgreSQL ignores \p mode, because
     /// connecting writes nothing and beginRead() starts a read-only transaction.
     static Result<std::unique_ptr<Database>> open(const QString &location,
@@ -37,30 +41,34 @@ public:
     Q_DISABLE_COPY_MOVE(Database)
 
     bool isOpen() const { return m_database.isOpen(); }
-    /// Whether others write at the same time: a row that is relied on must be locked first.
+    /// Returns whether write transactions run concurrently. If so, they must lock the rows that they depend
+    /// on.
     bool hasConcurrentWriters() const { return m_hasConcurrentWriters; }
 
-    /// Begins a transaction that sees the database as it is at one moment.
+    /// Begins a transaction that reads from one snapshot.
     virtual std::optional<Failure> beginRead() = 0;
     virtual std::optional<Failure> beginWrite() = 0;
-    /// Runs a statement without values; a failure is logged.
+    /// Executes a statement without parameters. Logs and returns the failure, if any.
     virtual std::optional<Failure> execute(const char *sql) = 0;
+    /// Calls execute() and returns true on success.
     bool run(const char *sql) { return !execute(sql); }
 
-    /// The statement, prepared once per connection; \p sql must be a literal, since its address is the key.
-    /// Null: it cannot be prepared, and \p error says why.
+    /// Returns the cached prepared statement for \p sql, or null with \p error set. \p sql must be a string
+    /// literal, because its address is the cache key.
     QSqlQuery *prepared(const char *sql, QSqlError &error);
-    /// \p value as the driver must be given it.
+    /// Converts \p value so that the driver stores it unchanged.
     virtual QVariant toBindValue(const QVariant &value) const = 0;
-    /// Logs it, without the values that \p sql had.
+    /// Logs \p error, without any bound values, and classifies it.
     virtual Failure classifyError(const char *sql, const QSqlError &error) const = 0;
 
     /// Returns the schema version without writing: 0 if there is no server schema, or nothing on failure.
     virtual std::optional<int> schemaVersion() const = 0;
-    /// Keeps other processes from doing the same, and returns the version of the schema; 0 in a new database.
+    /// Begins a transaction that excludes other migrations. Returns the schema version, which is 0 for a new
+    /// database, or nothing on failure.
     virtual std::optional<int> beginMigration() = 0;
-    /// Runs a statement of `schema.cpp`, where they are spelled as SQLite wants them.
+    /// Executes a migration statement, which is written in the SQLite dialect.
     virtual bool executeSchemaStatement(const char *sql) = 0;
+    /// Stores the schema \p version and commits.
     virtual bool endMigration(int version) = 0;
 
 protected:
@@ -68,7 +76,7 @@ protected:
 
     /// Executes \p sql without caching the statement. Returns an invalid QSqlError on success.
     QSqlError executeUncached(const QString &sql) const;
-    /// The first value of the first row.
+    /// Returns the first column of the first row, or nothing on failure.
     std::optional<int> queryInt(const char *sql) const;
 
     QSqlDatabase m_database;

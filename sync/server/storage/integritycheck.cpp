@@ -10,48 +10,48 @@ namespace {
 
 struct IntegrityRule
 {
-    const char *message; ///< %1 is how often
+    const char *message; ///< %1 is the number of affected rows
     const char *countQuery;
 };
 
 constexpr std::array integrityRules = {
-    // Each write of an entry is one version of it and one change of its account; a restored backup skips
-    // versions.
-    IntegrityRule{"%1 accounts have changes without a number, or numbers without a change.",
+    // Each write increments the entry's version and the account's change number, so the totals must match.
+    // Restored accounts skip versions and are exempt from that comparison.
+    IntegrityRule{"Accounts with inconsistent change numbers: %1",
                   "SELECT count(*) FROM accounts LEFT JOIN (SELECT actor_id, sum(version) AS writes,"
                   " max(change_number) AS latest FROM entries GROUP BY actor_id) AS changes USING (actor_id)"
                   " WHERE (last_change <> coalesce(latest, 0)"
                   " OR (lowest_version = 1 AND last_change <> coalesce(writes, 0)))"
                   " AND password_hash <> ''"},
-    IntegrityRule{"%1 accounts are removed only in part: remove them again.",
+    IntegrityRule{"Partly removed accounts (run \"account remove\" again): %1",
                   "SELECT count(*) FROM accounts WHERE password_hash = ''"},
-    IntegrityRule{"%1 operations were begun and not ended.",
+    IntegrityRule{"Incomplete operations: %1",
                   "SELECT count(*) FROM idempotency_records WHERE status <> 'completed'"},
     IntegrityRule{
-        "%1 operations are said to be done, but their entries do not show it.",
+        "Completed operations whose entry is missing or outdated: %1",
         "SELECT count(*) FROM idempotency_records r LEFT JOIN entries e USING (actor_id, client_entry_id)"
         " WHERE response_status < 300"
         " AND (e.entry_id IS NULL OR e.entry_id <> r.resource_id OR e.version < r.resource_version)"},
-    IntegrityRule{"%1 entries differ from what their last operations say.",
+    IntegrityRule{"Entries that do not match their last operation: %1",
                   "SELECT count(*) FROM entries e JOIN idempotency_records r"
                   " ON r.actor_id = e.actor_id AND r.operation_id = e.last_operation_id"
                   " WHERE r.client_entry_id <> e.client_entry_id OR r.resource_version <> e.version"
                   " OR r.response_status >= 300"},
     IntegrityRule{
-        "%1 entries were written by operations that are not known.",
+        "Entries whose last operation has no record: %1",
         "SELECT count(*) FROM entries e JOIN accounts a ON a.actor_id = e.actor_id AND password_hash <> ''"
         " LEFT JOIN idempotency_records r"
         " ON r.actor_id = e.actor_id AND r.operation_id = e.last_operation_id"
         " WHERE r.operation_id IS NULL AND e.updated_at >"
         " coalesce((SELECT CAST(value AS BIGINT) FROM meta WHERE name = 'forgotten_until'), 0)"},
-    IntegrityRule{"%1 rows belong to nobody.",
+    IntegrityRule{"Rows without an account: %1",
                   "SELECT count(*) FROM (SELECT actor_id FROM entries UNION ALL SELECT actor_id FROM "
                   "idempotency_records"
                   " UNION ALL SELECT actor_id FROM sessions) AS owned LEFT JOIN accounts a USING (actor_id)"
                   " WHERE a.actor_id IS NULL"},
 };
 
-/// In an SQLite file; PostgreSQL looks after its own.
+/// Returns the errors that `PRAGMA integrity_check` reports.
 QStringList checkSqliteIntegrity(Transaction &transaction)
 {
     QStringList violations;
@@ -69,7 +69,7 @@ Result<QStringList> checkIntegrity(const QString &location)
     const auto database = openReadOnly(location, RequiredSchema::Current);
     if (!database)
         return database.error();
-    const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be read.")};
+    const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the database.")};
     if ((*database)->beginRead().has_value())
         return unreadable;
     Transaction transaction(**database, Transaction::Access::Read);

@@ -6,10 +6,10 @@
 
 namespace daybook::server {
 
-/// What is wrong with the database, a sentence each; empty where all is well. Records and entries must agree,
-/// and every change of an account must have its number.
+/// Checks that entries, idempotency records and change numbers are consistent. Never writes.
 ///
-/// Never writes. Fails if the database at \p where cannot be read or does not have the current schema.
+/// \returns one message per violation. Fails if the database at \p location cannot be read or does not have
+/// the current schema.
 Result<QStringList> checkIntegrity(const QString &location);
 
 } // namespace daybook::server

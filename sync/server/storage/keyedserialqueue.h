@@ -10,13 +10,13 @@
 
 namespace daybook::server {
 
-/// Lets the works of one lane go one after the other, in the order they came, so that a crowd of them takes
-/// one thread and not all. Those without a lane go at once. **Thread:** any.
+/// Runs tasks with the same `serialKey` one at a time, in arrival order, so that they occupy at most one
+/// thread. Tasks with an empty key are not serialized. Thread-safe.
 template<typename Work>
 class KeyedSerialQueue
 {
 public:
-    /// Empty: it has to wait, and leave() gives it to whoever is before it.
+    /// Returns \p task if it can run now. Otherwise queues it for takeNext() and returns nothing.
     std::optional<Work> enqueue(Work task)
     {
         if (task.serialKey.isEmpty())
@@ -32,7 +32,7 @@ public:
         return std::nullopt;
     }
 
-    /// When one of the lane has ended: the next of them.
+    /// Call when a task with \p key has finished. Removes and returns the next task with that key, if any.
     std::optional<Work> takeNext(const QByteArray &key)
     {
         const std::lock_guard lock(m_mutex);
@@ -53,7 +53,7 @@ public:
 
 private:
     std::mutex m_mutex;
-    QHash<QByteArray, std::deque<Work>> m_queues; ///< by lane, as long as one is under way
+    QHash<QByteArray, std::deque<Work>> m_queues; ///< has an entry for each key with a running task
     std::atomic<std::size_t> m_count = 0;
 };
 

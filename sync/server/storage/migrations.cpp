@@ -7,14 +7,14 @@
 namespace daybook::server {
 namespace {
 
-// The actor leads every key: nothing is found without saying whose it is. Only tokens are looked up by
-// themselves, since they are what says who is asking. Instants are UTC milliseconds.
+// Entry and idempotency keys start with actor_id, so every lookup is scoped to an account. Tokens are looked
+// up globally because they identify the account. Times are milliseconds since the Unix epoch.
 constexpr const char *v1Initial[] = {
-    // The epoch tells a restored database from the one clients have read before.
+    // The epoch changes on a restore, which expires all change feed cursors.
     "CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT",
     "INSERT INTO meta VALUES ('epoch', lower(hex(randomblob(16))))",
 
-    // last_change: the number of the account's latest change; the change feed goes by it.
+    // last_change is the account's latest change number, which orders the change feed.
     "CREATE TABLE accounts ("
     " actor_id INTEGER PRIMARY KEY,"
     " account_id TEXT NOT NULL UNIQUE,"
@@ -25,7 +25,7 @@ constexpr const char *v1Initial[] = {
     " last_change INTEGER NOT NULL DEFAULT 0,"
     " created_at INTEGER NOT NULL) STRICT",
 
-    // A session is a family of token pairs: each refresh adds the next pair.
+    // A session is a chain of token pairs. Each refresh adds a pair.
     "CREATE TABLE sessions ("
     " session_id INTEGER PRIMARY KEY,"
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
@@ -60,7 +60,7 @@ constexpr const char *v1Initial[] = {
     " PRIMARY KEY (actor_id, client_entry_id),"
     " UNIQUE (actor_id, change_number)) STRICT",
 
-    // Until response_expires_at a repeat gets the response; until tombstone_expires_at it is still known.
+    // A retry is replayed until response_expires_at and recognized until tombstone_expires_at.
     "CREATE TABLE idempotency_records ("
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
     " operation_id TEXT NOT NULL,"
@@ -82,9 +82,8 @@ constexpr const char *v1Initial[] = {
 };
 
 constexpr const char *v2Outbox[] = {
-    // Who hears of changes: of one account, or of all where actor_id is NULL. Until free_at a worker has the
-    // row, or its receiver is left alone after a failure; lease changes whenever free_at does, which is how a
-    // worker that comes too late finds out.
+    // A webhook covers one account, or all accounts if actor_id is NULL. Until free_at, it is leased or
+    // backing off. lease is a fencing token that changes together with free_at.
     "CREATE TABLE webhooks ("
     " webhook_id INTEGER PRIMARY KEY,"
     " actor_id INTEGER REFERENCES accounts,"
@@ -96,8 +95,7 @@ constexpr const char *v2Outbox[] = {
     " failures INTEGER NOT NULL DEFAULT 0,"
     " created_at INTEGER NOT NULL) STRICT",
 
-    // What a receiver has not taken yet, a row for each event and receiver. due_at is 0 until it has been
-    // tried.
+    // One row per undelivered event and webhook. due_at is 0 before the first attempt.
     "CREATE TABLE outbox ("
     " event_number INTEGER PRIMARY KEY,"
     " webhook_id INTEGER NOT NULL,"
@@ -114,20 +112,20 @@ constexpr const char *v2Outbox[] = {
 };
 
 constexpr const char *v3LowestVersion[] = {
-    // The lowest version that a write may give. It rises when a backup is restored, so that no state is taken
-    // for a lost one that had its number.
+    // The lowest version that a write may assign. A restore raises it, so that a version that was lost with
+    // the newer data is never reused.
     "ALTER TABLE accounts ADD COLUMN lowest_version INTEGER NOT NULL DEFAULT 1",
 };
 
 constexpr const char *v4AccountRemoval[] = {
     "CREATE INDEX outbox_by_account ON outbox (actor_id)",
-    // A voided pair is deleted by now.
+    // Replaced pairs are now deleted instead of flagged.
     "DELETE FROM token_pairs WHERE voided = 1",
     "ALTER TABLE token_pairs DROP COLUMN voided",
 };
 
 using Migration = std::span<const char *const>;
-/// The step from schema version n to n + 1 stands at index n.
+/// The migration at index n upgrades version n to n + 1.
 const std::array migrations = {Migration(v1Initial), Migration(v2Outbox), Migration(v3LowestVersion),
                                Migration(v4AccountRemoval)};
 
@@ -141,7 +139,7 @@ bool applyMigration(Database &database, Migration migration)
 Error schemaTooNewError()
 {
     return {ErrorKind::StoreTooNew,
-            QStringLiteral("The database was written by a newer version of daybook-server.")};
+            QStringLiteral("The database was created by a newer version of daybook-server.")};
 }
 
 } // namespace
@@ -160,7 +158,7 @@ Result<void> migrate(Database &database)
     database.run("ROLLBACK");
     if (isTooNew)
         return schemaTooNewError();
-    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database cannot be brought up to date.")};
+    return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot upgrade the database schema.")};
 }
 
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required)
@@ -171,7 +169,7 @@ Result<std::unique_ptr<Database>> openReadOnly(const QString &location, Required
     constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = (*database)->schemaVersion();
     if (!version)
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("The schema version cannot be read.")};
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the schema version.")};
     if (*version <= 0)
         return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
     if (*version > latestVersion)

@@ -4,13 +4,14 @@
 
 namespace daybook::server {
 
-/// Brings the schema up to date in one transaction . A newer one is refused
-/// (StoreTooNew) and not touched.
+/// Upgrades the schema to the current version in one transaction. Fails with StoreTooNew, without writing, if
+/// the schema is newer.
 Result<void> migrate(Database &database);
 
 enum class RequiredSchema { Current, CurrentOrOlder };
 
-/// Opens the database at \p where read-only. Fails unless it has a server schema of the \p required version.
+/// Opens the database at \p location read-only. Fails unless it has a server schema of the \p required
+/// version.
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required);
 
 } // namespace daybook::server

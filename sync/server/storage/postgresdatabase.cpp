@@ -11,12 +11,12 @@
 namespace daybook::server {
 namespace {
 
-/// Whoever is told to come again should hear it before the client gives up. A process that stops in the
-/// middle of a transaction loses it, and with it the rows that others wait for. What is no error libpq would
-/// print between the lines of the log.
+/// The lock timeout is shorter than the client's request timeout, so that the client gets a response. The
+/// idle timeout releases the locks of a stalled process. Notices are disabled because libpq would print them
+/// into the JSON log.
 constexpr auto sessionSettings = "SET client_min_messages = error; SET lock_timeout = 2000; SET "
                                  "idle_in_transaction_session_timeout = 10000";
-/// So that a machine that is gone without a word is noticed. What the address says comes behind and wins.
+/// Keepalives detect an unreachable host. Options in the URL are appended and take precedence.
 constexpr auto defaultConnectOptions = "application_name=daybook-server connect_timeout=5 keepalives_idle=10"
                                        " keepalives_interval=5 keepalives_count=3 tcp_user_timeout=20000";
 
@@ -26,13 +26,14 @@ constexpr std::array dialectReplacements = {
     std::pair{"TEXT", "TEXT COLLATE \"C\""},
     std::pair{"BLOB", "BYTEA"},
     std::pair{" STRICT", ""},
-    // Each new row would lock its account's; accounts are never deleted.
+    // With a foreign key, each insert would lock the account row. Account removal deletes dependent rows
+    // explicitly.
     std::pair{" REFERENCES accounts", ""},
     std::pair{"lower(hex(randomblob(16)))", "replace(CAST(gen_random_uuid() AS TEXT), '-', '')"},
 };
 
-/// Its parts are the user, the password, hosts with their ports, the database and libpq's own options. With
-/// an @ in any of them it is none: a password that is not encoded would be shown as one of the others.
+/// Captures the user, password, host list, database and libpq options. An unescaped @ in any part fails the
+/// match; otherwise, part of a password could appear in an error message.
 QRegularExpressionMatch matchPostgresUrl(const QString &address)
 {
     static const QRegularExpression pattern(QStringLiteral(
@@ -49,7 +50,7 @@ QString connectOption(const QString &name, QString value)
     return QStringLiteral(" %1='%2'").arg(name, value);
 }
 
-/// libpq takes several hosts, as it takes one: the names and the ports, each separated by commas.
+/// Converts `host:port,host:port` to the separate host and port lists that libpq expects.
 QString hostOptions(const QString &hosts)
 {
     static const QRegularExpression pattern(QStringLiteral(R"(^(?:\[([^\]]*)\]|([^:]*))(?::(.*))?$)"));
@@ -95,11 +96,12 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
 {
     const auto error = [](const QString &detail) { return Error{ErrorKind::StoreUnavailable, detail}; };
     if (!QSqlDatabase::isDriverAvailable(QStringLiteral("QPSQL")))
-        return error(QStringLiteral("Qt's driver for PostgreSQL is missing (Debian: libqt6sql6-psql)."));
+        return error(
+            QStringLiteral("The Qt PostgreSQL driver is not installed (Debian package libqt6sql6-psql)."));
     std::unique_ptr<PostgresDatabase> database(new PostgresDatabase);
     configureConnection(database->m_database, address);
     if (!database->m_database.open())
-        return error(QStringLiteral("PostgreSQL cannot be reached: %1")
+        return error(QStringLiteral("Cannot connect to PostgreSQL: %1")
                          .arg(database->m_database.lastError().databaseText().simplified()));
     if (const QSqlError setupError = database->executeUncached(QLatin1StringView(sessionSettings));
         setupError.isValid())
@@ -118,15 +120,15 @@ std::optional<Failure> PostgresDatabase::beginWrite()
     return execute("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
 }
 
-/// Not prepared: PostgreSQL prepares only what reads or changes rows.
+// Bypasses the statement cache, because PostgreSQL can prepare only queries and data changes.
 std::optional<Failure> PostgresDatabase::execute(const char *sql)
 {
     const QSqlError error = executeUncached(QLatin1StringView(sql));
     return error.isValid() ? std::optional(classifyError(sql, error)) : std::nullopt;
 }
 
-/// As in SQLite a null string is an empty one, and truth is a number. When text is read, the driver takes one
-/// byte order mark off: what begins like one gets it to lose.
+// As in SQLite, a null string is stored as empty and a Boolean as an integer. The driver strips one leading
+// byte order mark when reading, so an extra one is prepended.
 QVariant PostgresDatabase::toBindValue(const QVariant &value) const
 {
     if (value.metaType().id() == QMetaType::Bool)
@@ -139,7 +141,7 @@ QVariant PostgresDatabase::toBindValue(const QVariant &value) const
     return text.startsWith(QChar::ByteOrderMark) ? QChar(QChar::ByteOrderMark) + text : text;
 }
 
-/// PostgreSQL's own words may hold values, so that only its code is logged.
+// Logs only the SQLSTATE, because the message text may contain user data.
 Failure PostgresDatabase::classifyError(const char *sql, const QSqlError &error) const
 {
     const QString code = error.nativeErrorCode();
@@ -152,7 +154,7 @@ Failure PostgresDatabase::classifyError(const char *sql, const QSqlError &error)
     };
     if (code == QLatin1StringView("55P03"))
         return Failure::LockTimeout;
-    // Serialization and deadlocks; connections that end, or that another server now stands behind.
+    // Serialization failures, deadlocks, lost connections, and errors that indicate a failover.
     if (!isOpen() || isOneOf({"40", "08", "57P", "25006", "25P03", "26000", "0A000"}))
         return Failure::Retryable;
     return isOneOf({"53", "57", "58", "XX"}) ? Failure::Unavailable : Failure::InternalError;
@@ -167,12 +169,12 @@ std::optional<int> PostgresDatabase::schemaVersion() const
 std::optional<int> PostgresDatabase::beginMigration()
 {
     if (beginWrite() || !run("SET LOCAL lock_timeout = 0") ||
-        !run("SELECT pg_advisory_xact_lock(8640)") || // of this program; it ends with the transaction
+        !run("SELECT pg_advisory_xact_lock(8640)") || // an arbitrary key; released at commit
         !run("CREATE TABLE IF NOT EXISTS schema_version (version BIGINT NOT NULL)"))
         return std::nullopt;
     if (queryInt("SELECT count(*) FROM pg_settings WHERE name = 'server_encoding' AND setting = 'UTF8'") !=
         1) {
-        qCWarning(lcServer, "The database must be one with ENCODING 'UTF8'");
+        qCWarning(lcServer, "The database must use ENCODING 'UTF8'");
         return std::nullopt;
     }
     return queryInt("SELECT coalesce(max(version), 0) FROM schema_version");

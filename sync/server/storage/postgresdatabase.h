@@ -4,12 +4,12 @@
 
 namespace daybook::server {
 
-/// Whether \p where is a `postgresql://` address.
+/// Returns whether \p location is a valid `postgresql://` URL.
 bool isPostgres(const QString &location);
-/// The address as it may be shown: without its password.
+/// Returns \p location without password and query, for use in messages.
 QString withoutPassword(const QString &location);
 
-/// A connection to PostgreSQL, or to what speaks its protocol: READ COMMITTED, every wait for a lock bounded.
+/// A PostgreSQL connection. Writes use READ COMMITTED, and lock waits time out after two seconds.
 class PostgresDatabase final : public Database
 {
 public:
@@ -26,7 +26,7 @@ public:
     bool executeSchemaStatement(const char *sql) override;
     bool endMigration(int version) override;
 
-    /// For what other connections notify this one of.
+    /// Returns the driver, for subscribing to notifications.
     QSqlDriver *driver() const { return m_database.driver(); }
 
 private:

@@ -9,7 +9,7 @@ namespace daybook::server {
 namespace {
 
 const QString notificationChannel = QStringLiteral("daybook_changes");
-/// PostgreSQL takes 8000 bytes at a time.
+/// A NOTIFY payload must be shorter than 8000 bytes.
 constexpr qsizetype maxIdsPerNotification = 200;
 constexpr std::chrono::seconds reconnectInterval(1);
 
@@ -23,7 +23,7 @@ PostgresNotifier::PostgresNotifier(const QString &address, Listener listener)
     QObject::connect(&m_timer, &QTimer::timeout, [this] { reconnectAndFlush(); });
     m_thread.start();
     QMetaObject::invokeMethod(&m_timer, [this] {
-        // The driver does not tell of a lost connection, and would go on watching a socket that is closed.
+        // The driver does not report a lost connection and would keep polling the closed socket.
         QObject::connect(QAbstractEventDispatcher::instance(), &QAbstractEventDispatcher::aboutToBlock,
                          &m_timer, [this] {
                              if (m_database != nullptr && !m_database->isOpen())
@@ -51,7 +51,7 @@ void PostgresNotifier::publish(const QByteArray &accountId)
         const std::lock_guard lock(m_mutex);
         m_pending.insert(accountId);
         if (m_pending.size() > 1)
-            return; // somebody else has asked for it
+            return; // A flush is already scheduled.
     }
     QMetaObject::invokeMethod(&m_timer, [this] { flush(); });
 }

@@ -11,27 +11,31 @@
 
 namespace daybook::server {
 
-/// Between the processes on one PostgreSQL: whose entries have changed. It is told behind the COMMIT and not
-/// in it, since PostgreSQL commits transactions that notify somebody only one after the other. **Thread:**
-/// any.
-/// **Ends:** the destructor tells what is left first.
+/// Notifies the other server processes on a PostgreSQL database that an account has changed, using LISTEN and
+/// NOTIFY.
+///
+/// Notifications are sent on a separate connection after the change has committed, because PostgreSQL
+/// serializes the commits of transactions that contain NOTIFY. Thread-safe. The destructor sends pending
+/// notifications.
 class PostgresNotifier
 {
 public:
-    /// Gets the id of an account; an empty one where nobody was listening for a while: it may have been any.
+    /// Receives the ID of a changed account. The ID is empty after connecting or reconnecting, because
+    /// notifications for any account may have been missed.
     using Listener = std::function<void(const QByteArray &accountId)>;
 
-    /// \p hear is called on a thread of its own, and never for what was told here.
+    /// Calls \p listener on the notifier's thread for notifications from other processes.
     PostgresNotifier(const QString &address, Listener listener);
     ~PostgresNotifier();
     Q_DISABLE_COPY_MOVE(PostgresNotifier)
 
+    /// Queues a notification that \p accountId has changed.
     void publish(const QByteArray &accountId);
-    /// When it returns, nothing is heard any more.
+    /// Disconnects the listener. It is not called after this function returns.
     void unsubscribe();
 
 private:
-    /// Listens, again where the connection was lost, and tells what could not be told before.
+    /// Reconnects if the connection was lost, and sends pending notifications.
     void reconnectAndFlush();
     void listen();
     void flush();
@@ -42,10 +46,10 @@ private:
     const QString m_address;
     std::mutex m_mutex;
     std::set<QByteArray> m_pending;
-    std::mutex m_listenerMutex; ///< held as long as somebody hears
+    std::mutex m_listenerMutex; ///< held while the listener runs
     Listener m_listener;
     QThread m_thread;
-    QTimer m_timer; ///< of the thread, as what follows
+    QTimer m_timer; ///< lives in m_thread, as does m_database
     std::unique_ptr<PostgresDatabase> m_database;
 };
 

@@ -9,11 +9,11 @@
 namespace daybook::server {
 namespace {
 
-constexpr int sqliteBusyTimeoutMs = 1000; // another process: `account add`, `purge`
+constexpr int sqliteBusyTimeoutMs = 1000; // for other processes, such as `account add` or `purge`
 
-/// SQLite's primary result codes (sqlite3.h); the driver hands them over as text.
+/// Primary result codes from sqlite3.h. The Qt driver reports them as strings.
 enum SqliteCode {
-    None = 0, // the driver's own: a wrong number of values
+    None = 0, // a driver error, such as a parameter count mismatch
     GeneralError = 1,
     Corrupt = 11,
     TooBig = 18,
@@ -31,10 +31,10 @@ Error openError(const QSqlError &error)
     const int code = primaryCode(error);
     const bool damaged = code == Corrupt || code == NotADatabase;
     return {damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
-            QStringLiteral("The database cannot be opened: %1.").arg(error.text())};
+            QStringLiteral("Cannot open the database: %1.").arg(error.text())};
 }
 
-/// SQLite gives its -wal and -shm files the mode of the database file.
+/// Creates \p path with owner-only permissions. SQLite copies them to the -wal and -shm files.
 Result<void> createPrivateFile(const QString &path)
 {
     const auto owner = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
@@ -42,7 +42,7 @@ Result<void> createPrivateFile(const QString &path)
     if (!folder.exists()) {
         if (!folder.mkpath(QStringLiteral(".")))
             return Error{ErrorKind::StoreUnavailable,
-                         QStringLiteral("The folder %1 cannot be made.").arg(folder.path())};
+                         QStringLiteral("Cannot create the folder %1.").arg(folder.path())};
         QFile::setPermissions(folder.path(), owner | QFileDevice::ExeOwner);
     }
     QFile file(path);
@@ -50,7 +50,7 @@ Result<void> createPrivateFile(const QString &path)
         return {};
     if (!file.open(QIODevice::ReadWrite, owner))
         return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("The file %1 cannot be made: %2.").arg(path, file.errorString())};
+                     QStringLiteral("Cannot create the file %1: %2.").arg(path, file.errorString())};
     return {};
 }
 
@@ -60,7 +60,7 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
 {
     const bool isReadOnly = mode == OpenMode::ReadOnly;
     if (isReadOnly && !QFile::exists(path))
-        return Error{ErrorKind::NotFound, QStringLiteral("There is no database at this path.")};
+        return Error{ErrorKind::NotFound, QStringLiteral("The database file does not exist.")};
     if (const auto created = isReadOnly ? Result<void>() : createPrivateFile(path); !created)
         return created.error();
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
@@ -91,8 +91,8 @@ std::optional<Failure> SqliteDatabase::execute(const char *sql)
     return error.isValid() ? std::optional(classifyError(sql, error)) : std::nullopt;
 }
 
-/// The driver stores a null string as NULL; here it is an empty one. NULL is an empty QVariant. SQLite takes
-/// one byte order mark off the UTF-16 it is given: text that begins like one gets it to lose.
+// The driver would store a null string as NULL, so it is bound as an empty string; use an invalid QVariant
+// for NULL. SQLite strips one leading byte order mark from UTF-16 text, so an extra one is prepended.
 QVariant SqliteDatabase::toBindValue(const QVariant &value) const
 {
     if (value.metaType().id() != QMetaType::QString)

@@ -4,11 +4,12 @@
 
 namespace daybook::server {
 
-/// An SQLite file: WAL, synchronous=FULL, foreign keys. One process writes at a time.
+/// An SQLite connection with WAL, `synchronous=FULL` and foreign keys. Only one transaction can write at a
+/// time.
 class SqliteDatabase final : public Database
 {
 public:
-    /// A missing file is made, for its owner only, unless \p mode is ReadOnly.
+    /// Opens \p path. Creates a missing file with owner-only permissions, unless \p mode is ReadOnly.
     static Result<std::unique_ptr<Database>> open(const QString &path, OpenMode mode);
 
     std::optional<Failure> beginRead() override { return execute("BEGIN"); }

@@ -55,7 +55,7 @@ bool Transaction::claim(const char *sql, std::initializer_list<QVariant> values)
     if (m_failure == Failure::LockTimeout)
         m_failure = Failure::ClaimTimeout;
     if (m_hasClaimTimedOut)
-        executeControl("SET LOCAL lock_timeout = 2000"); // as for every other row
+        executeControl("SET LOCAL lock_timeout = 2000"); // the session default
     return isClaimed;
 }
 

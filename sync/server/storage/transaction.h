@@ -12,7 +12,7 @@ namespace daybook::server {
 
 class Transaction;
 
-/// The rows of one executed statement; resets the statement when it ends.
+/// The result set of a statement. The destructor resets the statement.
 class Rows
 {
 public:
@@ -21,7 +21,7 @@ public:
     Q_DISABLE_COPY_MOVE(Rows)
 
     bool next();
-    /// Whether the statement inserted, updated or deleted anything.
+    /// Returns whether the statement inserted, updated or deleted any rows.
     bool hasAffectedRows() const { return m_query != nullptr && m_query->numRowsAffected() > 0; }
 
     bool isNull(int column) const { return m_query->isNull(column); }
@@ -29,7 +29,8 @@ public:
     qint64 integer(int column) const { return m_query->value(column).toLongLong(); }
     QString text(int column) const { return m_query->value(column).toString(); }
     QByteArray bytes(int column) const { return m_query->value(column).toByteArray(); }
-    /// The value a column was read as; one that could not be read spoils the transaction.
+    /// Unwraps \p value, which was parsed from a column. If it is empty, fails the transaction and returns a
+    /// default value.
     template<typename Read>
     auto required(const Read &value) const;
 
@@ -38,11 +39,12 @@ private:
     QSqlQuery *m_query;
 };
 
-/// What one piece of work reads and writes, all of it or nothing. The first statement that fails spoils it:
-/// no later one is run, and `Storage` undoes the work and ignores what it made of the missing rows. So work
-/// needs no error paths of its own.
+/// The database access of one TransactionExecutor task.
 ///
-/// Where others write at the same time, rows are locked in this order: session, claim, account, all the rest.
+/// After a statement fails, later statements are skipped and return no rows. The executor then rolls back and
+/// discards the task's result, so tasks need no error handling.
+///
+/// To avoid deadlocks, lock rows in this order: session, idempotency record, account, all others.
 class Transaction
 {
 public:
@@ -50,48 +52,49 @@ public:
 
     Transaction(Database &database, Access access) : m_database(database), m_access(access) {}
 
-    /// \p sql must be a literal; \p values for its question marks. One statement has one Rows at a time.
+    /// Executes \p sql, which must be a string literal, with positional \p values. Only one Rows object per
+    /// statement may exist at a time.
     Rows execute(const char *sql, std::initializer_list<QVariant> values = {});
 
-    /// Whether others write at the same time.
     bool isShared() const { return m_database.hasConcurrentWriters(); }
-    /// Lets nobody else change the rows that \p sql selects `FOR UPDATE` before the end. What was read of
-    /// them earlier may have changed. Nothing is done where there is only one writer. False: there is no such
-    /// row.
+    /// Executes a locking SELECT and returns whether it found a row. Data that was read earlier may be stale.
+    /// With a single writer, does nothing and returns true.
     bool lock(const char *sql, std::initializer_list<QVariant> values);
-    /// Runs an INSERT that does nothing where the row exists: whoever makes it does the work. False: somebody
-    /// else has done it.
+    /// Executes an `INSERT ... ON CONFLICT DO NOTHING` and returns whether it inserted the row. Fails the
+    /// transaction with ClaimTimeout if an uncommitted transaction holds the row for too long.
     bool claim(const char *sql, std::initializer_list<QVariant> values);
 
-    /// Runs \p part so that a fault in it, or a claim that somebody else holds, undoes that part alone, and
-    /// says what it was. Any other failure spoils all of the transaction.
+    /// Runs \p body in a savepoint and returns its failure, if any. InternalError and ClaimTimeout roll back
+    /// only the savepoint; other failures fail the whole transaction.
     std::optional<Failure> withSavepoint(const std::function<void()> &body);
 
     bool isWritable() const { return m_access == Access::Write; }
-    /// From work that only reads and finds that it must write: it is run again as a write instead.
+    /// Requests that this read task run again in a write transaction.
     void restartAsWrite() { m_needsRestartAsWrite = true; }
     bool needsRestartAsWrite() const { return m_needsRestartAsWrite; }
 
-    /// Before this run the same work went into a COMMIT that was never answered: it may be done already, so
-    /// that no refusal may say that it is not.
+    /// Marks that an earlier attempt lost its connection during COMMIT. The task may already have taken
+    /// effect, so its response must not claim otherwise.
     void setPreviousCommitInDoubt() { m_isPreviousCommitInDoubt = true; }
     bool isPreviousCommitInDoubt() const { return m_isPreviousCommitInDoubt; }
 
     bool hasFailed() const { return m_failure.has_value(); }
     std::optional<Failure> failure() const { return m_failure; }
+    /// Logs \p error and marks the transaction as failed.
     void fail(const char *sql, const QSqlError &error);
-    /// What has been read is not so any more: the work is run again.
+    /// Fails the transaction so that the task is retried. Use when data that was read earlier has become
+    /// stale.
     void requestRetry();
 
 private:
-    /// Runs a statement that has no values and no rows.
+    /// Executes a statement without parameters or results.
     void executeControl(const char *sql);
 
     Database &m_database;
     Access m_access;
     bool m_needsRestartAsWrite = false;
     bool m_isPreviousCommitInDoubt = false;
-    bool m_hasClaimTimedOut = false; ///< for a claim: not again as long for each of the parts to come
+    bool m_hasClaimTimedOut = false; ///< shortens later claim waits, so that a batch waits only once
     std::optional<Failure> m_failure;
 };
 

@@ -21,17 +21,17 @@ ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome)
     switch (outcome) {
     case TransactionExecutor::Outcome::Unavailable:
         return problemResponse({ProblemCode::StorageUnavailable,
-                                QStringLiteral("The database is not available; nothing was done.")});
-    case TransactionExecutor::Outcome::Unknown: // no 503: that says that nothing was done
+                                QStringLiteral("The database is unavailable. No changes were made.")});
+    case TransactionExecutor::Outcome::Unknown: // Not 503, which promises that no changes were made.
         return problemResponse(
             {ProblemCode::OperationInProgress,
-             QStringLiteral("The database has gone; whether it was done shows the next time.")});
+             QStringLiteral("The database connection was lost during the commit. Retry to get the result.")});
     case TransactionExecutor::Outcome::InProgress: return inProgressResponse();
     case TransactionExecutor::Outcome::Committed:
     case TransactionExecutor::Outcome::InternalError: break;
     }
     return problemResponse(
-        {ProblemCode::InternalError, QStringLiteral("A fault of the server; nothing was done.")});
+        {ProblemCode::InternalError, QStringLiteral("An internal error occurred. No changes were made.")});
 }
 
 } // namespace daybook::server

@@ -5,13 +5,14 @@
 
 namespace daybook::server {
 
-/// Answers a request within one transaction.
+/// Handles a request within a transaction.
 using TransactionalHandler = std::function<ServerResponse(Transaction &)>;
 
-/// The work whose reply goes to \p done when the transaction has ended.
+/// Returns a task that runs \p handler and passes its response to \p respond after the commit. If the
+/// transaction fails, passes storageErrorResponse() instead.
 TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallback respond);
 
-/// The reply where the storage did not do what was asked of it.
+/// Returns the error response for a transaction that did not commit.
 ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome);
 
 } // namespace daybook::server

@@ -10,26 +10,25 @@ namespace daybook::server {
 namespace {
 
 constexpr int sqliteReaderCount = 2;
-/// Of PostgreSQL, whose answers take longer to come and which commits together what many connections hand it.
+/// PostgreSQL needs more connections to hide its latency, and groups their commits itself.
 constexpr int postgresReaderCount = 4;
 const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
-/// Bounds how long the first of a group waits for the last, and how much one COMMIT writes.
+/// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
-/// Of one work that is in the way of others.
+/// Per task, for retryable failures.
 constexpr int maxAttempts = 4;
-/// Where a server does not even refuse, each attempt takes seconds: for so long behind such a one all are
-/// told at once. A server that refuses is asked again, so that it is missed no longer than it is away.
+/// After a connection attempt fails slowly, tasks without a connection fail immediately for this long. An
+/// attempt that is refused quickly does not trigger this, so that recovery is not delayed.
 constexpr std::chrono::milliseconds failFastPeriod(500);
 constexpr std::chrono::seconds slowConnectThreshold(1);
-/// For a database that went without a word about a COMMIT.
+/// How long to keep reconnecting after the connection was lost during COMMIT.
 constexpr std::chrono::seconds lostCommitTimeout(2);
 
 using SteadyClock = std::chrono::steady_clock;
 using Outcome = TransactionExecutor::Outcome;
 using Access = Transaction::Access;
 
-/// The thread's connection, opened when it is first needed and again as long as it could not be: once, or for
-/// as long as \p patience wants.
+/// Opens \p database if it is null, retrying for up to \p timeout. Returns null on failure.
 Database *ensureConnected(std::unique_ptr<Database> &database, const QString &location,
                           std::chrono::milliseconds timeout = {})
 {
@@ -48,7 +47,7 @@ Database *ensureConnected(std::unique_ptr<Database> &database, const QString &lo
     return database.get();
 }
 
-/// \p isUnknown: it failed at COMMIT, and may be done all the same.
+/// Sets \p isCommitInDoubt if the COMMIT of a write failed but may have taken effect.
 std::optional<Failure> runTransaction(Database &database, const TransactionExecutor::Task &task,
                                       Transaction &transaction, bool &isCommitInDoubt)
 {
@@ -62,7 +61,7 @@ std::optional<Failure> runTransaction(Database &database, const TransactionExecu
     return failure;
 }
 
-/// False: the whole group's transaction is gone.
+/// Returns false if the enclosing group transaction has failed.
 bool runInSavepoint(Database &database, const TransactionExecutor::Task &task, Outcome &outcome)
 {
     if (!database.run("SAVEPOINT work"))
@@ -128,7 +127,7 @@ TransactionExecutor::TransactionExecutor(const QString &location, bool concurren
 TransactionExecutor::~TransactionExecutor()
 {
     m_reads.close();
-    m_readers.clear(); // before the writes are closed: a read may become one
+    m_readers.clear(); // Join the readers first, because a read may restart as a write.
     m_writes.close();
 }
 
@@ -187,7 +186,7 @@ TransactionExecutor::runWithRetries(const Task &task, Access access, std::unique
     return isCommitInDoubt && outcome == Outcome::Unavailable ? Outcome::Unknown : outcome;
 }
 
-/// Nobody is told anything before the COMMIT that holds everybody's work has succeeded.
+// Callbacks run only after the whole group has committed or failed.
 void TransactionExecutor::runGroupCommit()
 {
     std::unique_ptr<Database> connection;
@@ -196,7 +195,7 @@ void TransactionExecutor::runGroupCommit()
         Database *database = ensureConnected(connection, m_location);
         m_lastCommitFailed = database == nullptr || !commitGroup(*database, group, outcomes);
         if (m_lastCommitFailed) {
-            connection.reset(); // which undoes what was begun, whatever state it is in
+            connection.reset(); // Closing the connection rolls back the transaction in any state.
             outcomes.assign(group.size(), Outcome::Unavailable);
         }
         m_lastGroupSize = group.size();

@@ -13,50 +13,50 @@
 
 namespace daybook::server {
 
-/// The database and its threads. SQLite has one writer, which commits all that has arrived as one group;
-/// PostgreSQL has many, and each work its own transaction. Others read.
-/// **Thread:** any; work runs on the storage's threads. **Ends:** the destructor finishes what was handed
-/// over first.
+/// Runs database tasks on a pool of reader and writer threads, each with its own connection.
+///
+/// With SQLite, a single writer commits all queued tasks as one group. With PostgreSQL, several writers run
+/// each task in its own transaction. Thread-safe. The destructor finishes all queued tasks.
 class TransactionExecutor
 {
 public:
     enum class Outcome {
-        Committed,     ///< done, and on the disk where it wrote
-        Unavailable,   ///< the disk or a lock: nothing was done, later it may be
-        Unknown,       ///< the database has gone without saying whether it was done
-        InProgress,    ///< somebody else is doing it: nothing was done
-        InternalError, ///< a fault of this program in this work: nothing of it was done
+        Committed,     ///< succeeded; any writes are durable
+        Unavailable,   ///< rolled back because of a disk, lock or connection error; may succeed later
+        Unknown,       ///< the connection was lost during COMMIT
+        InProgress,    ///< rolled back because another transaction is running the operation
+        InternalError, ///< rolled back because of a bug or corrupt data
     };
-    /// What a failed part of a work comes to.
+    /// Maps \p failure to an outcome. No failure means Committed.
     static Outcome toOutcome(std::optional<Failure> failure);
 
     struct Task
     {
-        /// Run again where others were in the way, or where nobody knows whether it was done: only what the
-        /// last run says counts.
+        /// May run more than once, after a deadlock or a lost connection. Only the results of the last run
+        /// are valid.
         std::function<void(Transaction &)> run;
-        std::function<void(Outcome)> finished; ///< on a thread of the storage; must not wait for it
-        QByteArray serialKey = {};             ///< writes of one lane are done one after the other
+        std::function<void(Outcome)> finished; ///< called on an executor thread; must not block on it
+        QByteArray serialKey = {};             ///< writes with the same key run one at a time
     };
 
-    /// \p where: the path of an SQLite file, made when missing, or a `postgresql://` address.
+    /// Opens and migrates the database at \p location (see Database::open()), and starts the threads.
     static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location);
     ~TransactionExecutor();
     Q_DISABLE_COPY_MOVE(TransactionExecutor)
 
-    /// As open() got it.
     const QString &location() const { return m_location; }
 
     void read(Task task) { submit(m_reads, std::move(task)); }
     void write(Task task) { submit(m_writes, std::move(task)); }
 
     std::size_t pendingWrites() const { return m_writes.size() + m_serialQueue.size(); }
-    /// How many writes the last COMMIT held.
+    /// Returns the number of tasks in the last commit.
     std::size_t lastGroupSize() const { return m_lastGroupSize; }
-    /// Whether it failed; not told of PostgreSQL.
+    /// Returns whether the last group commit failed. Always false for PostgreSQL.
     bool lastCommitFailed() const { return m_lastCommitFailed; }
 
-    /// The same and wait for the end. Never on a thread of the storage.
+    /// Like read() and write(), but block until the task has finished. Must not be called on an executor
+    /// thread.
     Outcome readBlocking(std::function<void(Transaction &)> run);
     Outcome writeBlocking(std::function<void(Transaction &)> run);
 
@@ -71,11 +71,11 @@ private:
             rejected->finished(Outcome::Unavailable);
     }
     void runReader();
-    /// Each work in its own transaction, beside other threads that do the same.
+    /// Runs each write in its own transaction, concurrently with other writer threads.
     void runWriter();
-    /// All that has arrived in one transaction.
+    /// Runs all queued writes in one transaction, with a savepoint for each.
     void runGroupCommit();
-    /// Empty: it only read, and is to write.
+    /// Returns nothing if a read task must be restarted as a write.
     std::optional<Outcome> runWithRetries(const Task &task, Access access,
                                           std::unique_ptr<Database> &connection);
 

@@ -9,7 +9,7 @@
 namespace daybook::server {
 namespace {
 
-/// Nobody reads the body of an answer; a short one is waited for, so that the connection can be used again.
+/// Response bodies are discarded, but short ones are read completely so that the connection can be reused.
 constexpr std::size_t maxResponseBodyBytes = 64 * 1024;
 
 struct CurlDeleter
@@ -23,7 +23,7 @@ struct CurlEasyDeleter
     void operator()(CURL *easy) const { curl_easy_cleanup(easy); }
 };
 
-/// One request on its way.
+/// The state of a request in flight.
 struct Transfer
 {
     std::unique_ptr<CURL, CurlEasyDeleter> easy{curl_easy_init()};
@@ -31,7 +31,7 @@ struct Transfer
     QByteArray body{};
     HttpClient::Callback callback{};
     bool allowPrivate = false;
-    bool isAddressBlocked = false; ///< an address that it must not go to
+    bool isAddressBlocked = false; ///< the host resolved to a private address
     std::size_t receivedBytes = 0;
 };
 
@@ -48,7 +48,7 @@ std::size_t discardBody(const char *, std::size_t, std::size_t size, void *trans
 {
     auto &self = *static_cast<Transfer *>(transfer);
     self.receivedBytes += size;
-    return self.receivedBytes > maxResponseBodyBytes ? 0 : size; // 0 ends it
+    return self.receivedBytes > maxResponseBodyBytes ? 0 : size; // Returning 0 aborts the transfer.
 }
 
 HttpClient::Response toResponse(const Transfer &transfer, CURLcode result)
@@ -62,7 +62,7 @@ HttpClient::Response toResponse(const Transfer &transfer, CURLcode result)
     response.retryAfter = std::chrono::seconds(retryAfter);
     if (status == 0)
         response.errorText =
-            transfer.isAddressBlocked ? "its address is a private one" : curl_easy_strerror(result);
+            transfer.isAddressBlocked ? "the host resolves to a private address" : curl_easy_strerror(result);
     return response;
 }
 
@@ -99,9 +99,9 @@ void HttpClient::send(const Request &request, Callback callback)
 
     curl_easy_setopt(easy, CURLOPT_URL, request.url.constData());
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, transfer.allowPrivate ? "http,https" : "https");
-    curl_easy_setopt(easy, CURLOPT_PROXY, ""); // whatever the environment says
+    curl_easy_setopt(easy, CURLOPT_PROXY, ""); // Ignore the proxy environment variables.
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L); // or all would wait for a name server that is silent
+    curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L); // Do not block on an unresponsive DNS server.
     curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, static_cast<long>(d->options.timeout.count()));
     curl_easy_setopt(easy, CURLOPT_USERAGENT, "daybook-server/" DAYBOOK_VERSION);
     curl_easy_setopt(easy, CURLOPT_HTTPHEADER, transfer.headers.get());

@@ -9,16 +9,19 @@
 
 namespace daybook::server {
 
-/// Sends POST requests to servers that others have named: no redirects, no proxies, no private addresses
-/// unless they are allowed, and an end in time for each. It is the only file that knows libcurl, which sees
-/// every address before it connects, keeps connections and needs no thread for each of them.
-/// **Thread:** one, but for wake().
+/// Sends POST requests to untrusted URLs with libcurl.
+///
+/// Redirects and proxies are disabled, private addresses are blocked by default, and every request has a
+/// timeout. libcurl is used because it exposes each resolved address before connecting, and reuses
+/// connections without a thread for each.
+///
+/// Only wake() is thread-safe.
 class HttpClient
 {
 public:
     struct Options
     {
-        bool allowPrivate = false; ///< addresses of this computer and its networks, and plain HTTP
+        bool allowPrivate = false; ///< allows plain HTTP and loopback or private addresses
         std::chrono::milliseconds timeout = std::chrono::seconds(15); ///< for a whole request
     };
     struct Request
@@ -29,9 +32,9 @@ public:
     };
     struct Response
     {
-        int status = 0; ///< 0: there was none
+        int status = 0; ///< 0 if no response was received
         std::chrono::seconds retryAfter{};
-        QByteArray errorText; ///< why there was none; never names the URL
+        QByteArray errorText; ///< set if status is 0; never contains the URL
     };
     using Callback = std::function<void(const Response &)>;
 
@@ -39,9 +42,9 @@ public:
     ~HttpClient();
     Q_DISABLE_COPY_MOVE(HttpClient)
 
-    /// \p answered is called by work().
+    /// Starts a request. processEvents() calls \p callback when it finishes.
     void send(const Request &request, Callback callback);
-    /// Sends and receives; returns when something has happened, after wake() or after \p atMost.
+    /// Performs pending I/O. Returns on activity, after wake() or after \p timeout.
     void processEvents(std::chrono::milliseconds timeout);
     void wake();
 

@@ -16,13 +16,13 @@ struct Ipv4Network
     int prefixLength;
 };
 
-/// IANA's special-purpose registry (RFC 6890), multicast and all above it.
+/// The IANA special-purpose ranges (RFC 6890), multicast and reserved addresses.
 constexpr std::array specialPurposeNetworks = {
     Ipv4Network{0x00000000, 8},  // this network
     Ipv4Network{0x0a000000, 8},  // private
-    Ipv4Network{0x64400000, 10}, // behind a carrier's NAT
+    Ipv4Network{0x64400000, 10}, // carrier-grade NAT
     Ipv4Network{0x7f000000, 8},  // loopback
-    Ipv4Network{0xa9fe0000, 16}, // link-local, where clouds keep their metadata
+    Ipv4Network{0xa9fe0000, 16}, // link-local, including cloud metadata services
     Ipv4Network{0xac100000, 12}, // private
     Ipv4Network{0xc0000000, 24}, // protocol assignments
     Ipv4Network{0xc0000200, 24}, // documentation
@@ -48,7 +48,7 @@ bool hasPrefix(Ipv6Bytes address, std::initializer_list<quint8> prefix)
     return std::equal(prefix.begin(), prefix.end(), address.begin());
 }
 
-/// Only what IANA has given out (2000::/3), without the tunnels to IPv4 and what is kept for documentation.
+/// Accepts global unicast (2000::/3), except 6to4, Teredo and documentation addresses.
 bool isPublicAddress(Ipv6Bytes address)
 {
     const bool embedsIpv4 = hasPrefix(address, {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff}) ||

@@ -4,8 +4,8 @@
 
 namespace daybook::server {
 
-/// Whether the address leads out into the Internet: not to this computer, its networks or many computers at
-/// once, nor to any of these within IPv6.
+/// Returns whether \p address is a public unicast address. Loopback, private, multicast and reserved
+/// addresses are not, even if embedded in IPv6. Guards against server-side request forgery (SSRF).
 bool isPublicAddress(const sockaddr &address);
 
 } // namespace daybook::server

@@ -11,7 +11,7 @@ namespace {
 
 using std::chrono::steady_clock;
 
-constexpr int maxConcurrentRequests = 16; ///< requests to one receiver
+constexpr int maxConcurrentRequests = 16; ///< per webhook
 constexpr Milliseconds scanInterval(250);
 constexpr std::chrono::seconds metricsInterval(10);
 constexpr std::chrono::hours maxEventBackoff(1);
@@ -36,7 +36,7 @@ void WebhookDispatcher::run(const std::stop_token &stopToken)
     const std::stop_callback wake(stopToken, [this] { m_client.wake(); });
     while (!stopToken.stop_requested() || !m_deliveries.empty()) {
         if (stopToken.stop_requested()) {
-            m_nextScanAt = steady_clock::now() + scanInterval; // for answers alone
+            m_nextScanAt = steady_clock::now() + scanInterval; // During shutdown, only wait for responses.
         } else {
             updateMetrics();
             leaseDueEvents();
@@ -47,7 +47,7 @@ void WebhookDispatcher::run(const std::stop_token &stopToken)
             return delivery.inFlight == 0 && (commitResults(delivery) || stopToken.stop_requested());
         });
         if (finishedCount > 0)
-            m_nextScanAt = steady_clock::now(); // there may be more
+            m_nextScanAt = steady_clock::now(); // More events may be due.
         const auto timeout = std::chrono::ceil<Milliseconds>(m_nextScanAt - steady_clock::now());
         m_client.processEvents(std::max(timeout, Milliseconds(0)));
     }
@@ -61,7 +61,7 @@ void WebhookDispatcher::updateMetrics()
     OutboxStats stats;
     const auto readStats = [&stats](Transaction &transaction) { stats = Outbox(transaction).stats(); };
     if (m_executor.readBlocking(readStats) != TransactionExecutor::Outcome::Committed)
-        return; // unknown is not none
+        return; // Keep the previous values instead of reporting zero.
     m_metrics.setOutboxStats(stats.depth, stats.depth > 0 ? m_clock.now() - stats.oldestAt : Milliseconds(0));
 }
 
@@ -108,8 +108,10 @@ void WebhookDispatcher::send(Delivery &delivery)
     }
 }
 
-/// Null: nothing may begin now. A receiver that takes nothing gets one request in each round: one that it has
-/// refused least often, since a few that it never takes are not to hold up the others.
+/// Returns the next event to send, or null if no request may start now.
+///
+/// A failing webhook gets one probe per batch. The probe is the event with the fewest failures, so that
+/// permanently rejected events do not block the others.
 OutboxEvent *WebhookDispatcher::nextEvent(Delivery &delivery) const
 {
     if (!delivery.batch.isActive || delivery.retryAfter.count() > 0 ||
@@ -163,8 +165,8 @@ bool WebhookDispatcher::commitResults(const Delivery &delivery)
     if (outcome != TransactionExecutor::Outcome::Committed)
         return false;
     if (!delivery.lastFailure.isEmpty())
-        qCWarning(lcServer, "Webhook %lld did not take everything: %s%s", batch.webhookId,
-                  delivery.lastFailure.constData(), batch.isActive ? "" : "; it gets nothing any more");
+        qCWarning(lcServer, "Delivery to webhook %lld failed: %s%s", batch.webhookId,
+                  delivery.lastFailure.constData(), batch.isActive ? "" : "; the webhook is now disabled");
     return true;
 }
 

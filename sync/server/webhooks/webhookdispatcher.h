@@ -12,9 +12,10 @@
 
 namespace daybook::server {
 
-/// Takes the events of the outbox to their receivers until these have taken them. Any number may work on one
-/// database: what one has leased is left alone by the others, and is theirs if it never comes back.
-/// **Thread:** one of its own. **Ends:** the destructor, which waits for the requests that have begun.
+/// Delivers outbox events to their webhooks on a dedicated thread, and retries failed events with backoff.
+///
+/// Several dispatchers can share a database: each leases a webhook before sending, and an expired lease can
+/// be taken over. The destructor waits for requests in flight.
 class WebhookDispatcher
 {
 public:
@@ -24,17 +25,16 @@ public:
 private:
     using SteadyTime = std::chrono::steady_clock::time_point;
 
-    /// What one lease is used for.
+    /// The progress of one leased batch.
     struct Delivery
     {
         DeliveryBatch batch;
-        SteadyTime sendDeadline; ///< a request that begins later might outlast the lease
-        bool isFailing = false;  ///< the last answer was no success
-        bool hasSent = false;    ///< something was sent
-        int inFlight = 0;        ///< requests without an answer yet
-        QSet<QString> blockedEntries =
-            {};                    ///< entries whose next events wait for one that is under way or has failed
-        Milliseconds retryAfter{}; ///< asked for by the receiver
+        SteadyTime sendDeadline; ///< a request started later could outlast the lease
+        bool isFailing = false;  ///< the last request failed
+        bool hasSent = false;
+        int inFlight = 0;                  ///< requests awaiting a response
+        QSet<QString> blockedEntries = {}; ///< entries with an event that is in flight or has failed
+        Milliseconds retryAfter{};         ///< requested by the receiver
         QByteArray lastFailure = {};
     };
 
@@ -44,9 +44,9 @@ private:
     void send(Delivery &delivery);
     OutboxEvent *nextEvent(Delivery &delivery) const;
     void handleResponse(Delivery &delivery, OutboxEvent &event, const HttpClient::Response &response);
-    /// False: it has to be tried again.
+    /// Returns false if the results could not be stored; the caller then retries.
     bool commitResults(const Delivery &delivery);
-    /// After so many failures in a row, half of it left to chance.
+    /// Returns the exponential backoff after \p failures, randomized between 50% and 100%.
     Milliseconds backoffDelay(int failures, Milliseconds maxDelay);
 
     TransactionExecutor &m_executor;
@@ -61,7 +61,8 @@ private:
     std::jthread m_thread;
 };
 
-/// What goes out for \p event: Standard Webhooks, with the operation that made the change as key.
+/// Builds the signed Standard Webhooks request for \p event. Its Idempotency-Key is the ID of the operation
+/// that caused the event.
 HttpClient::Request makeWebhookRequest(const OutboxEvent &event, const QString &url, const QString &secret,
                                        Instant now);
 

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 bool WebhookRepository::add(const QString &url, const QString &secret, const QString &username, Instant now)
 {
-    QVariant actorId; // NULL: everybody
+    QVariant actorId; // NULL selects all accounts.
     if (!username.isEmpty()) {
         Rows rows = m_transaction.execute("SELECT actor_id FROM accounts WHERE username_key = ?",
                                           {usernameKey(username)});
@@ -35,14 +35,14 @@ QStringList WebhookRepository::list() const
         const QString url = QUrl(rows.text(1)).toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);
         const QString scope = rows.isNull(2) ? u"all accounts"_s : u"account "_s + rows.text(2);
         const bool isFailing = rows.text(3) == "active"_L1 && rows.integer(4) > 0;
-        const QString state = isFailing ? u"takes nothing"_s : rows.text(3);
+        const QString state = isFailing ? u"failing"_s : rows.text(3);
         lines.append(
-            u"%1  %2  %3, %4, %5 events waiting"_s.arg(rows.text(0), url, scope, state, rows.text(5)));
+            u"%1  %2  %3, %4, %5 events pending"_s.arg(rows.text(0), url, scope, state, rows.text(5)));
     }
     return lines;
 }
 
-/// Whoever delivers forgets what waits, at once: it is due, and the receiver is not left alone any more.
+// Makes the webhook and its events due immediately, so that the next scan discards the events.
 bool WebhookRepository::remove(qint64 number)
 {
     const bool isRemoved = m_transaction
@@ -63,8 +63,7 @@ Result<void> checkWebhookUrl(const QString &url, bool allowPrivate)
         (parsed.scheme() == "https"_L1 || (parsed.scheme() == "http"_L1 && allowPrivate)))
         return {};
     return Error{ErrorKind::InvalidArgument,
-                 u"Events go to an address that begins with https:// (or http:// with"
-                 " --allow-private-webhooks)."_s};
+                 u"The webhook URL must start with https:// (or http:// with --allow-private-webhooks)."_s};
 }
 
 } // namespace daybook::server

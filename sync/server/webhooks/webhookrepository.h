@@ -6,25 +6,27 @@
 
 namespace daybook::server {
 
-/// The receivers of events, as their operator sees them.
+/// Adds, lists and removes webhooks.
 class WebhookRepository
 {
 public:
     explicit WebhookRepository(Transaction &transaction) : m_transaction(transaction) {}
 
-    /// Changes from now on go to \p url: those of one account, or all where \p username is empty. False:
-    /// there is no such account.
+    /// Subscribes \p url to future changes of the account \p username, or of all accounts if it is empty.
+    /// Returns false if the account does not exist.
     bool add(const QString &url, const QString &secret, const QString &username, Instant now);
-    /// A line for each, without what its address may hold in secrets.
+    /// Returns one line of text per webhook. URLs are shown without credentials and query.
     QStringList list() const;
-    /// What it has not taken yet is forgotten, now and then. False: there is none of this number.
+    /// Marks the webhook as removed; a dispatcher later discards its pending events. Returns false if \p
+    /// number does not exist.
     bool remove(qint64 number);
 
 private:
     Transaction &m_transaction;
 };
 
-/// Whether events may go there, as far as the text says; plain HTTP only where private addresses are allowed.
+/// Validates the syntax and scheme of \p url. Plain HTTP requires \p allowPrivate. The host address is
+/// checked at delivery.
 Result<void> checkWebhookUrl(const QString &url, bool allowPrivate);
 
 } // namespace daybook::server

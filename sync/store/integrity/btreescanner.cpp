@@ -12,13 +12,13 @@ namespace {
 
 constexpr qsizetype databaseHeaderSize = 100;
 constexpr char tableLeafPageType = 0x0d;
-/// What a cell has of a longer payload stays on its page; the rest follows on pages that begin with the
-/// number of the next one.
+/// Payload sizes from "Cell Payload Overflow Pages" in the file format. Each overflow page starts with the
+/// number of the next page.
 constexpr qint64 maxLocalPayload = databasePageSize - 35;
 constexpr qint64 minLocalPayload = (databasePageSize - 12) * 32 / 255 - 23;
 constexpr qint64 overflowPageCapacity = databasePageSize - 4;
 
-/// Reads numbers one after the other, and nothing beyond the end.
+/// Reads integers and bytes sequentially. Reading past the end yields zeros and sets isPastEnd().
 class ByteReader
 {
 public:
@@ -39,7 +39,7 @@ public:
         const int unused = 64 - 8 * size;
         return static_cast<qint64>(readBigEndian(size) << unused) >> unused;
     }
-    /// Seven bits a byte, eight of the ninth.
+    /// Reads an SQLite varint: up to eight bytes with 7 bits each, then one byte with 8 bits.
     qint64 readVarint()
     {
         quint64 number = 0;
@@ -94,7 +94,8 @@ std::optional<QVariantList> readRecord(const QByteArray &record)
     QVariantList columns;
     while (types.position() < header) {
         const qint64 type = types.readVarint();
-        if (type < 0 || type == 7 || type == 10 || type == 11) // no store has any of these
+        // Daybook stores no floats (7); 10 and 11 are reserved.
+        if (type < 0 || type == 7 || type == 10 || type == 11)
             return std::nullopt;
         columns += readColumn(values, type);
         if (values.isPastEnd())
@@ -108,7 +109,7 @@ std::optional<QVariantList> readRecord(const QByteArray &record)
 BTreeScanner::BTreeScanner(const QString &path) : m_file(path)
 {
     if (!m_file.open(QIODevice::ReadOnly))
-        qWarning("%ls cannot be read", qUtf16Printable(path));
+        qWarning("cannot read %ls", qUtf16Printable(path));
 }
 
 QByteArray BTreeScanner::readPage(qint64 number)
@@ -116,7 +117,7 @@ QByteArray BTreeScanner::readPage(qint64 number)
     return m_file.seek((number - 1) * databasePageSize) ? m_file.read(databasePageSize) : QByteArray();
 }
 
-/// Empty where a part of it is missing.
+/// Returns fewer than \p size bytes if the payload is incomplete.
 QByteArray BTreeScanner::readPayload(const QByteArray &page, qsizetype offset, qint64 size)
 {
     if (size <= maxLocalPayload)

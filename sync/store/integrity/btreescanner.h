@@ -10,16 +10,17 @@ namespace daybook {
 /// The page size of every Daybook database in bytes, which is SQLite's default.
 inline constexpr qsizetype databasePageSize = 4096;
 
-/// The rows of tables as the pages of an SQLite file hold them, found without whatever leads to them
-/// (https://www.sqlite.org/fileformat2.html): what is left where that is damaged.
+/// Extracts table rows from the leaf pages of a damaged SQLite file without following its b-trees.
+///
+/// See https://www.sqlite.org/fileformat2.html for the format.
 class BTreeScanner
 {
 public:
-    /// The file stays open, since closing it would give up the locks that this process has on it.
+    /// Opens \p path and keeps it open, because closing a file releases all POSIX locks that the process
+    /// holds on it.
     explicit BTreeScanner(const QString &path);
 
-    /// Hands out each row that is whole: its number and its columns, of which the one that is the number is
-    /// null.
+    /// Calls \p callback for each intact row. An INTEGER PRIMARY KEY column is null; its value is the row id.
     void scan(const std::function<void(qint64 rowId, const QVariantList &columns)> &callback);
 
 private:

@@ -9,13 +9,13 @@ namespace daybook {
 
 class Connection;
 
-/// What a report tells about a store file beside the figures of its queue.
+/// Information about a database file for support reports.
 struct DatabaseInfo
 {
     qint64 schemaVersion = 0;
-    QString sqliteVersion;       ///< of the library that reads it
-    qint64 accounts = 0;         ///< the local-only one left out
-    QList<Attempt> lastAttempts; ///< of the account asked about, the latest first
+    QString sqliteVersion;       ///< of the library in use
+    qint64 accounts = 0;         ///< excluding the local-only account
+    QList<Attempt> lastAttempts; ///< of the requested account, newest first
 };
 
 constexpr int maxReportedAttempts = 20;

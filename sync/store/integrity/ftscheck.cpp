@@ -7,7 +7,7 @@ namespace daybook {
 
 namespace {
 
-/// As in the schema, without the beginnings of words.
+/// Uses the same tokenizer as the schema, but no prefix indexes.
 constexpr const char *referenceIndexSql[] = {
     R"(CREATE VIRTUAL TABLE temp.indexed_anew USING fts5 (words, content = '', detail = none, columnsize = 0,
     tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
@@ -16,7 +16,7 @@ constexpr const char *referenceIndexSql[] = {
     R"(CREATE VIRTUAL TABLE temp.words_found USING fts5vocab ('main', 'entries_search', 'row'))",
 };
 
-/// The words are the person's: only their number is told.
+/// Reports only the number of differing terms, because the terms are user data.
 Result<void> compareIndexTerms(Connection &connection, IntegrityReport &report)
 {
     for (const char *statement : referenceIndexSql)
@@ -29,12 +29,12 @@ GROUP BY term, doc HAVING count(*) = 1))"),
     if (!differing)
         return differing.error();
     if (*differing > 0)
-        report.add(
-            7, QStringLiteral("search: %1 words of the index are not those of the entries").arg(*differing));
+        report.add(7,
+                   QStringLiteral("search: %1 terms of the index do not match the entries").arg(*differing));
     return {};
 }
 
-/// Each entry, and nothing else, is found under its account.
+/// Checks that the index contains exactly the entries of \p account under the account's token.
 Result<void> compareIndexedEntries(Connection &connection, AccountId account, IntegrityReport &report)
 {
     const QString expression = accountExpression(account);
@@ -48,7 +48,7 @@ AND position NOT IN (SELECT rowid FROM entries_search WHERE entries_search MATCH
     if (!missing)
         return missing.error();
     for (const ClientEntryId &id : *missing)
-        report.add(7, QStringLiteral("entry %1 of account %2: the search does not find it")
+        report.add(7, QStringLiteral("entry %1 of account %2: is missing from the search index")
                           .arg(id.toString(), QString::number(account.key())));
     const auto orphans = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
 WHERE entries_search MATCH ? AND NOT EXISTS (
@@ -57,7 +57,7 @@ WHERE entries_search MATCH ? AND NOT EXISTS (
     if (!orphans)
         return orphans.error();
     if (*orphans > 0)
-        report.add(7, QStringLiteral("search: finds %1 entries in account %2 that are not there")
+        report.add(7, QStringLiteral("search: the index contains %1 nonexistent entries of account %2")
                           .arg(QString::number(*orphans), QString::number(account.key())));
     return {};
 }

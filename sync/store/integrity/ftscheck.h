@@ -4,10 +4,11 @@
 
 namespace daybook {
 
-/// The part of audit() that compares the search index with the entries (invariant 7). FTS5's own check is a
-/// write to SQLite and would hold up every Save for as long as it takes; this makes the words anew in a
-/// temporary table instead. An index that cannot be read is a finding (0). Inside the read transaction of its
-/// caller, whose end takes the table away.
+/// Compares the search index with the entries (invariant 7). An unreadable index violates invariant 0.
+///
+/// FTS5's own integrity check needs the write lock and would block saves, so this function builds a temporary
+/// reference index. It must run inside the read transaction of checkIntegrity(), whose rollback drops that
+/// index.
 Result<void> checkSearchIndex(Connection &connection, IntegrityReport &report);
 
 } // namespace daybook

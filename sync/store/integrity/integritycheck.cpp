@@ -9,96 +9,96 @@ namespace daybook {
 
 namespace {
 
-/// One question about all rows. Its statement selects the rows that are wrong, as account_id and the id of
-/// the subject.
+/// A query that selects the account id and the subject id of each row that violates an invariant.
 struct InvariantCheck
 {
     int invariant;
-    const char *subject; ///< what the id names
+    const char *subject; ///< the kind of object that the id refers to
     const char *message;
     const char *sql;
 };
 
-// Numbers are those of OperationState, OperationType and SyncState, as in the schema: states up to 5 are
-// unfinished, 1 is sending, 7 superseded; type 1 is a create; sync state 0 is synced, 7 local only.
+// The SQL uses the stored enum values: operation states up to 5 are unfinished, 1 is sending and 7 is
+// superseded. Operation type 1 is a create. Sync state 0 is synced and 7 is local only.
 constexpr InvariantCheck invariantChecks[] = {
-    {1, "entry", "shown as synced, with unfinished operations",
+    {1, "entry", "is marked as synced but has unfinished operations",
      R"(SELECT account_id, local_id FROM entries e WHERE sync_state = 0 AND EXISTS (
     SELECT 1 FROM offline_operations o
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
-    {1, "entry", "not shown as synced, without an unfinished operation",
+    {1, "entry", "is not marked as synced but has no unfinished operation",
      R"(SELECT account_id, local_id FROM entries e JOIN accounts a USING (account_id)
 WHERE sync_state <> 0 AND a.server_origin <> '' AND NOT EXISTS (
     SELECT 1 FROM offline_operations o
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
-    {1, "operation", "belongs to the local-only account, which sends nothing",
+    {1, "operation", "belongs to the local-only account",
      R"(SELECT account_id, operation_id FROM offline_operations JOIN accounts USING (account_id)
 WHERE server_origin = '')"},
 
-    {2, "entry", "several operations are being sent",
+    {2, "entry", "has more than one operation in flight",
      R"(SELECT account_id, local_entity_id FROM offline_operations WHERE state = 1
 GROUP BY account_id, local_entity_id HAVING count(*) > 1)"},
-    {2, "operation", "being sent without a lease, or leased without being sent",
+    {2, "operation", "is in flight without a lease, or has a lease without being in flight",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE (state = 1) <> (lease_owner IS NOT NULL) OR (state = 1) <> (lease_expires_at IS NOT NULL))"},
 
-    {3, "operation", "of no known state or type",
+    {3, "operation", "has an unknown state or type",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE state NOT BETWEEN 0 AND 8 OR operation_type NOT BETWEEN 1 AND 3 OR entity_type <> 1)"},
-    {3, "operation", "finished without a time, or unfinished with one",
+    {3, "operation", "has a completion time that does not match its state",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE (state > 5) <> (completed_at IS NOT NULL))"},
-    // A superseded one that the server turns out to have becomes done and keeps its successor.
-    {3, "operation", "has a successor without being superseded",
+    // A superseded operation that is acknowledged late becomes done and keeps its successor.
+    {3, "operation", "has a successor but is not superseded",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE superseded_by IS NOT NULL AND state NOT IN (6, 7))"},
-    // An entry is forgotten from its beginning, so nothing outlives what took over from it.
-    {3, "operation", "superseded by one that is gone",
+    // The operations of an entry are purged oldest first, so a successor always outlives its predecessor.
+    {3, "operation", "is superseded by an operation that does not exist",
      R"(SELECT account_id, operation_id FROM offline_operations o WHERE superseded_by IS NOT NULL
 AND NOT EXISTS (SELECT 1 FROM offline_operations s WHERE s.operation_id = o.superseded_by))"},
-    {3, "operation", "superseded by an earlier one, or by one of another entry",
+    {3, "operation", "is superseded by an earlier operation or by an operation of another entry",
      R"(SELECT o.account_id, o.operation_id
 FROM offline_operations o JOIN offline_operations s ON s.operation_id = o.superseded_by
 WHERE s.account_id = o.account_id AND (s.seq <= o.seq OR s.local_entity_id <> o.local_entity_id))"},
-    {3, "operation", "its turn (is_head) is not what the order of intents says",
+    {3, "operation", "has an is_head flag that does not match the queue order",
      R"(SELECT account_id, operation_id FROM offline_operations o
 WHERE o.state <= 5 AND o.is_head <> NOT EXISTS (
     SELECT 1 FROM offline_operations earlier
     WHERE earlier.account_id = o.account_id AND earlier.local_entity_id = o.local_entity_id
     AND earlier.state <= 5 AND earlier.seq < o.seq))"},
 
-    {4, "operation", "attempted without the time of its first attempt, or the other way round",
+    {4, "operation", "has a first_attempt_at that does not match its attempt_count",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE (attempt_count > 0) <> (first_attempt_at IS NOT NULL))"},
-    {4, "operation", "its receipt is wanted, though it never left",
+    {4, "operation", "is marked for cancellation but was never sent",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE discard_wanted <> 0 AND first_attempt_at IS NULL)"},
-    {4, "operation", "its base_version does not fit its type",
+    {4, "operation", "has a base_version that does not match its type",
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE CASE operation_type WHEN 1 THEN base_version IS NOT NULL
       ELSE base_version IS NULL AND first_attempt_at IS NOT NULL END)"},
 
-    {6, "operation", "an attempt of it belongs to another account",
+    {6, "operation", "has an attempt that belongs to another account",
      R"(SELECT DISTINCT o.account_id, o.operation_id
 FROM operation_attempts t JOIN offline_operations o USING (operation_id)
 WHERE t.account_id <> o.account_id)"},
-    {6, "operation", "attempt_count is not the number of its attempts",
+    {6, "operation", "has an attempt_count that does not match its attempts",
      R"(SELECT account_id, operation_id FROM offline_operations o
 WHERE (attempt_count, attempt_count) <> (
     SELECT count(*), coalesce(max(attempt_no), 0) FROM operation_attempts t
     WHERE t.operation_id = o.operation_id))"},
-    // Done may be learnt by one sender while another one, which took the lease over, still waits.
-    {6, "operation", "an attempt of it is under way, but it is not being sent",
+    // A late acknowledgment can mark an operation as done while the attempt of a newer lease is still in
+    // flight.
+    {6, "operation", "has an unfinished attempt but is not in flight",
      R"(SELECT DISTINCT o.account_id, o.operation_id
 FROM operation_attempts t JOIN offline_operations o USING (operation_id)
 WHERE t.finished_at IS NULL AND o.state NOT IN (1, 6))"},
-    {6, "operation", "an attempt of it ended without a result, or has one without an end",
+    {6, "operation", "has an attempt whose result does not match its finish time",
      R"(SELECT DISTINCT o.account_id, o.operation_id
 FROM operation_attempts t JOIN offline_operations o USING (operation_id)
 WHERE (t.finished_at IS NULL) <> (t.result IS NULL))"},
 
-    // What the server has is NULL where it is what is shown.
-    {7, "entry", "synced, and not shown as the server has it",
+    // A server_* column is NULL if it equals the local value.
+    {7, "entry", "is synced but differs from the server state",
      R"(SELECT account_id, local_id FROM entries e JOIN accounts a USING (account_id)
 WHERE a.server_origin <> ''
 AND (deleted <> 0 OR version IS NULL OR server_deleted <> 0 OR value <> server_value
@@ -108,8 +108,8 @@ AND (deleted <> 0 OR version IS NULL OR server_deleted <> 0 OR value <> server_v
 AND NOT EXISTS (
     SELECT 1 FROM offline_operations o
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
-    // A later version may be just that change.
-    {7, "entry", "its last change is given up, and it is not shown as the server has it",
+    // A newer server version may be the canceled change itself, so only an unchanged version is compared.
+    {7, "entry", "differs from the server state although its last operation is canceled",
      R"(SELECT account_id, local_id FROM entries e WHERE EXISTS (
     SELECT 1 FROM offline_operations o WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id
     AND o.state <= 5 AND o.discard_wanted = 1 AND o.base_version IS e.version AND NOT EXISTS (
@@ -118,35 +118,35 @@ AND NOT EXISTS (
 AND (deleted <> (version IS NULL OR ifnull(server_deleted, deleted)) OR deleted = 0 AND (value <> server_value
      OR recorded_at <> server_recorded_at OR recorded_offset <> server_recorded_offset
      OR category <> server_category OR note <> server_note)))"},
-    {7, "entry", "of the local-only account, and not shown as such",
+    {7, "entry", "belongs to the local-only account but has sync data",
      R"(SELECT account_id, local_id FROM entries JOIN accounts USING (account_id)
 WHERE server_origin = '' AND (sync_state <> 7 OR deleted <> 0 OR server_id IS NOT NULL
      OR version IS NOT NULL OR sync_error <> '' OR next_attempt_at IS NOT NULL))"},
-    // Of more than 32768 entries of one millisecond the rest stand among later ones.
-    {7, "entry", "its place in the list is not that of its time",
+    // If a millisecond has more than 32768 entries, the excess overflows into the following milliseconds.
+    {7, "entry", "has a position that does not match its timestamp",
      R"(SELECT account_id, local_id FROM entries
 WHERE position NOT BETWEEN recorded_at * 32768 AND (recorded_at + 1000) * 32768)"},
-    {7, "operation", "unfinished, but its entry is gone",
+    {7, "operation", "is unfinished but its entry does not exist",
      R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
 AND NOT EXISTS (SELECT 1 FROM entries e
                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)
 AND NOT EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
                 WHERE e.account_id = a.account_id AND e.local_id = o.local_entity_id))"},
 
-    {8, "operation", "its entry belongs to another account",
+    {8, "operation", "refers to an entry of another account",
      R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
 AND NOT EXISTS (SELECT 1 FROM entries e
                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)
 AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
             WHERE e.account_id = a.account_id AND e.local_id = o.local_entity_id))"},
-    {8, "operation", "superseded by one of another account",
+    {8, "operation", "is superseded by an operation of another account",
      R"(SELECT o.account_id, o.operation_id
 FROM offline_operations o JOIN offline_operations s ON s.operation_id = o.superseded_by
 WHERE s.account_id <> o.account_id)"},
-    // Not where its server knew it: what a restored data folder has once more may go into another account.
-    // Until then it is nobody's, and nothing ever moves there.
-    // An import can put one id into two accounts, so deleted (1) and discarded (4) entries are exempt, too.
-    {8, "entry", "its history belongs to another account",
+    // The same id can legitimately occur in two accounts after a data folder is restored or a file is
+    // imported. Therefore the check skips entries that the server has acknowledged, entries with a deleted
+    // (1) or discarded (4) revision, and copies in the local-only account.
+    {8, "entry", "has revisions in another account",
      R"(SELECT DISTINCT h.account_id, h.local_id FROM entry_history h
 WHERE NOT EXISTS (SELECT 1 FROM entries e WHERE e.account_id = h.account_id AND e.local_id = h.local_id)
 AND NOT EXISTS (SELECT 1 FROM entry_history v
@@ -155,7 +155,7 @@ AND NOT EXISTS (SELECT 1 FROM entry_history v
 AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
             WHERE a.server_origin <> '' AND e.account_id = a.account_id AND e.local_id = h.local_id))"},
 
-    {9, "account", "a cursor without a server",
+    {9, "account", "has a change cursor but no server",
      R"(SELECT account_id, NULL FROM accounts WHERE server_origin = '' AND change_cursor <> '')"},
 };
 
@@ -169,7 +169,7 @@ Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
         if (line != QLatin1StringView("ok"))
             report.add(0, line);
     const auto readDangling = [](const Statement &row) -> Result<QString> {
-        return QStringLiteral("row %1 of %2 refers to nothing in %3")
+        return QStringLiteral("row %1 of %2 refers to a missing row of %3")
             .arg(row.text(1), row.text(0), row.text(2));
     };
     const auto dangling = selectAll(connection, QStringLiteral("PRAGMA foreign_key_check"), readDangling);
@@ -201,7 +201,7 @@ Result<void> runCheck(Connection &connection, const InvariantCheck &check, Integ
             return hasRow.error();
         if (!*hasRow)
             return {};
-        // Both kinds of id are UUIDs; which one is said by the subject.
+        // Entry ids and operation ids are both UUIDs, so either type can format them.
         const QString id = row.isNull(1) ? QString() : QLatin1Char(' ') + row.id<ClientEntryId>(1).toString();
         report.add(check.invariant, QStringLiteral("%1%2 of account %3: %4")
                                         .arg(QLatin1StringView(check.subject), id, row.text(0),

@@ -13,14 +13,14 @@ namespace daybook {
 
 namespace {
 
-/// What an operation asks for, read back from its payload.
+/// An operation with its decoded payload.
 struct DecodedOperation
 {
-    Operation operation;               ///< with the columns below only
-    std::optional<EntryFields> fields; ///< empty for a delete, and where the payload cannot be read
+    Operation operation;               ///< has only the selected columns
+    std::optional<EntryFields> fields; ///< empty for a deletion or an unreadable payload
 };
 
-/// An entry as its row has it, and its unfinished operations in the order of intents.
+/// The row of an entry together with its unfinished operations in queue order.
 struct EntrySnapshot
 {
     AccountId account;
@@ -33,9 +33,9 @@ struct EntrySnapshot
     QString category;
     QString note;
     SyncStatus sync;
-    qint64 backoffAttempts = 0; ///< attempts of the first of them
+    qint64 backoffAttempts = 0; ///< of the first unfinished operation
     std::vector<Operation> unfinished;
-    std::optional<EntryFields> lastFields; ///< what the last of them makes of the entry
+    std::optional<EntryFields> lastFields; ///< from the payload of the last unfinished operation
 
     bool hasFields(const EntryFields &fields) const
     {
@@ -75,7 +75,7 @@ DecodedOperation decodeAndCheckOperation(const Statement &row, IntegrityReport &
     operation.payloadVersion = static_cast<int>(row.number(4));
     operation.payload = row.bytes(5);
     operation.fingerprint = row.bytes(6);
-    // Nobody here knows what another version means; it is kept as it is.
+    // A payload from a newer client cannot be checked.
     if (!isKnownPayload(operation))
         return stored;
 
@@ -85,18 +85,20 @@ DecodedOperation decodeAndCheckOperation(const Statement &row, IntegrityReport &
             isCreate ? decodeCreateEntry(operation.payload) : decodeUpdateEntry(operation.payload);
         const auto *request = std::get_if<EntryRequest>(&decoded);
         if (request == nullptr) {
-            addOperationViolation(report, 5, account, operation.id, "its payload cannot be read");
+            addOperationViolation(report, 5, account, operation.id, "has an unreadable payload");
             return stored;
         }
         if (isCreate && request->clientEntryId != operation.entryId) {
-            addOperationViolation(report, 4, account, operation.id, "its payload creates another entry");
+            addOperationViolation(report, 4, account, operation.id,
+                                  "has a payload that creates another entry");
             return stored;
         }
         stored.fields = request->fields;
     }
     const EntryFields *fields = stored.fields ? &*stored.fields : nullptr;
     if (fingerprint(operation.type, operation.entryId, fields) != operation.fingerprint)
-        addOperationViolation(report, 5, account, operation.id, "its fingerprint is not that of its payload");
+        addOperationViolation(report, 5, account, operation.id,
+                              "has a fingerprint that does not match its payload");
     return stored;
 }
 
@@ -119,22 +121,24 @@ EntrySnapshot readEntrySnapshot(const Statement &row, AccountId account, const C
 
 void checkEntrySnapshot(const EntrySnapshot &entry, IntegrityReport &report)
 {
-    // A missing row and an entry shown as synced are found by the statements of audit().
+    // The SQL checks in checkIntegrity() report missing entries and entries wrongly marked as synced.
     if (!entry.exists || entry.localOnly)
         return;
     const Operation &last = entry.unfinished.back();
     const bool deleted = last.type == OperationType::DeleteEntry;
-    if (last.cancelRequested) { // what is shown is the server's, which a statement of audit() compares
+    if (last.cancelRequested) { // An SQL check compares this case with the server state.
     } else if (deleted != entry.deleted)
-        addEntryViolation(report, entry, "deleted or not, against its last unfinished operation");
+        addEntryViolation(report, entry,
+                          "has a deleted flag that does not match its last unfinished operation");
     else if (!deleted && entry.lastFields && !entry.hasFields(*entry.lastFields))
-        addEntryViolation(report, entry, "what is shown is not what its last unfinished operation says");
+        addEntryViolation(report, entry,
+                          "has a local state that does not match its last unfinished operation");
     if (entry.sync.state != SyncState::Synced &&
         entry.sync != syncStatusOf(entry.unfinished.front(), entry.backoffAttempts))
-        addEntryViolation(report, entry, "its badge is not that of its unfinished operations");
+        addEntryViolation(report, entry, "has a sync status that does not match its unfinished operations");
 }
 
-/// Ordered as the index on unfinished operations is, so nothing has to be sorted.
+/// The ORDER BY matches the index of unfinished operations, so SQLite does not have to sort.
 Result<void> checkUnfinishedOperations(Connection &connection, IntegrityReport &report)
 {
     Statement row(connection, QStringLiteral(R"(SELECT %1,

@@ -4,9 +4,8 @@
 
 namespace daybook {
 
-/// The part of audit() that reads operations one by one: each payload against its fingerprint (invariant 5),
-/// and what is shown of an entry, and its badge, against its unfinished operations (7). Inside the read
-/// transaction of its caller.
+/// Checks each payload against its fingerprint (invariant 5), and each entry's local state and sync status
+/// against its unfinished operations (invariant 7). Must run inside the read transaction of checkIntegrity().
 Result<void> checkOperations(Connection &connection, IntegrityReport &report);
 
 } // namespace daybook

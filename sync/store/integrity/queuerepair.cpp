@@ -11,9 +11,9 @@ namespace daybook {
 
 namespace {
 
-// Numbers are those of OperationState, OperationType, AttemptResult and SyncState, as in the schema.
+// The SQL uses the stored values of OperationState, OperationType, AttemptResult and SyncState.
 
-/// An attempt that nobody knows the end of may have arrived.
+/// Recreates lost attempts with the result Unknown, because they may have reached the server.
 constexpr QLatin1StringView restoreAttemptsSql(R"(INSERT INTO operation_attempts
     (operation_id, attempt_no, account_id, trigger, started_at, finished_at, result)
 WITH RECURSIVE numbers (number) AS (SELECT 1 UNION ALL SELECT number + 1 FROM numbers
@@ -26,12 +26,13 @@ WHERE NOT EXISTS (SELECT 1 FROM operation_attempts t
 constexpr QLatin1StringView clearDanglingSuccessorsSql(R"(UPDATE offline_operations SET superseded_by = NULL
 WHERE superseded_by NOT IN (SELECT operation_id FROM offline_operations))");
 
-/// Without a cursor no server can tell that it was restored, so all that it has is compared.
+/// Recovery resets the cursors, so a server restore could go unnoticed. A new epoch forces a comparison of
+/// all entries.
 constexpr QLatin1StringView
     incrementEpochSql("UPDATE accounts SET server_epoch = server_epoch + 1 WHERE server_origin <> ''");
 
-/// Entries that wait for nothing, and those whose first unfinished operation stood behind another one or has
-/// no entry.
+/// Selects unsynced entries without an unfinished operation, and entries whose row or first operation is
+/// lost.
 constexpr QLatin1StringView incompleteEntriesSql(R"(SELECT local_id FROM entries e
 WHERE account_id = @account AND sync_state <> 0 AND NOT EXISTS (SELECT 1 FROM offline_operations o
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5)
@@ -42,18 +43,19 @@ WHERE account_id = @account AND state <= 5 AND NOT EXISTS (SELECT 1 FROM offline
 AND (is_head = 0 OR NOT EXISTS (SELECT 1 FROM entries e
                                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)))");
 
-/// An entry as its last unfinished operation wants it.
+/// Inserts the entry in the state that its \p last unfinished operation describes.
 Result<void> restoreEntryFromOperation(StoreContext &context, Transaction &transaction, const Operation &last)
 {
     const auto payload = payloadFields(last);
     const bool isDeleted = last.type == OperationType::DeleteEntry || last.cancelRequested;
     if (!payload && !isDeleted)
-        return {}; // the payload is kept as it is
+        return {}; // The payload is unreadable; the operation is kept.
     const EntryFields fields = payload ? *payload : last.base.value_or(EntryFields());
     return context.entries.insert(transaction, {last.entryId, fields, isDeleted, {}, {}, 0});
 }
 
-/// What is shown goes out anew, provided the server does not have just that.
+/// Replaces the entry's operations with one that sends the local state, unless the server already has that
+/// state.
 Result<void> enqueueLocalState(StoreContext &context, Transaction &transaction, const Entry &entry)
 {
     if (matchesServerState(entry))

@@ -8,8 +8,10 @@ namespace daybook {
 
 class Connection;
 
-/// Makes whole what lost some of its rows, in every account: an entry follows from its unfinished operations,
-/// and where those are lost, a new one from the entry.
+/// Makes the queues of all accounts consistent again after a recovery has lost rows.
+///
+/// A missing entry is rebuilt from its unfinished operations. Missing operations are replaced by a new
+/// operation that sends the local state.
 Result<void> repairQueue(const QString &databasePath, Clock &clock, Random &random);
 
 } // namespace daybook

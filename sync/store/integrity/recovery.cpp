@@ -20,33 +20,33 @@ namespace daybook {
 
 namespace {
 
-/// Where the first page says for which change its number of pages holds.
+/// Offset of the "version-valid-for" number in the SQLite file header.
 constexpr qsizetype versionValidForOffset = 92;
 
-/// An empty store of an older schema that only its owner can read.
+/// Creates an empty database with schema \p version and owner-only permissions.
 Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path, int version)
 {
     if (!QFile(path).open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
-        return Error{ErrorKind::StoreReadOnly, QStringLiteral("%1 cannot be made").arg(path)};
+        return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot create %1").arg(path)};
     return Connection::create(path, version);
 }
 
-/// Whether an error is about what is read, and not about what is written.
+/// Returns true if \p error is caused by the damaged source, so that recovery can continue.
 bool isCorruptionError(const Error &error)
 {
     return error.kind != ErrorKind::DiskFull && error.kind != ErrorKind::StoreBusy &&
            error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew;
 }
 
-/// A table with row numbers, and with how many columns it came into the schema.
+/// A rowid table and the number of columns that it had in its first schema version.
 struct RecoveryTable
 {
     const char *name;
     qsizetype minColumnCount;
 };
 
-/// Takes the rows from wherever they stand in the file, since the way to them is damaged. Tables are told
-/// apart by their numbers of columns.
+/// Copies the rows of \p table from all leaf pages of the file, bypassing the damaged b-tree. Rows are
+/// assigned to tables by their number of columns.
 Result<void> scavengeRows(Connection &connection, const RecoveryTable &table, BTreeScanner &scanner)
 {
     const QString name = QString::fromLatin1(table.name);
@@ -73,15 +73,15 @@ Result<void> scavengeRows(Connection &connection, const RecoveryTable &table, BT
     });
 }
 
-/// Where rows are copied from.
+/// The damaged file that rows are copied from.
 struct RecoverySource
 {
     BTreeScanner scanner;
-    /// Unless an error shows that a table is damaged, its rows are those that can be reached.
+    /// If true, a table that can be copied without an error is complete.
     bool isSchemaIntact;
 };
 
-/// How many rows are lost; empty where no index is left that tells.
+/// The number of lost rows; empty if no intact index is left to count them.
 using LostRowCount = std::optional<qint64>;
 Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &table, RecoverySource &source)
 {
@@ -105,12 +105,13 @@ Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &tabl
                                                "(SELECT count(*) FROM main.%1)")
                                     .arg(name, **index),
                                 readNumber);
-    // An index may be as new and empty as the beginning that the file was given.
+    // With a rebuilt schema, the index may be empty, so a difference of zero proves nothing.
     const bool isCountReliable = lost && (source.isSchemaIntact || *lost > 0);
     return isCountReliable ? LostRowCount(std::max<qint64>(0, *lost)) : LostRowCount();
 }
 
-/// These have no row numbers: an operation at a time where not all can be read.
+/// The attempts table has no row ids and cannot be scavenged. If the bulk copy fails, attempts are copied per
+/// operation.
 Result<void> copyAttempts(Connection &connection)
 {
     const QString copy = QStringLiteral("INSERT OR IGNORE INTO main.operation_attempts "
@@ -130,13 +131,13 @@ Result<void> copyAttempts(Connection &connection)
     return {};
 }
 
-/// What is small and wanted by all others. Whatever fails stays as a new store has it.
+/// Copies the accounts and the `meta` table. Unreadable rows keep the defaults of a new database.
 Result<void> copyAccounts(Connection &connection, RecoverySource &source)
 {
     const auto copied = copyTable(connection, {"accounts", 12}, source);
     if (!copied)
         return copied.error();
-    // Who they are, where only the index tells; the rest comes with the next sign-in.
+    // Rebuild lost accounts from the unique index. The next sign-in restores their names.
     for (const char *statement :
          {"INSERT OR IGNORE INTO main.accounts "
           "(account_id, server_origin, server_account_id, username, display_name, signed_in) "
@@ -150,8 +151,8 @@ Result<void> copyAccounts(Connection &connection, RecoverySource &source)
     return {};
 }
 
-/// Whose account nobody knows any more: what only this computer has goes to those without one, from where it
-/// can move into an account; the rest is on a server.
+/// Moves the unsynced entries of lost accounts to the local-only account, from which they can be transferred.
+/// Deletes the other rows of these accounts; their synced entries are still on the server.
 Result<void> reassignOrphans(Connection &connection)
 {
     for (const char *statement :
@@ -170,15 +171,15 @@ Result<void> reassignOrphans(Connection &connection)
     return {};
 }
 
-/// Holds the damaged file for itself until the connection ends; which schema it has.
+/// Attaches the damaged file with an exclusive lock that lasts until the connection closes, and returns its
+/// schema version.
 Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged)
 {
-    if (QFileInfo(damaged).size() <
-        databasePageSize) // SQLite would begin a new one, and throw its journal away
-        return corruptRowError(QStringLiteral("%1 was emptied").arg(damaged));
+    if (QFileInfo(damaged).size() < databasePageSize) // SQLite would initialize the file and discard its WAL.
+        return corruptRowError(QStringLiteral("%1 is truncated").arg(damaged));
     if (const auto attached = execute(connection, QStringLiteral("ATTACH ? AS damaged"), damaged); !attached)
         return attached.error();
-    // Only succeeds where nobody else has it open.
+    // Fails if another connection has the file open.
     const auto locked =
         selectFirst(connection, QStringLiteral("PRAGMA damaged.locking_mode = EXCLUSIVE"), readText);
     if (!locked)
@@ -188,14 +189,14 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
     if (!applicationId)
         return applicationId.error();
     if (*applicationId != storeApplicationId)
-        return corruptRowError(QStringLiteral("%1 is no store").arg(damaged));
+        return corruptRowError(QStringLiteral("%1 is not a Daybook database").arg(damaged));
     const auto version = selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber);
     if (!version)
         return version.error();
     if (*version > latestSchemaVersion())
         return Error{ErrorKind::StoreTooNew,
-                     QStringLiteral("%1 was written by a newer program").arg(damaged)};
-    // All of it in one file, which is the one to be kept.
+                     QStringLiteral("%1 was written by a newer version of Daybook").arg(damaged)};
+    // Checkpoint the WAL, so that the kept file is self-contained.
     for (const auto &statement : {QStringLiteral("PRAGMA damaged.journal_mode = DELETE"),
                                   QStringLiteral("SELECT count(*) FROM damaged.sqlite_schema")})
         if (const auto done = selectFirst(connection, statement, readText); !done)
@@ -203,11 +204,11 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
     return static_cast<int>(*version);
 }
 
-/// A new store at \p path with what can be read of \p damaged, and how many entries cannot.
+/// A new database that contains the readable rows, and the number of lost entries.
 struct RecoveredDatabase
 {
     QString path;
-    std::unique_ptr<RecoverySource> source; ///< goes after the connection that has it locked
+    std::unique_ptr<RecoverySource> source; ///< must outlive the connection that holds the file lock
     std::unique_ptr<Connection> connection;
     LostRowCount lost;
 };
@@ -243,7 +244,8 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
     return RecoveredDatabase{path, std::move(source), *std::move(created), *lost};
 }
 
-/// What the disk does not give back any more is empty, so that the rest stays in its place.
+/// Copies a file page by page. Unreadable pages are filled with zeros, so that the other pages keep their
+/// offsets.
 bool copyPages(const QString &from, const QString &to)
 {
     QFile source(from);
@@ -260,14 +262,14 @@ bool copyPages(const QString &from, const QString &to)
     return target.flush();
 }
 
-/// Without the beginning of a file and its schema nothing of it can be read. They are the same in every new
-/// store: makes a copy of \p damaged that has them again.
+/// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database.
+/// SQLite cannot read any table without these pages.
 Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
 {
     const QString newPath = copy + QLatin1StringView(".new");
     if (const auto created = createEmptyDatabase(newPath, latestSchemaVersion()); !created)
         return created.error();
-    const Error diskFull{ErrorKind::DiskFull, QStringLiteral("%1 cannot be copied").arg(damaged)};
+    const Error diskFull{ErrorKind::DiskFull, QStringLiteral("cannot copy %1").arg(damaged)};
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
         if (QFileInfo::exists(from) && !copyPages(from, copy + QLatin1StringView(suffix)))
@@ -281,7 +283,8 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
     for (qint64 offset = 0; offset < from.size(); offset += databasePageSize) {
         QByteArray page = from.read(databasePageSize);
         if (offset == 0)
-            page.replace(versionValidForOffset, 4, QByteArray(4, '\0')); // its length is that of another file
+            page.replace(versionValidForOffset, 4,
+                         QByteArray(4, '\0')); // Makes SQLite ignore the header's page count.
         if (offset == 0 || offset >= size || page.contains("CREATE ")) {
             to.seek(offset);
             to.write(page);
@@ -290,7 +293,7 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
     return to.flush() ? Result<void>() : diskFull;
 }
 
-/// Where nothing can be read, a new store has nothing.
+/// Copies the rows directly, then from a copy with a rebuilt schema. If both fail, returns an empty database.
 Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged)
 {
     auto copied = copyReadable(directory.filePath(QStringLiteral("first")), damaged, true);
@@ -308,8 +311,10 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
                  : Result<RecoveredDatabase>(empty.error());
 }
 
-/// The damaged file gets another name as well before the new one takes its own: at no moment there is none,
-/// which would be a fresh start.
+/// Moves the recovered database to \p path and returns the path of the kept damaged file.
+///
+/// The damaged file is hard-linked before the atomic rename. If \p path were missing at any moment, another
+/// process would create an empty database.
 Result<QString> replaceDatabase(const QString &path, const QString &recoveredPath, Instant now)
 {
     const auto native = [](const QString &name) { return QFileInfo(name).filesystemFilePath(); };
@@ -326,14 +331,14 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
         if (!QFileInfo::exists(from))
             continue;
         std::filesystem::create_hard_link(native(from), native(to), errorCode);
-        if (errorCode && !QFile::copy(from, to)) // not every file system has links
-            return Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be made").arg(to)};
+        if (errorCode && !QFile::copy(from, to)) // Not every file system supports hard links.
+            return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(to)};
     }
-    for (const auto *suffix : {"-wal", "-shm"}) // the new one would take it for its own
+    for (const auto *suffix : {"-wal", "-shm"}) // SQLite would apply them to the new database.
         QFile::remove(path + QLatin1StringView(suffix));
     std::filesystem::rename(native(recoveredPath), native(path), errorCode);
     if (errorCode)
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 cannot be replaced").arg(path)};
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot replace %1").arg(path)};
     return backupPath;
 }
 
@@ -342,12 +347,12 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random &random)
 {
     if (!QFileInfo(path).isFile())
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("there is no file %1").arg(path)};
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("the file %1 does not exist").arg(path)};
     const QTemporaryDir directory(Connection::temporaryNameTemplate(path));
     if (!directory.isValid())
-        return Error{
-            ErrorKind::StoreReadOnly,
-            QStringLiteral("nothing can be written beside %1: %2").arg(path, directory.errorString())};
+        return Error{ErrorKind::StoreReadOnly,
+                     QStringLiteral("cannot create a temporary folder next to %1: %2")
+                         .arg(path, directory.errorString())};
     const auto copied = copyBestEffort(directory, path);
     if (!copied)
         return copied.error();

@@ -7,9 +7,11 @@
 
 namespace daybook {
 
-/// Puts a new store in place of a damaged one, with every row that can be read, above all what is unsynced;
-/// the damaged file is kept beside it. What the server has comes down from there again. Nobody else may have
-/// the store open (StoreBusy). After an error everything is as it was.
+/// Replaces the damaged database at \p path with a new database that contains every readable row.
+///
+/// The damaged file is kept in the same folder, and synced entries are downloaded again on the next sync.
+/// Fails with StoreBusy if another connection has the database open. On failure, the original file stays in
+/// place.
 Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random &random);
 
 } // namespace daybook

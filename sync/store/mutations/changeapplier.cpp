@@ -12,15 +12,15 @@ namespace daybook {
 
 namespace {
 
-/// How many entries are looked at in one transaction, so that no Save waits long.
+/// Limits the length of a transaction, so that it does not delay a save.
 constexpr int entriesPerScan = 1000;
 
-/// An entry on the way through all of them, also those of others: they take time as well.
+/// A row visited by the scan. Rows of other accounts are included, so that they count toward the limit.
 struct ScannedEntry
 {
     qint64 position = 0;
     ClientEntryId id;
-    bool isLost = false; ///< the server had it, and has not told of it since it was restored
+    bool isLost = false; ///< acknowledged before the restore, and not reported since
 };
 
 Result<ScannedEntry> readScannedEntry(const Statement &row)
@@ -28,8 +28,8 @@ Result<ScannedEntry> readScannedEntry(const Statement &row)
     return ScannedEntry{row.number(0), row.id<ClientEntryId>(1), row.flag(2)};
 }
 
-/// Whether the server had more of the entry than it has now. Versions of two databases do not compare, but
-/// what was changed since a backup was made has the higher one here.
+/// Returns true if \p server is an older state than \p previous. Versions from different epochs are not
+/// strictly comparable, but a change made after the backup has the higher version locally.
 bool hasServerLostChange(const ServerState &server, const std::optional<Entry> &previous)
 {
     return previous && previous->server && !previous->server->deleted &&
@@ -37,8 +37,8 @@ bool hasServerLostChange(const ServerState &server, const std::optional<Entry> &
            (server.deleted || server.fields != previous->server->fields);
 }
 
-/// Whether there is nothing left to ask the person: another computer was faster, and the server has just what
-/// is shown.
+/// Returns true if a conflict or lost change needs no resolution because another device has sent the same
+/// state.
 bool isResolvedElsewhere(const Operation &head, const Entry &entry)
 {
     const bool needsResolution =
@@ -68,7 +68,7 @@ Result<bool> ChangeApplier::advanceCursor(Transaction &, const PullCheckpoint &e
                      cursor, m_context.account.id, expected.cursor, expected.deletionCount);
 }
 
-/// Another process may have been told the same and be reading already.
+/// The cursor condition prevents a second increment if another process has already started the resync.
 Result<void> ChangeApplier::beginFullResync(Transaction &, const PullCheckpoint &expected)
 {
     return execute(*m_context.connection,
@@ -122,7 +122,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullChec
     return result;
 }
 
-/// False where it is no news.
+/// Returns false if \p remote is not newer than the known server state.
 Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEntry &remote, bool isResyncing)
 {
     RecordTable &entries = m_context.entries;
@@ -146,7 +146,7 @@ Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEnt
     return updated ? Result<bool>(true) : Result<bool>(updated.error());
 }
 
-/// What the server has of an entry is another by now.
+/// Updates the local state and the queue after the entry's server state has changed.
 Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const ClientEntryId &id, bool isLost)
 {
     const auto operations = m_context.queue.unfinishedOperations(id);
@@ -164,14 +164,14 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Cli
     const Operation &last = operations->last();
     if (!last.cancelRequested)
         return {};
-    // What is shown is not that change: it goes out again behind it.
+    // The server has lost the state before the canceled operation, so send that state after the cancellation.
     if (isLost && !(*entry)->deleted && !(*entry)->server)
         return m_context.queue.append(transaction,
                                       makeOperation(**entry, m_context.random, m_context.clock.now()));
     return m_context.revertLocalState(transaction, last, **entry, RevisionReason::ChangedRemotely);
 }
 
-/// What was deleted from here and is there again stays out of sight.
+/// Keeps an entry deleted if this device deleted it and a restore has brought it back.
 Result<void> ChangeApplier::enqueueLostDeletion(Transaction &transaction, const RemoteEntry &remote)
 {
     const auto operations = m_context.queue.operationsOf(remote.id);
@@ -196,7 +196,7 @@ Result<void> ChangeApplier::enqueueLostRecord(Transaction &transaction, const En
     return m_context.updateSyncStatus(transaction, operation);
 }
 
-/// Whether there is more to look at.
+/// Scans one batch of entries and returns true if more remain.
 Result<bool> ChangeApplier::scanForLostEntries(Transaction &transaction, qint64 epoch,
                                                ChangedEntries &changed)
 {
@@ -212,7 +212,7 @@ Result<bool> ChangeApplier::scanForLostEntries(Transaction &transaction, qint64 
         return scanned.error();
     qsizetype lostCount = 0;
     for (const ScannedEntry &entry : *scanned) {
-        if (entry.isLost && ++lostCount > entriesPerTransaction) // which takes far longer than looking
+        if (entry.isLost && ++lostCount > entriesPerTransaction) // Writing is much slower than scanning.
             return true;
         m_scanPosition = entry.position;
         if (!entry.isLost)

@@ -7,33 +7,36 @@
 
 namespace daybook {
 
-/// Brings what has changed on the server into the account's tables, a page a transaction. Where something
-/// about an entry is unfinished, only what the server has is written down beside it. Absence deletes nothing.
-/// **Thread:** that of the tables.
+/// Applies pages of the server's change feed to the local tables. Use it only in the thread of its context.
+///
+/// For an entry with unfinished operations, only the server state is updated. Only a tombstone deletes an
+/// entry; absence from the feed does not.
 class ChangeApplier
 {
 public:
     explicit ChangeApplier(StoreContext &context) : m_context(context) {}
 
     Result<PullCheckpoint> checkpoint() const;
-    /// As SyncStore::applyChanges(). After the last page of a restored server it also looks for what that
-    /// has lost, some entries at a time: only who has no more to look at is up to date.
+    /// Implements SyncStore::applyChanges(). After the last page of a full resync, each call also scans one
+    /// batch of entries for changes that the server has lost. The result is up to date only when the scan is
+    /// complete.
     Result<PullResult> apply(Transaction &transaction, const PullCheckpoint &expected,
                              const QList<RemoteEntry> &page, const QString &cursor, bool isLast);
-    /// False where the account is not at \p place any more.
+    /// Stores \p cursor. Returns false if the account's checkpoint is no longer \p expected.
     Result<bool> advanceCursor(Transaction &transaction, const PullCheckpoint &expected,
                                const QString &cursor);
     Result<void> beginFullResync(Transaction &transaction, const PullCheckpoint &expected);
-    /// An answer said that an entry is gone: pages asked for before are too old to be taken.
+    /// Records that a response reported a deletion. This invalidates pages that were requested earlier,
+    /// because they may still contain the entry.
     Result<void> recordDeletion(Transaction &transaction);
-    /// What is shown was on the server, which was restored: the person decides whether it shall be there
-    /// again.
+    /// Queues the local state of \p entry, which a restored server has lost, as a rejected operation. The
+    /// user decides whether to resend it.
     Result<void> enqueueLostRecord(Transaction &transaction, const Entry &entry);
-    /// What take() wrote is undone, and with it what it found lost.
+    /// Restarts the scan for lost entries. Call this if the transaction of apply() was rolled back.
     void resetScan() { m_scanEpoch.reset(); }
 
 private:
-    /// A restored server's, while entries are compared with it.
+    /// The server epoch of the running full resync; empty if there is none.
     using Epoch = std::optional<qint64>;
 
     Result<Epoch> resyncEpoch() const;
@@ -44,7 +47,7 @@ private:
 
     StoreContext &m_context;
     Epoch m_scanEpoch;
-    qint64 m_scanPosition = std::numeric_limits<qint64>::min(); ///< position of the last entry looked at
+    qint64 m_scanPosition = std::numeric_limits<qint64>::min(); ///< of the last scanned entry
 };
 
 } // namespace daybook

@@ -11,13 +11,12 @@ namespace {
 
 using Supersedes = CoalescingPlan::Supersedes;
 
-/// Nothing has to be sent.
 CoalescingPlan noOperationPlan(Supersedes supersedes)
 {
     return {supersedes, std::nullopt, std::nullopt, std::nullopt};
 }
 
-/// A change of an entry that the server has.
+/// Plans an update or deletion of an entry that exists on the server.
 CoalescingPlan changePlan(const Mutation &mutation, Supersedes supersedes,
                           const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base)
 {
@@ -25,8 +24,8 @@ CoalescingPlan changePlan(const Mutation &mutation, Supersedes supersedes,
             baseVersion, base};
 }
 
-/// What takes over from \p formers starts from where they did, so that what did not arrive did nothing. With
-/// others' values that nobody saw the server shall not take it.
+/// Plans an operation that inherits the merge base of the \p superseded operations. If it would overwrite
+/// unseen remote values, it uses noVersion to force a conflict.
 CoalescingPlan replacementPlan(const QList<Operation> &superseded, const Mutation &mutation,
                                Supersedes supersedes)
 {
@@ -37,7 +36,7 @@ CoalescingPlan replacementPlan(const QList<Operation> &superseded, const Mutatio
     return changePlan(mutation, supersedes, isBaseCurrent ? superseded.first().baseVersion : noVersion, base);
 }
 
-/// An entry that the server does not have: there is only making it, or nothing.
+/// Plans a create, or nothing for a deletion, for an entry that does not exist on the server.
 CoalescingPlan createPlan(const Mutation &mutation, Supersedes supersedes)
 {
     if (mutation.isDeletion())
@@ -45,15 +44,17 @@ CoalescingPlan createPlan(const Mutation &mutation, Supersedes supersedes)
     return {supersedes, OperationType::CreateEntry, std::nullopt, std::nullopt};
 }
 
-/// The version an edit started from. An editor opened before the server's first confirmation knows none: if
-/// the server has just what it showed, that is it; else no version fits, and the server's refusal leads to a
-/// three-way merge. Who takes a deletion back started from its tombstone.
+/// Returns the If-Match version for a mutation of a synced entry.
+///
+/// If the user saw the current server state, or undoes a deletion, this is the current version. Otherwise it
+/// is an outdated version or noVersion, and the server's conflict response leads to a three-way merge.
 qint64 baseVersionOf(const Mutation &mutation, const ServerState &server)
 {
     const bool isBaseCurrent = server.deleted ? mutation.isUndo : mutation.base == server.fields;
     if (isBaseCurrent || isMutant(Mutant::BaseVersionFromPull))
         return server.version;
-    // Where it knew this version, it showed a change of it.
+    // If the editor knew the current version but showed other values, it showed a local change that no longer
+    // exists.
     const qint64 knownVersion = mutation.baseVersion.value_or(noVersion);
     return knownVersion < server.version ? knownVersion : noVersion;
 }
@@ -75,13 +76,14 @@ CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<S
         return noOperationPlan(Supersedes::AllOperations);
     if (overridesConflict(mutation, pending))
         return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
-    if (head.base) // a conflict that nobody decided is merged or comes again
+    if (head.base) // Keep the merge base, so that an unresolved conflict is merged or reported again.
         return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
-    // It was to make what is there from elsewhere, and nobody here has seen that.
+    // Another device has created the entry, and the user has not seen its content.
     return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
 }
 
-/// What would be shown if the last operation were not there; empty where that is nothing, or cannot be read.
+/// Returns the local state without the last operation, or an empty value if that state is deleted or
+/// unreadable.
 std::optional<EntryFields> stateWithoutLast(const std::optional<ServerState> &server,
                                             const QList<Operation> &operations)
 {
@@ -106,7 +108,8 @@ std::optional<EntryFields> mergeBase(const QList<Operation> &operations)
         if (later.baseVersion != noVersion || !later.base || previous.type == OperationType::DeleteEntry ||
             !isReadable(previous))
             continue;
-        // Else it starts from what was shown.
+        // Fields in which the later base differs from the preceding payload hold the values that the user
+        // last saw.
         for (const EntryField field : differingFields(*later.base, *payloadFields(previous)))
             copyField(*base, field, *later.base);
     }
@@ -124,7 +127,8 @@ bool isUnsent(const Operation &operation)
     return operation.state == OperationState::Pending && !operation.firstAttemptAt;
 }
 
-/// Each change there is one version.
+/// The server increments the version by one for each change, so the tombstone's version is the base version
+/// plus one.
 std::optional<ServerState> tombstoneOf(const QList<Operation> &operations)
 {
     const auto last = std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
@@ -204,7 +208,7 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
             return noOperationPlan(Supersedes::LastOperation);
         if (last.type == OperationType::CreateEntry || isUnknownToServer)
             return createPlan(mutation, Supersedes::LastOperation);
-        if (last.base) // else it cannot be read, and is kept as it is
+        if (last.base) // An operation without a base is unreadable and must be kept.
             return replacementPlan({last}, mutation, Supersedes::LastOperation);
     }
     const auto version = mutation.unseenFields.isEmpty() ? std::nullopt : std::optional(noVersion);

@@ -8,29 +8,28 @@
 
 namespace daybook {
 
-/// One that no entry ever has: what starts from it is refused by the server, and merged or in conflict then.
+/// A base version that no entry has. The server responds to it with a conflict, which triggers a three-way
+/// merge.
 constexpr qint64 noVersion = 0;
 
-/// What a person wants an entry to become.
+/// Describes the state that the user wants an entry to have.
 struct Mutation
 {
-    std::optional<EntryFields> fields; ///< empty: it shall be gone
-    EntryFields base;                  ///< the values the person saw when deciding
-    std::optional<qint64> baseVersion; ///< the server's version of them; empty where it had none
-    bool isUndo = false; ///< undo: what was before shall be again, refused or contested as it may be
-    bool resolvesConflict =
-        false; ///< made of both sides of a conflict, so that it may write over the other one
-    QList<EntryField> unseenFields =
-        {}; ///< where it would write over others' values that the person did not see
+    std::optional<EntryFields> fields; ///< empty for a deletion
+    EntryFields base;                  ///< the values that the user saw before the change
+    std::optional<qint64> baseVersion; ///< the server version of base, if any
+    bool isUndo = false;               ///< restores an earlier state, even if that is rejected or in conflict
+    bool resolvesConflict = false;     ///< may overwrite the server's side of a conflict
+    QList<EntryField> unseenFields = {}; ///< would overwrite remote values that the user has not seen
 
     bool isDeletion() const { return !fields; }
 };
 
-/// The unfinished operations of an entry, in the order of intents, and what decides about them.
+/// The unfinished operations of an entry in queue order.
 struct PendingOperations
 {
     QList<Operation> operations;
-    /// The first one was sent without an answer, whatever a later attempt was told.
+    /// True if the server may have executed an attempt of the first operation, regardless of later responses.
     bool mayHaveArrived = false;
 
     const Operation *head() const { return operations.isEmpty() ? nullptr : &operations.first(); }
@@ -39,59 +38,66 @@ struct PendingOperations
     bool isQuarantined() const { return head() != nullptr && head()->state == OperationState::Quarantined; }
 };
 
-/// What an intent does to the unfinished operations of its entry.
+/// Describes how a mutation changes the queued operations of its entry.
 struct CoalescingPlan
 {
     enum class Supersedes {
-        Nothing,       ///< the new operation stands behind them
-        LastOperation, ///< that one never left, so both go out as one, or none where nothing is left to say
-        AllOperations, ///< the first is refused or in conflict, and this decides it
+        Nothing,       ///< the new operation is appended
+        LastOperation, ///< the last operation is unsent and is coalesced with the mutation
+        AllOperations, ///< the first operation has failed, and the mutation replaces all
     };
 
     Supersedes supersedes = Supersedes::Nothing;
-    std::optional<OperationType> operationType; ///< empty: the server need not hear of it
-    std::optional<qint64> baseVersion; ///< empty also where an earlier operation's reply will tell it
-    std::optional<EntryFields> base;   ///< empty for a create
+    std::optional<OperationType> operationType; ///< empty if nothing has to be sent
+    std::optional<qint64> baseVersion;          ///< empty if a preceding operation's response provides it
+    std::optional<EntryFields> base;            ///< empty for a create
 
     bool operator==(const CoalescingPlan &) const = default;
 };
 
-/// Whether the server has an entry, and not as a deleted one.
+/// Returns true if the server has the entry and it is not a tombstone.
 inline bool existsOnServer(const std::optional<ServerState> &server) { return server && !server->deleted; }
-/// Whether the server has just what is shown, or both have nothing.
+/// Returns true if the local state equals the server state, or if the entry exists on neither side.
 bool matchesServerState(const Entry &entry);
 
-/// Whether an operation waits to be sent for the first time: nobody but this computer knows of it.
+/// Returns true if \p operation has never been leased, so that the server cannot know it.
 bool isUnsent(const Operation &operation);
-/// What the server has of an entry since it confirmed the last one of its \p operations, a deletion. Nothing
-/// where that is forgotten, or somebody else was first.
+/// Returns the server's tombstone if the last acknowledged operation in \p operations is a deletion. Returns
+/// an empty value otherwise, for example if the deletion has been purged.
 std::optional<ServerState> tombstoneOf(const QList<Operation> &operations);
 
-/// What unfinished \p operations of an entry start from together: as the first one, but for others' values
-/// that a later one would write over unseen. Empty where that is not known.
+/// Returns the common merge base of an entry's unfinished \p operations, or an empty value if it is unknown.
+///
+/// This is the base of the first operation, except in fields where a later operation would overwrite a remote
+/// value that the user has not seen.
 std::optional<EntryFields> mergeBase(const QList<Operation> &operations);
 
-/// What is shown once \p givenUp is not wanted any more: what the server is known to have, without what may
-/// be just that change. Empty: nothing, as where it brought the entry back from \p tombstone.
+/// Returns the server state without the effect of the \p canceled operation, which that state may already
+/// include.
+///
+/// An empty result means that the entry is deleted, for example if the operation restored it from \p
+/// tombstone.
 std::optional<EntryFields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
                                         const std::optional<ServerState> &tombstone = {});
 
-/// Whether the intent takes over from the first operation, since that is refused or in conflict. One that is
-/// refused but may have arrived earlier is given up, and its receipt asked for first. What takes back also
-/// takes over from what certainly never arrived.
+/// Returns true if \p mutation may supersede the entry's first operation.
+///
+/// This requires a conflict, or a rejection of an operation that cannot have been executed. An undo may also
+/// supersede an operation whose attempts certainly did not reach the server.
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending);
 
-/// Whether the intent writes over the other side of a conflict: what was made to decide it does, and whatever
-/// comes after two entries of one id, since nothing was before them that it could start from.
+/// Returns true if \p mutation overwrites the server's side of a conflict. This applies to an explicit
+/// resolution, and to any mutation after a conflicting create, which has no merge base.
 bool overridesConflict(const Mutation &mutation, const PendingOperations &pending);
 
-/// Whether the intent comes to what would be shown without the last operation, which never left and need
-/// not.
+/// Returns true if \p mutation restores the state before the last operation and that operation is unsent.
 bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerState> &server,
                           const PendingOperations &pending);
 
-/// The merging rules, one place: \p server is the entry's last known state there. Where something is sent
-/// behind a refused head, that one has to be given up.
+/// Decides how \p mutation is coalesced with the \p pending operations, without side effects. \p server is
+/// the last known server state. See "Coalescing" in queue.md.
+///
+/// If the plan appends an operation behind a rejected head, the caller must cancel the head.
 CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerState> &server,
                         const PendingOperations &pending);
 

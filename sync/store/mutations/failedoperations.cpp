@@ -11,14 +11,14 @@ namespace daybook {
 
 namespace {
 
-/// Whether all that is left is the question what became of a change that was given up.
+/// Returns true if the entry's only unfinished operation is already being canceled.
 bool isOnlyCancellationPending(const PendingOperations &pending)
 {
     return pending.operations.size() == 1 && pending.head()->cancelRequested;
 }
 
-/// What is shown, with what only others changed where it is in conflict. What a restored server has is older
-/// than what the conflict started from, and no change.
+/// Returns the local fields, merged with the fields that only the server changed if the entry is in conflict.
+/// A server version older than the merge base comes from a restored server and is not a change.
 EntryFields fieldsToResend(const Entry &entry, const PendingOperations &pending)
 {
     const Operation &head = *pending.head();
@@ -33,8 +33,8 @@ bool isRetryable(const Operation &head)
     return head.state == OperationState::PermanentFailed || head.state == OperationState::RetryWaiting;
 }
 
-/// What a change started from, where a restored server does not have that any more: without the change only
-/// this computer has it. Empty otherwise, and where the server's side is there to be taken.
+/// Returns the merge base of \p head as an entry if a restored server has lost that state, so that only this
+/// device has it. Returns an empty value in a conflict, where the user can choose the server state.
 std::optional<Entry> lostMergeBase(const Operation &head, const Entry &entry)
 {
     const bool isLost = !entry.server || entry.server->version < head.baseVersion;
@@ -47,7 +47,7 @@ std::optional<Entry> lostMergeBase(const Operation &head, const Entry &entry)
 Result<void> checkDiscardable(const PendingOperations &pending)
 {
     if (pending.head() == nullptr || (isOnlyCancellationPending(pending) && !pending.isQuarantined()))
-        return staleError(QStringLiteral("the entry has no change that could be discarded any more"));
+        return staleError(QStringLiteral("the entry has no change to discard"));
     return {};
 }
 
@@ -59,7 +59,7 @@ Result<void> FailedOperations::retry(Transaction &transaction, const ClientEntry
     if (!head)
         return head.error();
     if (!*head || !isRetryable(**head))
-        return staleError(QStringLiteral("nothing about the entry is refused or waits any more"));
+        return staleError(QStringLiteral("the entry has no change to retry"));
     if (const auto sent = m_writer.requeue(transaction, **head); !sent)
         return sent;
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
@@ -88,10 +88,10 @@ Result<void> FailedOperations::discard(Transaction &transaction, const ClientEnt
     if (!entry)
         return entry.error();
     if (!*entry)
-        return corruptRowError(QStringLiteral("an operation without its entry"));
+        return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
     const Operation &head = *pending->head();
-    // A quarantined operation cannot be leased for withdrawal. If the server executed it, the pull shows
-    // that.
+    // A quarantined operation cannot be leased for cancellation. If the server executed it, the next pull
+    // delivers the change.
     if (pending->mayHaveArrived && !pending->isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
         return discardPossiblyDelivered(transaction, head, **entry);
     if (const auto discarded =
@@ -112,7 +112,8 @@ Result<bool> FailedOperations::mayHaveArrived(const ClientEntryId &id) const
     return pending ? Result<bool>(pending->mayHaveArrived) : Result<bool>(pending.error());
 }
 
-/// What is known of the server is shown at once. If it turns out to have the operation, that is taken back.
+/// Reverts the local state immediately and requests cancellation. If the server has executed the operation,
+/// Reconciler later queues a compensating operation.
 Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction, const Operation &head,
                                                         const Entry &entry)
 {
@@ -128,7 +129,7 @@ Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction
         return discarded;
     if (const auto canceled = m_writer.requestCancel(transaction, head); !canceled)
         return canceled;
-    if (lost) // it goes out again behind what was given up
+    if (lost) // Resend the lost state after the canceled operation.
         if (const auto queued = m_context.queue.append(
                 transaction, makeOperation(*lost, m_context.random, m_context.clock.now()));
             !queued)
@@ -142,12 +143,12 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const ClientE
     if (!pending)
         return pending.error();
     if (!pending->isRejected() && !pending->hasConflict())
-        return staleError(QStringLiteral("nothing about the entry is refused or in conflict any more"));
+        return staleError(QStringLiteral("the entry is no longer rejected or in conflict"));
     const auto stored = m_context.entries.find(id);
     if (!stored)
         return stored.error();
     if (!*stored)
-        return corruptRowError(QStringLiteral("an operation without its entry"));
+        return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
     const Entry &entry = **stored;
     Mutation mutation{entry.deleted ? std::nullopt : std::optional(fieldsToResend(entry, *pending)),
                       entry.fields, serverVersion(entry), false, pending->hasConflict()};

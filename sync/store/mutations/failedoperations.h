@@ -4,23 +4,27 @@
 
 namespace daybook {
 
-/// What a person does about a change that does not go on: refused, waiting or in conflict. **Thread:** that
-/// of the tables.
+/// Retries, discards or replaces operations that are rejected, backing off, in conflict or quarantined.
+///
+/// The EntryStore functions of the same names document the behavior. Use it only in the thread of its
+/// context.
 class FailedOperations
 {
 public:
     explicit FailedOperations(StoreContext &context) : m_context(context), m_writer(context) {}
 
     Result<void> retry(Transaction &transaction, const ClientEntryId &id);
-    /// False where it is not this code any more that holds the entry.
+    /// Retries the entry's operation if its last error is still \p errorCode; otherwise returns false.
     Result<bool> retryRejected(Transaction &transaction, const ClientEntryId &id, const QString &errorCode);
     Result<void> discard(Transaction &transaction, const ClientEntryId &id);
     Result<void> sendAsNew(Transaction &transaction, const ClientEntryId &id);
-    /// Whether the entry has a change that was sent without an answer.
+    /// Returns true if the entry's first operation may have been executed without the client receiving a
+    /// response.
     Result<bool> mayHaveArrived(const ClientEntryId &id) const;
-    /// The server did not do what was given up: what the person wants by now takes over from it, if anything.
+    /// Finishes a canceled operation that the server did not execute. If later operations exist, one new
+    /// operation supersedes all of them; otherwise the operation is discarded.
     Result<void> replaceCanceled(Transaction &transaction, const ClientEntryId &id);
-    /// Marks the first operation of an entry for withdrawal if a successor is queued behind it. See queue.md.
+    /// Requests cancellation of the entry's first operation if a successor is queued behind it. See queue.md.
     Result<void> cancelIfSuperseded(Transaction &transaction, const ClientEntryId &id);
     /// Cancels the failed first operation of an entry if a deletion is queued behind it. See queue.md.
     Result<void> unblockDeletion(Transaction &transaction, const ClientEntryId &id);

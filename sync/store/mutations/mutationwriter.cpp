@@ -18,8 +18,8 @@ std::optional<qint64> serverVersion(const Entry &entry)
 
 namespace {
 
-/// Of the \p fields, those that are shown as the server has them, so that it was not a waiting change from
-/// here that wrote them.
+/// Returns the \p fields whose local value equals the server's value and was therefore not written by a
+/// pending local change.
 QList<EntryField> remotelyWrittenFields(const QList<EntryField> &fields, const Entry &entry)
 {
     if (!existsOnServer(entry.server))
@@ -33,7 +33,7 @@ QList<EntryField> remotelyWrittenFields(const QList<EntryField> &fields, const E
 
 } // namespace
 
-// --- Intents ---------------------------------------------------------------------------------------------
+// --- Mutations -------------------------------------------------------------------------------------------
 
 Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
                                  bool mayExistOnServer)
@@ -60,16 +60,18 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
     const auto pending = pendingOperations(edit.id);
     if (!pending)
         return pending.error();
-    // What the editor showed may have changed since: what was not touched in it stays as it is by now.
+    // The entry may have changed while the editor was open. Fields that the user did not touch keep their
+    // current values.
     const MergeResult merged = mergeFields(edit.base, edit.fields, before->fields);
-    // Saving what is shown anyway says something only where that was refused: it is sent again. It decides no
-    // conflict, since an editor does not show the server's side.
+    // Saving unchanged values resends a rejected operation. It does not resolve a conflict, because the
+    // editor does not show the server's side.
     const bool isUnchanged = merged.fields == before->fields;
     const bool shouldResend =
         isUnchanged && pending->isRejected() && edit.baseVersion == serverVersion(*before);
     if ((isUnchanged || edit.fields == edit.base) && !shouldResend)
         return UndoableChange();
-    // Where both changed a field, it starts from what the editor showed, all else from what is there.
+    // For fields that both sides changed, the base is the editor's initial value. For all others, it is the
+    // current value.
     const EntryFields base =
         merged.isConflictFree() ? before->fields : mergeFields(edit.fields, edit.base, before->fields).fields;
     Mutation mutation{merged.fields, base, edit.baseVersion};
@@ -105,10 +107,10 @@ Result<void> MutationWriter::resolveConflict(Transaction &transaction, const Con
     if (!pending)
         return pending.error();
     if (!*stored || !pending->hasConflict())
-        return staleError(QStringLiteral("the entry is not in conflict any more"));
+        return staleError(QStringLiteral("the entry is no longer in conflict"));
     const Entry &before = **stored;
     if (serverVersion(before) != resolution.serverVersion)
-        return staleError(QStringLiteral("the entry has changed on the server since it was shown"));
+        return staleError(QStringLiteral("the entry has changed on the server since it was displayed"));
     const EntryFields base = existsOnServer(before.server) ? before.server->fields : before.fields;
     if (resolution.duplicate)
         if (const auto added = add(transaction, copyId, *resolution.duplicate); !added)
@@ -125,7 +127,7 @@ Result<Entry> MutationWriter::visibleEntry(const ClientEntryId &id) const
     if (!stored)
         return stored.error();
     if (!*stored || (*stored)->deleted)
-        return Error{ErrorKind::NotFound, QStringLiteral("there is no such entry any more")};
+        return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
     return **stored;
 }
 
@@ -149,8 +151,8 @@ Result<void> MutationWriter::write(Transaction &transaction, const Entry &before
     return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
 }
 
-/// What goes out of sight, and the other side of a conflict that is decided, so that a hasty decision loses
-/// nothing.
+/// Saves the overwritten local state. If the mutation resolves a conflict, also saves the server's side, so
+/// that the user can restore either.
 Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry &before,
                                            const Mutation &mutation, const PendingOperations &pending)
 {
@@ -195,7 +197,7 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &befo
         if (!superseded)
             return superseded.error();
         if (!*superseded)
-            return staleError(QStringLiteral("the operation has left meanwhile"));
+            return staleError(QStringLiteral("the operation has already been sent"));
         failpoint(Failpoint::OperationsSuperseded);
     }
     return operation ? m_context.queue.append(transaction, *operation) : Result<void>();
@@ -204,15 +206,15 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &befo
 Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &operation)
 {
     Operation requeued = withState(operation, OperationState::Pending);
-    if (operation.state == OperationState::PermanentFailed) { // what a wait left open still is
+    // A retry's error code is kept: it shows that a response is missing.
+    if (operation.state == OperationState::PermanentFailed) {
         requeued.lastErrorCode.clear();
         requeued.lastErrorDetail.clear();
     }
     const auto moved = m_context.queue.transition(transaction, operation, requeued);
     if (!moved)
         return moved.error();
-    return *moved ? Result<void>()
-                  : staleError(QStringLiteral("nothing about the entry is refused or waits any more"));
+    return *moved ? Result<void>() : staleError(QStringLiteral("the entry has no change to retry"));
 }
 
 Result<void> MutationWriter::requestCancel(Transaction &transaction, const Operation &head)
@@ -226,7 +228,7 @@ Result<void> MutationWriter::requestCancel(Transaction &transaction, const Opera
     return requeue(transaction, canceled);
 }
 
-/// Those behind the first one wait for it, so that no other can have left.
+/// Only the first operation can have been sent, so only its attempts are examined.
 Result<PendingOperations> MutationWriter::pendingOperations(const ClientEntryId &id) const
 {
     auto operations = m_context.queue.unfinishedOperations(id);

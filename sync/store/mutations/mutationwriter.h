@@ -7,36 +7,41 @@
 
 namespace daybook {
 
-/// The server's version of what is shown; empty where it has none.
+/// Returns the version of the entry's server state, or an empty value if there is none.
 std::optional<qint64> serverVersion(const Entry &entry);
 
-/// Writes what a person wants of an entry: the entry, its past and its operations. In the local-only account
-/// there are no operations. **Thread:** that of the tables.
+/// Writes a mutation to the entry, its revisions and its operation queue. The local-only account has no
+/// operations.
+///
+/// Use it only in the thread of its context.
 class MutationWriter
 {
 public:
     explicit MutationWriter(StoreContext &context) : m_context(context) {}
 
-    /// What an intent changed, as far as it can be taken back: nothing where it changed nothing, or what was
-    /// in conflict, since that could write over the other side.
+    /// The change to record for undo. It is empty if nothing changed, or if the entry was in conflict,
+    /// because undo could then overwrite the server's side.
     using UndoableChange = std::optional<EntryChange>;
     Result<void> add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
                      bool mayExistOnServer = false);
     Result<UndoableChange> edit(Transaction &transaction, const EntryEdit &edit);
     Result<UndoableChange> remove(Transaction &transaction, const ClientEntryId &id);
-    /// What is kept apart becomes the entry \p apart. Stale where the entry is not in conflict any more, or
-    /// with another version than was decided about.
+    /// Applies \p resolution. If it keeps both versions, the copy is added as entry \p copyId.
+    ///
+    /// Fails with Stale if the conflict no longer exists or the server version has changed.
     Result<void> resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
                                  const ClientEntryId &copyId);
 
-    /// What stands between the entry and the server.
     Result<PendingOperations> pendingOperations(const ClientEntryId &id) const;
-    /// An edit or a deletion, also of what is shown as deleted: that comes back or stays so.
+    /// Applies \p mutation to the entry \p before, which may be locally deleted, and queues the resulting
+    /// operation.
     Result<void> write(Transaction &transaction, const Entry &before, const Mutation &mutation,
                        const PendingOperations &pending);
-    /// With the same id: the server replays what it did, and does not remember that it refused.
+    /// Makes \p operation pending again. It keeps its id, because the server replays executed operations and
+    /// does not store rejections.
     Result<void> requeue(Transaction &transaction, const Operation &operation);
-    /// Whether the server has it decides how things go on, so it is asked soon.
+    /// Marks \p head for cancellation on the server and makes it ready immediately, because later operations
+    /// depend on the outcome.
     Result<void> requestCancel(Transaction &transaction, const Operation &head);
 
 private:

@@ -16,7 +16,7 @@ namespace daybook {
 
 namespace {
 
-/// One step on the state table's way to done, since a proof may come late and in any state.
+/// Returns the next state on a valid path to Done. A late acknowledgment can arrive in any state.
 OperationState nextStateTowardDone(OperationState state)
 {
     switch (state) {
@@ -27,8 +27,9 @@ OperationState nextStateTowardDone(OperationState state)
     }
 }
 
-/// Whether the server did what is not wanted any more; where that was proved before, it is taken back
-/// already. What became of an operation that is forgotten is not known; then it counts where it is news.
+/// Returns true if the server executed an operation that the user no longer wants and that has not been
+/// compensated yet. If the operation has been purged, this is assumed whenever the acknowledged version is
+/// new.
 bool needsCompensation(const std::optional<Operation> &operation, const std::optional<Entry> &entry,
                        const ServerState &server)
 {
@@ -39,7 +40,7 @@ bool needsCompensation(const std::optional<Operation> &operation, const std::opt
     return !entry || !entry->server || entry->server->version < server.version;
 }
 
-/// A deletion of what the server never heard of is answered without a version.
+/// The server acknowledges the deletion of an unknown entry with version 0, which is not a state to store.
 std::optional<ServerState> versionedState(const ServerState &server)
 {
     return server.deleted && server.version == 0 ? std::nullopt : std::optional(server);
@@ -54,7 +55,7 @@ bool matchesPayload(const Acknowledgment &acknowledgment)
     return sent && *sent == server.fields;
 }
 
-/// Whether the server already has what the operation wants.
+/// Returns true if the server already has the state that \p operation requests.
 Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
 {
     if (operation.type == OperationType::DeleteEntry)
@@ -79,8 +80,9 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Ackno
     return {};
 }
 
-/// Mostly they still stand as they left, and the server has what they asked for: then nothing needs to be
-/// read, and all take as many statements as one. Gives the entries of those.
+/// Handles the common case in bulk: the operation is still leased, and the server stored exactly its payload.
+/// The number of statements does not depend on the batch size.
+/// \returns the ids of the entries that were handled.
 Result<QSet<ClientEntryId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
                                                              const QList<Acknowledgment> &acknowledgments)
 {
@@ -133,7 +135,7 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
-/// \p operation is empty where it is forgotten.
+/// Handles an operation that lost its lease or was canceled. \p operation is empty if it has been purged.
 Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowledgment &acknowledgment,
                                          const std::optional<Operation> &operation)
 {
@@ -146,7 +148,8 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
     const bool existedBefore =
         lease.operation.mayExistOnServer && outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
     const bool shouldCompensate = !existedBefore && needsCompensation(operation, *stored, server);
-    // An entry that is out of sight here may still exist there: then it is kept as a deleted one.
+    // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
+    // queued.
     const Entry local = stored->value_or(Entry{id, server.fields, true, {}, {}});
     if (!*stored && shouldCompensate && !server.deleted)
         if (const auto inserted = m_context.entries.insert(transaction, local); !inserted)
@@ -166,11 +169,11 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
                                         const AttemptOutcome &outcome,
                                         const std::optional<ServerState> &server)
 {
-    // An answer of today that is older than what the change started from comes from a restored server.
+    // A fresh response with a version below the base version comes from a restored server.
     if (server && !outcome.replayed && server->version < operation.baseVersion)
         if (const auto cleared = m_context.entries.clearServerState(transaction, operation.entryId); !cleared)
             return cleared;
-    // That there was no such entry another day says nothing of today.
+    // A replayed 404 may be stale, so keep the cached server state.
     if (server || !outcome.replayed)
         if (const auto updated = updateServerState(transaction, operation.entryId, server); !updated)
             return updated;
@@ -178,7 +181,7 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     if (!entry)
         return entry.error();
     if (!*entry)
-        return corruptRowError(QStringLiteral("an operation without its entry"));
+        return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
     const std::optional<ServerState> &remote = (*entry)->server;
     const auto satisfied = isSatisfiedBy(operation, remote);
     if (!satisfied)
@@ -212,7 +215,7 @@ Result<void> Reconciler::updateServerState(Transaction &transaction, const Clien
     return server->deleted ? ChangeApplier(m_context).recordDeletion(transaction) : Result<void>();
 }
 
-/// False where it does not stand as \p operation says.
+/// Moves \p operation to \p state. Returns false if the stored row no longer matches \p operation.
 Result<bool> Reconciler::transition(Transaction &transaction, Operation &operation, OperationState state)
 {
     Operation to = withState(operation, state);
@@ -233,13 +236,14 @@ Result<void> Reconciler::markDone(Transaction &transaction, Operation operation,
         if (!moved)
             return moved.error();
         if (!*moved)
-            return Error{ErrorKind::Internal, QStringLiteral("an operation changed under the write lock")};
+            return Error{ErrorKind::Internal,
+                         QStringLiteral("an operation changed while the write lock was held")};
     }
     return m_context.queue.setBaseVersion(transaction, operation.entryId, version);
 }
 
-/// Lets the server end with what the person saw when the proof came. What others wrote after \p proved makes
-/// that a conflict.
+/// Queues an operation that changes the \p acknowledged server state into the \p local state. If another
+/// device changes the entry first, that operation results in a conflict.
 Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local,
                                     const ServerState &acknowledged)
 {
@@ -251,13 +255,14 @@ Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local
         return {};
     const Operation *head = unfinished->isEmpty() ? nullptr : &unfinished->first();
     const bool wasSent = head != nullptr && head->firstAttemptAt;
-    // What has left cannot be taken back; its own answer will tell how it went. That of a change which is
-    // given up tells nothing, unless a later one stands behind it.
+    // A sent operation cannot be replaced, and its own response will reconcile the entry. This does not hold
+    // if the last operation is canceled.
     if (wasSent && !unfinished->last().cancelRequested)
         return {};
     if (matchesServerState({local.id, local.fields, local.deleted, (*entry)->server, {}}))
         return wasSent ? Result<void>() : m_context.replaceOperations(transaction, local.id, nullptr);
-    // Made behind the one that is proved, from what that left: else a merge would take the rest from there.
+    // Keep an unsent operation only if it is based on the acknowledged state. With another base, a later
+    // merge would restore the unwanted values.
     const bool isBasedOnResponse =
         head != nullptr && head->baseVersion == acknowledged.version &&
         (acknowledged.deleted || !head->base || *head->base == acknowledged.fields);
@@ -267,13 +272,14 @@ Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local
                                         m_context.random, m_context.clock.now());
     if (!wasSent)
         return m_context.replaceOperations(transaction, local.id, &operation);
-    operation.baseVersion.reset(); // the answer to what has left will tell it
+    operation.baseVersion.reset(); // Set from the response to the sent operation.
     return m_context.queue.append(transaction, operation);
 }
 
-/// Where an edit and the server's change touch different fields, one operation with both takes over.
-/// Otherwise the conflict stays for the person, as where a restored server lacks what the edit started from:
-/// nobody changed that back.
+/// Supersedes the conflicting update with a merged update if the two sides changed different fields.
+///
+/// Otherwise the conflict remains for the user. It also remains if a restored server has lost the merge base,
+/// because the difference is then not a remote edit.
 Result<void> Reconciler::merge(Transaction &transaction, const Operation &conflicting, const Entry &entry)
 {
     if (matchesServerState(entry))
@@ -289,8 +295,8 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     const auto operations = m_context.queue.unfinishedOperations(entry.id);
     if (!operations)
         return operations.error();
-    if (const auto base = mergeBase(*operations);
-        base != conflicting.base) { // one behind it is contested, too
+    // A later operation has another base.
+    if (const auto base = mergeBase(*operations); base != conflicting.base) {
         const Operation combined = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
                                                  noVersion, base, m_context.random, m_context.clock.now());
         return m_context.replaceOperations(transaction, entry.id, &combined);
@@ -316,8 +322,8 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     return m_context.replaceOperations(transaction, entry.id, &merged);
 }
 
-/// What was deleted from here and brought back is deleted there as before, only that a restored server gave
-/// the tombstone another version than the next one.
+/// Resends an update that undoes this device's own deletion if the tombstone has an unexpected version. This
+/// can happen after a server restore.
 Result<void> Reconciler::restoreDeleted(Transaction &transaction, const Operation &conflicting,
                                         const Entry &entry)
 {

@@ -8,18 +8,23 @@ namespace daybook {
 
 struct Acknowledgment;
 
-/// Brings what the server said about an operation into the account's tables. **Thread:** that of the tables.
+/// Applies the server's responses to the entries and the operation queue. Use it only in the thread of its
+/// context.
 class Reconciler
 {
 public:
     explicit Reconciler(StoreContext &context) : m_context(context) {}
 
-    /// The server has these operations, each of another entry, in whatever state they are here by now. Where
-    /// one was superseded or discarded meanwhile, or perhaps was, another one is queued, so that the server
-    /// ends with what the person sees.
+    /// Marks operations as done, regardless of their current state. Each must belong to a different entry.
+    ///
+    /// If an operation has been superseded, discarded or canceled, a compensating operation is queued, so
+    /// that the server converges on the local state.
     Result<void> acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments);
-    /// The server did not execute the operation (being sent), because the entry there is \p server now, or
-    /// nothing. Ends as one merged operation, in conflict, or as done where both want the same.
+    /// Handles a conflict response to the leased \p operation. \p server is the current server state, or
+    /// empty if the entry does not exist there.
+    ///
+    /// The operation is superseded by a merge, stays in conflict, or is done if the server already has the
+    /// desired state.
     Result<void> handleConflict(Transaction &transaction, const Operation &operation,
                                 const AttemptOutcome &outcome, const std::optional<ServerState> &server);
 

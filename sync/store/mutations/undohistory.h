@@ -6,33 +6,33 @@
 
 namespace daybook {
 
-/// The person's last intents, to be taken back and done again, the latest first. What was taken back is kept
-/// as the change that did so; taking that one back is doing it again.
-/// **Owner:** EntryStore, so that it ends with the account's session. In memory only.
+/// Holds the undo and redo stacks of an EntryStore in memory.
+///
+/// The redo stack stores the inverse changes that undo made, so redo is the same operation as undo.
 class UndoHistory
 {
 public:
     enum class Direction { Undo, Redo };
 
-    // The oldest are forgotten beyond these.
+    // The oldest mutations are dropped beyond these limits.
     static constexpr qsizetype maxMutations = 100;
-    static constexpr qsizetype maxChanges = 100'000; ///< of all intents together
+    static constexpr qsizetype maxChanges = 100'000; ///< total over all mutations
 
     const UndoState &state() const { return m_state; }
 
-    /// A new intent: what was taken back before cannot be done again any more.
+    /// Pushes a new mutation and clears the redo stack.
     void record(MutationKind kind, const QList<EntryChange> &changes);
 
-    /// What was done after all this.
+    /// Appends the mutations of \p later, which were made after all mutations in this history.
     void append(const UndoHistory &later);
 
-    /// The changes to take back next; empty where there are none.
+    /// Returns the changes to revert next, or an empty list if the stack is empty.
     QList<EntryChange> next(Direction direction) const;
-    /// next() was taken back by the changes \p made; \p left of it stays to be taken back later, the rest is
-    /// forgotten.
+    /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The \p
+    /// remaining changes stay on the original stack.
     void markReverted(Direction direction, const QList<EntryChange> &inverse,
                       const QList<EntryChange> &remaining);
-    /// An entry came back under another id.
+    /// Replaces the id of an entry that was restored under a new id.
     void rename(const ClientEntryId &from, const ClientEntryId &to);
 
 private:
@@ -47,7 +47,7 @@ private:
     void trim();
     void updateState();
 
-    MutationStack m_undo; ///< oldest first, as m_redo
+    MutationStack m_undo; ///< both stacks are oldest first
     MutationStack m_redo;
     UndoState m_state;
 };

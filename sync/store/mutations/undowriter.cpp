@@ -10,7 +10,7 @@ namespace daybook {
 
 namespace {
 
-/// A deletion that the server may have by now.
+/// Returns true if the queued deletion may have reached the server.
 bool isDeletionInFlight(const Mutation &mutation, const PendingOperations &pending)
 {
     const Operation &last = pending.operations.last();
@@ -23,8 +23,8 @@ Mutation undoMutation(const std::optional<EntryFields> &fields, const Entry &ent
     return {fields, entry.fields, serverVersion(entry), true};
 }
 
-/// Where others changed the same since, it starts from before that, and no version fits: the server's refusal
-/// leads to a conflict.
+/// Returns an undo mutation for fields that another device has changed since. It is based on the state before
+/// the remote change, so the server responds with a conflict.
 Mutation conflictingUndoMutation(const std::optional<EntryFields> &fields, const EntryChange &change,
                                  const Entry &entry)
 {
@@ -45,13 +45,14 @@ void UndoResult::operator+=(const UndoResult &other)
 Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
     if (changes.isEmpty() && hasConflict)
-        return Error{ErrorKind::Stale, QStringLiteral("the entry is in conflict; decide about that first"),
+        return Error{ErrorKind::Stale, QStringLiteral("the entry is in conflict; resolve the conflict first"),
                      QStringLiteral("IN_CONFLICT")};
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, QStringLiteral("the entry has changed since"),
+        return Error{ErrorKind::Stale, QStringLiteral("the entry has been changed in the meantime"),
                      QStringLiteral("CHANGED_SINCE")};
     if (changes.size() < requestedCount)
-        return Error{ErrorKind::Stale, QStringLiteral("some of the entries have changed since"),
+        return Error{ErrorKind::Stale,
+                     QStringLiteral("some of the entries have been changed in the meantime"),
                      QStringLiteral("SOME_CHANGED_SINCE")};
     return {};
 }
@@ -89,7 +90,7 @@ Result<void> UndoWriter::revert(Transaction &transaction, const EntryChange &cha
     if (!*stored || (*stored)->deleted)
         return {};
     const Entry &entry = **stored;
-    // What others made of other fields since stays; what they made of the same ones is in conflict with it.
+    // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
         mergeFields(*change.after, change.before.value_or(*change.after), entry.fields);
     const std::optional<EntryFields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
@@ -110,8 +111,8 @@ Result<void> UndoWriter::revert(Transaction &transaction, const EntryChange &cha
     return {};
 }
 
-/// Without a change that is in conflict the other side stays. Where more stands here than that change, or
-/// nothing there, the person decides.
+/// Reverts a conflicting change by accepting the server state. If the entry has further local changes or is
+/// deleted on the server, the user must resolve the conflict instead.
 Result<void> UndoWriter::acceptServerState(Transaction &transaction, const EntryChange &change,
                                            const Entry &entry, const PendingOperations &pending,
                                            UndoResult &result)
@@ -126,7 +127,7 @@ Result<void> UndoWriter::acceptServerState(Transaction &transaction, const Entry
     return m_context.updateSyncStatus(transaction, change.id, RevisionReason::Edited);
 }
 
-/// What is shown as deleted, since the server has not said yet that it is.
+/// Restores an entry whose deletion has not been acknowledged yet.
 Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryChange &deletion,
                                         const Entry &entry, UndoResult &result)
 {
@@ -139,7 +140,8 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryCha
     if (!cancelsLastOperation(mutation, entry.server, *pending)) {
         if (pending->hasConflict())
             return acceptServerState(transaction, deletion, entry, *pending, result);
-        if (isDeletionInFlight(mutation, *pending) && !pending->isRejected()) // which any change gives up
+        // MutationWriter cancels a rejected head itself.
+        if (isDeletionInFlight(mutation, *pending) && !pending->isRejected())
             if (const auto canceled = m_writer.requestCancel(transaction, pending->operations.last());
                 !canceled)
                 return canceled;
@@ -150,8 +152,8 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryCha
     return {};
 }
 
-/// What is gone. Where the server had it, that keeps a tombstone: only who knows its version may bring the
-/// entry back, else the id is spent.
+/// Restores an entry whose row has been removed. If the server has a tombstone, restoring the id requires the
+/// tombstone's version. If that version is unknown, the entry gets a new id.
 Result<void> UndoWriter::recreate(Transaction &transaction, const EntryChange &deletion, UndoResult &result)
 {
     const auto operations = m_context.queue.operationsOf(deletion.id);
@@ -190,7 +192,7 @@ Result<bool> UndoWriter::mayBeKnownToServer(const ClientEntryId &id) const
         if (delivery->hasFinalResponse || delivery->mayHaveArrived)
             return true;
     }
-    // Otherwise what the entry began with is forgotten by now.
+    // If the create has been purged, the server may have acknowledged it.
     return operations->isEmpty() || operations->first().type != OperationType::CreateEntry;
 }
 

@@ -7,21 +7,21 @@
 
 namespace daybook {
 
-/// What became of changes that were to be taken back. The others are left alone, since what is shown is not
-/// what they made of it.
+/// The result of reverting changes. A change is skipped if its entry has been modified since.
 struct UndoResult
 {
-    QList<EntryChange> changes;                             ///< what took them back
-    QList<std::pair<ClientEntryId, ClientEntryId>> renamed; ///< came back as a new entry
-    bool hasConflict = false; ///< one is left alone since a person has to decide about it first
+    QList<EntryChange> changes;                             ///< the inverse changes that were applied
+    QList<std::pair<ClientEntryId, ClientEntryId>> renamed; ///< old and new ids of recreated entries
+    bool hasConflict = false; ///< a change was skipped because a conflict must be resolved first
 
     void operator+=(const UndoResult &other);
-    /// Stale unless all of the \p wanted changes were taken back.
+    /// Returns a Stale error unless all \p requestedCount changes were reverted.
     Result<void> toResult(qsizetype requestedCount) const;
 };
 
-/// Takes intents back: each as an intent of its own, provided that nobody changed the entry since.
-/// **Thread:** that of the tables.
+/// Reverts changes by writing their inverse as a new mutation. See "Undo and redo" in queue.md.
+///
+/// Use it only in the thread of its context.
 class UndoWriter
 {
 public:

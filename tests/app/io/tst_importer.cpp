@@ -26,7 +26,7 @@ bool alwaysContinue(const ImportReport &, double) { return true; }
 
 } // namespace
 
-/// Files on their way into a store and out of it, with nothing between but the file system.
+/// Tests import and export between files and a database, without the UI.
 class TestImporter : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ private:
     QString write(const QByteArray &text, const char *name = "file.csv") const
     {
         if (!overwriteFile(path(name), text))
-            qFatal("the file cannot be written");
+            qFatal("Cannot write the test file.");
         return path(name);
     }
     QByteArray read(const char *name) const { return fileContents(path(name)); }
@@ -143,11 +143,11 @@ void TestImporter::reportsAmbiguousDateOrder()
 
 void TestImporter::resumesAfterCancel()
 {
-    const int count = testSize(2100, 3000); // several pieces
+    const int count = testSize(2100, 3000); // Several batches.
     const QString file = write(csvWithRows(count));
     const ImportReport stopped =
         runImport(paths(), file, true, [](const ImportReport &partial, double fraction) {
-            return partial.added == 0 || fraction == 1; // not once the first are in
+            return partial.added == 0 || fraction == 1; // Cancel after the first batch.
         });
     QVERIFY(stopped.added > 0 && stopped.added < count);
     QCOMPARE(storedFields(paths()).size(), stopped.added);
@@ -160,9 +160,9 @@ void TestImporter::resumesAfterKill()
 {
     const int count = testSize(2'000, 10'000);
     const QString file = write(csvWithRows(count));
-    const Installation installation(m_folder->path()); // on the same data folder
+    const Installation installation(m_folder->path()); // Uses the same data folder.
     QCOMPARE(installation.dataFolder(), paths().path());
-    QVERIFY(storedFields(paths()).isEmpty()); // the store is there
+    QVERIFY(storedFields(paths()).isEmpty()); // Creates the database.
     const auto import = installation.startCli({QStringLiteral("import"), file});
     WAIT_VERIFY(!storedFields(paths()).isEmpty());
     import->kill();
@@ -173,10 +173,10 @@ void TestImporter::resumesAfterKill()
     QCOMPARE(storedFields(paths()).size(), count);
 }
 
-/// Whatever stands in it.
+/// Checks arbitrary field values in both file formats.
 void TestImporter::exportRoundTrips()
 {
-    QVERIFY(storedFields(paths()).isEmpty()); // a new store takes long to make, and is copied from then on
+    QVERIFY(storedFields(paths()).isEmpty()); // Create the database once; copying it is faster.
     int copyCount = 0;
     const auto newFolder = [&] {
         const ProfilePaths folder = paths(("copy" + QByteArray::number(++copyCount)).constData());
@@ -234,7 +234,7 @@ void TestImporter::restoresChangesExportedAtSignOut_data()
         QTest::newRow(name) << QString::fromLatin1(name);
 }
 
-/// Somebody has signed out with an unsynced change in a file, and is back.
+/// The user exports an unsynced change at sign-out, signs in again and imports the file.
 void TestImporter::restoresChangesExportedAtSignOut()
 {
     QFETCH(QString, name);
@@ -253,7 +253,8 @@ void TestImporter::restoresChangesExportedAtSignOut()
     QCOMPARE(runImport(paths(), file).importedCount(), 0);
 }
 
-/// It was in conflict when it was given up, and nobody has decided that.
+/// The change had an unresolved conflict when it was discarded, so importing it must not overwrite the server
+/// state.
 void TestImporter::keepsServerStateOfExportedConflict()
 {
     StoreFixture fixture(paths().databasePath());
@@ -283,13 +284,13 @@ void TestImporter::reportsBadRows_data()
                         const QList<qint64> &badLines) { QTest::newRow(label) << text << added << badLines; };
     const QByteArray good = R"({"value":1.5,"recordedAt":"2026-04-03T10:00:00Z","note":"}\"]"})";
     row("JSON", "\xEF\xBB\xBF {\"entries\": [\n" + good + ",\n" + good + "\n]}", 2, {});
-    row("only an array", "[" + good + "]", 1, {});
-    row("one entry is none", "[" + good + ",\n{\"value\":\"x\"},\n" + good + "]", 2, {2});
-    row("JSON that breaks off", "[" + good + ",\n" + good.left(20), 1, {2});
+    row("top-level array", "[" + good + "]", 1, {});
+    row("invalid entry", "[" + good + ",\n{\"value\":\"x\"},\n" + good + "]", 2, {2});
+    row("truncated JSON", "[" + good + ",\n" + good.left(20), 1, {2});
     row("JSON without entries", "{}", 0, {1});
-    row("a quotation mark too many", "2026-04-03,1,a\n2026-04-04,2,\"b\n2026-04-05,3,c\n", 1, {2});
-    row("a deleted entry", "[{\"change\":\"deleted\"," + good.mid(1) + "]", 0, {1});
-    row("a note that is too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
+    row("unterminated quote", "2026-04-03,1,a\n2026-04-04,2,\"b\n2026-04-05,3,c\n", 1, {2});
+    row("deleted entry", "[{\"change\":\"deleted\"," + good.mid(1) + "]", 0, {1});
+    row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
     row("empty", "", 0, {});
 }
 
@@ -309,7 +310,7 @@ void TestImporter::reportsBadRows()
     QVERIFY(runImport(paths(), m_folder->path()).error);
 }
 
-/// Whoever waits for its end has to hear of it.
+/// The caller must receive a final report even if the import cannot start.
 void TestImporter::reportsUnavailableDatabase()
 {
     const QString file = write("03.04.2026;1,5\n");
@@ -371,7 +372,7 @@ void TestImporter::cliImportsAndExports()
     QCOMPARE(installation.runCli(exporting).exitCode, 0);
     QCOMPARE(read("out.csv"),
              QByteArray("recordedAt,value,category,note\r\n2026-03-04T00:00:00+01:00,45.85,Food,\r\n"));
-    QCOMPARE(installation.runCli(exporting).exitCode, 2); // it is there
+    QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
     QCOMPARE(run("import x --column size=2").exitCode, 2);
     QCOMPARE(run("import x --separator dot").exitCode, 2);

@@ -19,9 +19,9 @@
 
 namespace daybook::tst_bulkedits {
 
-/// What is done with so many entries at once that the window must not wait for it, in the window with all
-/// that is behind it. Nobody is signed in.
-/// Each change must exceed BulkEditJob::maxSynchronousEntries to run in the background.
+/// Tests imports and bulk edits that run in the background, using the local-only account.
+///
+/// A change must exceed BulkEditJob::maxSynchronousEntries to run in the background.
 class TestBulkEdits : public QObject
 {
     Q_OBJECT
@@ -53,7 +53,7 @@ private:
     QMessageBox *messageBox() const { return window().findChild<QMessageBox *>(); }
     EntryStore &store() const { return m_application->sessions().session()->store(); }
     qint64 entryCount() const { return store().countRange({}, {}, 1'000'000)->count; }
-    /// As the menu has it; empty where it cannot be chosen.
+    /// Returns the text of the action, or an empty string if the action is disabled.
     QString menuText(const char *actionName) const;
 
     static constexpr int longTimeoutMs = 30'000;
@@ -76,7 +76,7 @@ void TestBulkEdits::cleanup()
     QVERIFY(store && checkIntegrity(**store).value().isClean());
 }
 
-/// Has that many rows looked through and begins to add them.
+/// Writes a file with \p count rows, waits for the preview and starts the import.
 void TestBulkEdits::startImport(int count)
 {
     QFile file(m_folder->filePath(QStringLiteral("many.csv")));
@@ -101,7 +101,7 @@ void TestBulkEdits::importAndWait(int count)
 
 void TestBulkEdits::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
-    window().activateWindow(); // which nobody does where there is no window manager
+    window().activateWindow(); // No window manager does this in the test.
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     table().setFocus();
     QTest::keyClick(&table(), key, modifiers);
@@ -135,7 +135,7 @@ void TestBulkEdits::deletesInBackground()
     press(Qt::Key_A, Qt::ControlModifier);
     press(Qt::Key_Delete);
     QVERIFY(messageBox() && messageBox()->text().contains(QLocale().toString(count)));
-    QSet<qint64> observedCounts; // by a window that is alive meanwhile
+    QSet<qint64> observedCounts; // Intermediate counts show that the event loop keeps running.
     QTimer pollTimer;
     connect(&pollTimer, &QTimer::timeout, this, [&] { observedCounts.insert(entryCount()); });
     pollTimer.start(1);
@@ -155,11 +155,11 @@ void TestBulkEdits::undoesConcurrentEditFirst()
     const int count = testSize(250, 1'000);
     importAndWait(count);
     press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(menuText("undoAction"), QString()); // until it is done
+    QCOMPARE(menuText("undoAction"), QString()); // Disabled while the job runs.
     add(QStringLiteral("meanwhile"));
     QCOMPARE(menuText("undoAction"), undoText(MutationKind::Add));
     QTRY_COMPARE_WITH_TIMEOUT(entryCount(), 1, longTimeoutMs);
-    WAIT_COMPARE(menuText("redoAction"), QString()); // a new intent ends what could be done again
+    WAIT_COMPARE(menuText("redoAction"), QString()); // A new mutation clears the redo stack.
     press(Qt::Key_Z, Qt::ControlModifier);
     WAIT_COMPARE(entryCount(), 0);
 }

@@ -8,7 +8,7 @@
 
 namespace daybook::tst_notifier {
 
-/// What shows the notices of all programs on a desktop.
+/// Implements the desktop's notification service.
 class FakeNotificationService final : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ private Q_SLOTS:
     void cleanupTestCase()
     {
         QDBusConnection::disconnectFromBus(QStringLiteral("desktop"));
-        m_bus.terminate(); // which removes its socket
+        m_bus.terminate(); // Unlike kill(), this lets the daemon remove its socket.
         m_bus.waitForFinished();
     }
 
@@ -68,13 +68,13 @@ private Q_SLOTS:
         notifier.setText(Notification::SignInAgain, QStringLiteral("sign in"));
         WAIT_COMPARE(m_service.notifications.values(),
                      (QStringList{QStringLiteral("a conflict"), QStringLiteral("sign in")}));
-        Q_EMIT m_service.ActionInvoked(77, QStringLiteral("default")); // another program's
+        Q_EMIT m_service.ActionInvoked(77, QStringLiteral("default")); // Belongs to another application.
         Q_EMIT m_service.ActionInvoked(2, QStringLiteral("default"));
         WAIT_COMPARE(activatedSpy.size(), 1);
         notifier.setText(Notification::Conflict, {});
         WAIT_COMPARE(m_service.notifications.values(), QStringList{QStringLiteral("sign in")});
         notifier.setText(Notification::NeedsAttention, QStringLiteral("for a moment"));
-        notifier.setText(Notification::NeedsAttention, {}); // before the desktop has answered
+        notifier.setText(Notification::NeedsAttention, {}); // Close it before the service replies.
         notifier.setText(Notification::SignInAgain, {});
         WAIT_VERIFY(m_service.notifications.isEmpty());
     }

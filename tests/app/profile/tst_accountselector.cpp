@@ -14,11 +14,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("index");
         QTest::addColumn<QString>("options");
-        QTest::newRow("nobody else") << 0 << QStringLiteral("--username bob");
-        QTest::newRow("the same name elsewhere")
+        QTest::newRow("unique username") << 0 << QStringLiteral("--username bob");
+        QTest::newRow("same username on another server")
             << 1 << QStringLiteral("--username ana --server https://one.example");
-        QTest::newRow("made anew") << 2 << QStringLiteral("--username ana --account-id a-2");
-        QTest::newRow("in capitals") << 3 << QStringLiteral("--username ANA --account-id a-3");
+        QTest::newRow("recreated account") << 2 << QStringLiteral("--username ana --account-id a-2");
+        QTest::newRow("different case") << 3 << QStringLiteral("--username ANA --account-id a-3");
     }
 
     void usesFewestOptions()
@@ -33,7 +33,7 @@ private Q_SLOTS:
             QCOMPARE(selector.matches(candidate), candidate == accounts[index]);
     }
 
-    /// It is pasted into a terminal, and servers let people choose their names.
+    /// The options are pasted into a shell, and usernames are untrusted input.
     void quotesUsernameForShell_data()
     {
         QTest::addColumn<QString>("name");

@@ -133,7 +133,7 @@ private Q_SLOTS:
         QTest::newRow("nothing") << QString() << QStringList() << QByteArray() << 8640;
         QTest::newRow("file") << QString() << QStringList() << file << 1;
         QTest::newRow("environment over file") << QString() << variable << file << 2;
-        QTest::newRow("empty variable says nothing")
+        QTest::newRow("empty variable is ignored")
             << QString() << QStringList{QStringLiteral("DAYBOOK_SERVER_LISTEN=")} << file << 1;
         QTest::newRow("command line over environment") << argument << variable << QByteArray() << 3;
         QTest::newRow("command line over all") << argument << variable << file << 3;
@@ -170,7 +170,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QStringList>("variables");
-        QTest::addColumn<QString>("named"); // what the sentence must name
+        QTest::addColumn<QString>("named"); // text that the message must contain
 
         const auto row = [](const char *arguments, const char *named, const QStringList &variables = {}) {
             QTest::newRow(qPrintable(QString::fromLatin1(arguments) + variables.join(QLatin1Char(' '))))

@@ -23,7 +23,7 @@ namespace daybook::server::tst_serverprogram {
 
 namespace {
 
-constexpr int processTimeoutMs = 20'000; // milliseconds; only a failing test waits so long
+constexpr int processTimeoutMs = 20'000; // reached only by a failing test
 
 struct ProcessResult
 {
@@ -56,7 +56,7 @@ QByteArray exchange(const QUrl &server, const QByteArray &request)
     return response;
 }
 
-/// Status line, header lines and body of the reply to a sign-in.
+/// Signs in and returns the raw HTTP response.
 QByteArray signInResponse(const QUrl &server, const QByteArray &password)
 {
     const QByteArray body = "{\"username\":\"ann\",\"password\":\"" + password + "\",\"deviceName\":\"\"}";
@@ -70,7 +70,7 @@ QByteArray signInStatus(const QUrl &server, const QByteArray &password)
     return signInResponse(server, password).left(12);
 }
 
-/// The header lines that say who is asking.
+/// Signs in and returns the Authorization and Daybook-Account header lines.
 QByteArray authHeaders(const QUrl &server, const QByteArray &password)
 {
     const QByteArray response = signInResponse(server, password);
@@ -94,10 +94,10 @@ QByteArray createRequest(const QByteArray &headers, const QByteArray &value)
            QByteArray::number(body.size()) + "\r\n" + headers + "\r\n" + body;
 }
 
-/// Something that lasts as long as the object.
+/// Undoes a change when it is destroyed.
 using ScopeGuard = std::shared_ptr<void>;
 
-/// No file of \p process can grow beyond \p size.
+/// Simulates a full disk by limiting the files of \p process to \p size bytes.
 ScopeGuard limitFileSize(pid_t process, qint64 size)
 {
     const rlimit limit{static_cast<rlim_t>(size), RLIM_INFINITY};
@@ -106,20 +106,20 @@ ScopeGuard limitFileSize(pid_t process, qint64 size)
     return {nullptr, [process, before](void *) { prlimit(process, RLIMIT_FSIZE, before.get(), nullptr); }};
 }
 
-/// Another program writes to the SQLite file and does not end.
+/// Holds the write lock of the SQLite file at \p path.
 ScopeGuard lockDatabase(const QString &path)
 {
     const QString name = QStringLiteral("lock");
     auto database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
     database.setDatabaseName(path);
     if (!database.open() || !QSqlQuery(database).exec(QStringLiteral("BEGIN IMMEDIATE")))
-        qFatal("The database cannot be locked.");
+        qFatal("Cannot lock the database.");
     return {nullptr, [name](void *) { QSqlDatabase::removeDatabase(name); }};
 }
 
 } // namespace
 
-/// The program as its operator meets it: command line, signals, exit status.
+/// Tests the daybook-server executable: commands, signals and exit codes.
 class TestServerProgram : public QObject
 {
     Q_OBJECT
@@ -134,29 +134,31 @@ private Q_SLOTS:
         const auto row = [](const char *name, const QString &arguments, int status, const QByteArray &named) {
             QTest::newRow(name) << arguments.split(QLatin1Char(' '), Qt::SkipEmptyParts) << status << named;
         };
-        row("nothing", QString(), 2, "Say what to do");
+        row("no command", QString(), 2, "Say what to do");
         row("unknown option", QStringLiteral("serve --volume 11"), 2, "volume");
         row("bad address", QStringLiteral("serve --listen nowhere"), 2, "nowhere");
-        row("open to the network", QStringLiteral("serve --listen 0.0.0.0:0"), 2, "--allow-plain-http");
-        row("no PostgreSQL there", QStringLiteral("serve --database postgresql://ann:secret@127.0.0.1:1/d"),
-            1, "PostgreSQL cannot be reached");
+        row("public address without TLS", QStringLiteral("serve --listen 0.0.0.0:0"), 2,
+            "--allow-plain-http");
+        row("PostgreSQL unreachable",
+            QStringLiteral("serve --database postgresql://ann:secret@127.0.0.1:1/d"), 1,
+            "Cannot connect to PostgreSQL");
         for (const char separator : {'@', '/', '?'})
-            row(qPrintable(QStringLiteral("password with a bare ") + QLatin1Char(separator)),
+            row(qPrintable(QStringLiteral("password with unescaped ") + QLatin1Char(separator)),
                 QStringLiteral("check --database postgresql://ann:my") + QLatin1Char(separator) +
                     QStringLiteral("secret@127.0.0.1:1/d"),
                 2, "%2F");
-        row("port that is none", QStringLiteral("check --database postgresql://ann@127.0.0.1:five/d"), 1,
+        row("invalid port", QStringLiteral("check --database postgresql://ann@127.0.0.1:five/d"), 1,
             "\"five\" for connection option");
         row("no certificate",
             QStringLiteral("serve --database sqlite://%1/new.sqlite --tls-cert %1/none --tls-key %1/none"), 1,
             "/none");
         row("port in use", QStringLiteral("serve --database sqlite://%1/new.sqlite --listen 127.0.0.1:%2"), 1,
             "in use");
-        row("folder that cannot be", QStringLiteral("serve --database sqlite://%1/file/new.sqlite"), 1,
+        row("folder cannot be created", QStringLiteral("serve --database sqlite://%1/file/new.sqlite"), 1,
             "/file");
-        row("no database", QStringLiteral("serve --database sqlite://%1/file"), 1, "/file");
+        row("not a database", QStringLiteral("serve --database sqlite://%1/file"), 1, "/file");
         row("mistyped database", QStringLiteral("webhook list --database sqlite://%1/none.sqlite"), 1,
-            "no database");
+            "does not exist");
         row("account without password",
             QStringLiteral("account add --username ann --database sqlite://%1/new.sqlite"), 1, "password");
     }
@@ -243,14 +245,15 @@ private Q_SLOTS:
         slow.connectToHost(server.url().host(), static_cast<quint16>(server.url().port()));
         QVERIFY(slow.waitForConnected(processTimeoutMs));
         slow.write("POST / HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n");
-        QVERIFY(slow.waitForReadyRead(processTimeoutMs)); // has begun, so draining waits for the body
+        QVERIFY(slow.waitForReadyRead(
+            processTimeoutMs)); // The request is active, so draining waits for its body.
 
         const auto process = static_cast<pid_t>(server.processId());
         QCOMPARE(::kill(process, SIGTERM), 0);
         WAIT_COMPARE(exchange(server.url(), "GET / HTTP/1.0\r\n\r\n"), QByteArray());
         QCOMPARE(::kill(process, SIGTERM), 0);
         QCOMPARE(server.waitForExit(), -1);
-        QCOMPARE(slow.readAll().left(12), "HTTP/1.1 100"); // it was not waited for
+        QCOMPARE(slow.readAll().left(12), "HTTP/1.1 100"); // no final response
     }
 
     void servesHttps()
@@ -300,7 +303,7 @@ private Q_SLOTS:
             clients.back()->send(request.chopped(1));
         }
         for (const auto &client : clients)
-            client->send(request.right(1)); // all are complete at the same moment
+            client->send(request.right(1)); // Completes all requests at about the same time.
         QByteArrayList bodies;
         QByteArrayList replayed;
         for (const auto &client : clients) {
@@ -330,7 +333,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<qint64>("freeBytes");
         QTest::newRow("disk full") << qint64(0);
-        QTest::newRow("room for less than an entry") << qint64(12 * 1024);
+        QTest::newRow("not enough space for an entry") << qint64(12 * 1024);
         QTest::newRow("database locked") << qint64(-1);
     }
 
@@ -383,7 +386,7 @@ private Q_SLOTS:
 
         QCOMPARE(maintain("purge", path).status, 0);
         QCOMPARE(maintain("restored", path).status, 0);
-        QCOMPARE(maintain("check", path).output, "the database is sound\n");
+        QCOMPARE(maintain("check", path).output, "no problems found\n");
         client.send(get(entryPath, headers));
         QCOMPARE(client.receive().status, 200);
         const QString missingPath = folder.filePath(QStringLiteral("other.sqlite"));
@@ -416,7 +419,7 @@ private Q_SLOTS:
                                      QStringLiteral("--username"), QStringLiteral("ann")};
         QCOMPARE(server.run(command, "yes\n"), 1);
         QCOMPARE(server.run(command, "ann\n"), 0);
-        QCOMPARE(server.run(command + QStringList(QStringLiteral("--yes"))), 1); // there is none any more
+        QCOMPARE(server.run(command + QStringList(QStringLiteral("--yes"))), 1); // already removed
         QVERIFY(server.addAccount(QStringLiteral("ann"), QStringLiteral("first password")));
         QCOMPARE(server.run(command + QStringList(QStringLiteral("--yes"))), 0);
     }

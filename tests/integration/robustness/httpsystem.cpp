@@ -12,7 +12,7 @@ namespace {
 
 constexpr Milliseconds runUntilTimeout = std::chrono::seconds(30);
 
-/// The client's own network, with a deadline that a test can wait for.
+/// A NetworkTransport whose request timeout the test controls.
 class DeadlineTransport final : public Transport
 {
 public:
@@ -47,14 +47,14 @@ TransportRequest parseRawRequest(const QByteArray &bytes)
     return request;
 }
 
-/// The only thing that may differ between two transmissions.
+/// Removes the Authorization header, the only part that may differ between transmissions.
 QByteArray withoutToken(QByteArray request)
 {
     const qsizetype from = request.indexOf("\r\nAuthorization: ");
     return from < 0 ? request : request.remove(from, request.indexOf("\r\n", from + 2) - from);
 }
 
-/// Of a request that does what the operation says; empty for one that only asks.
+/// Returns the idempotency key of a mutating request, or an empty array for a GET.
 QByteArray idempotencyKeyOf(const QByteArray &request)
 {
     return request.startsWith("GET ") ? QByteArray()
@@ -90,7 +90,7 @@ void HttpSystem::start()
 bool HttpSystem::runUntil(const std::function<bool()> &condition)
 {
     const QDeadlineTimer end(runUntilTimeout);
-    QTimer heartbeat; // where no event comes, the end does
+    QTimer heartbeat; // Wakes the event loop, so that the deadline is checked.
     heartbeat.start(runUntilTimeout / 100);
     while (!condition()) {
         if (end.hasExpired())
@@ -100,7 +100,7 @@ bool HttpSystem::runUntil(const std::function<bool()> &condition)
         if (client.status.nextAttemptAt && client.timer->remainingTime()) {
             client.clock.advance(*client.timer->remainingTime());
             client.timer->fire();
-        } else { // a reply is awaited
+        } else { // Wait for a response.
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
@@ -131,7 +131,7 @@ QStringList HttpSystem::violations() const
     for (const QByteArray &request : proxy.requests()) {
         const QByteArray key = idempotencyKeyOf(request);
         if (!key.isEmpty() && first.value(key, withoutToken(request)) != withoutToken(request))
-            violations += QStringLiteral("not the same again: ") + QString::fromLatin1(key);
+            violations += QStringLiteral("Retry differs from the first request: ") + QString::fromLatin1(key);
         first.insert(key, withoutToken(request));
     }
     return violations;

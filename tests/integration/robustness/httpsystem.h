@@ -5,32 +5,34 @@
 
 namespace daybook {
 
-/// The whole system with real HTTP between its ends: the client's own network, and before the server a front
-/// on this computer that does to each request what the test wants. On the client's clock passes only the time
-/// that it waits for.
+/// An InProcessSystem whose client uses real HTTP over loopback.
+///
+/// A scripted proxy in front of the server decides the response to each request. The client's clock advances
+/// only while the client waits for a timer.
 class HttpSystem
 {
 public:
     explicit HttpSystem(const SeededServer &seed);
     Q_DISABLE_COPY_MOVE(HttpSystem)
 
-    /// The server's own answer.
+    /// Passes \p request to the server and returns its response.
     ScriptedServer::Step forward(const QByteArray &request);
     void restoreServer();
-    /// As if the program had been started, again if it ran.
+    /// Starts or restarts the client.
     void start();
-    /// Lets replies come and waits end until \p isOver; false where it does not come to that.
+    /// Delivers responses and fires timers until \p condition holds. Returns false on timeout.
     bool runUntil(const std::function<bool()> &condition);
     bool runUntilSynced();
 
-    /// The transmissions of the last operation of an entry, without the access token.
+    /// Returns each transmission of the entry's last operation, without the access token.
     QList<QByteArray> transmissions(const ClientEntryId &id) const;
-    /// As InProcessSystem's; each transmission of an operation was the same, too.
+    /// Returns InProcessSystem::violations(), and also checks that all transmissions of an operation are
+    /// identical.
     QStringList violations() const;
 
-    ScriptedServer::Handler handler; ///< what becomes of a request
+    ScriptedServer::Handler handler; ///< Produces the proxy's response to a request.
     ScriptedServer proxy;
-    Milliseconds deadline = requestTimeout; ///< of each exchange
+    Milliseconds deadline = requestTimeout; ///< The timeout of each request.
 
 private:
     InProcessSystem m_system;
@@ -40,7 +42,7 @@ public:
     server::ServiceFixture &server = m_system.server;
 };
 
-/// A reply as it goes over the wire.
+/// Returns \p reply as an HTTP/1.1 message.
 QByteArray serializeResponse(const TransportReply &reply);
 
 } // namespace daybook

@@ -8,7 +8,7 @@ namespace {
 
 constexpr int maxRequestsPerTick = 10'000;
 
-/// All that must be the same on every attempt.
+/// Compares the parts of a request that must be identical in every attempt.
 bool isSameRequest(const TransportRequest &lhs, const TransportRequest &rhs)
 {
     return lhs.method == rhs.method && lhs.url == rhs.url && lhs.body == rhs.body &&
@@ -23,7 +23,7 @@ SeededServer SeededServer::create()
     server.start();
     server::TestAccount user = server::signUp(server, QStringLiteral("ann"));
     server.stop();
-    user.accountId = "acc"; // as SyncFixture has it
+    user.accountId = "acc"; // The id that the client fixture uses.
     server.executeSql(QStringLiteral("UPDATE accounts SET account_id = 'acc'"));
     return {server.databaseBytes(), user};
 }
@@ -84,7 +84,7 @@ void InProcessSystem::sleep(Milliseconds length)
     server.clock.advance(length);
 }
 
-/// Takes whatever the client has sent and not taken back.
+/// Processes the client's new requests and drops those that it has aborted.
 void InProcessSystem::processRequests()
 {
     while (processSessionRequests() || client.respondToPull()) {
@@ -112,11 +112,11 @@ bool InProcessSystem::processSessionRequests()
 void InProcessSystem::startExchange(size_t request)
 {
     if (++m_requestsSinceTick > maxRequestsPerTick)
-        qFatal("a busy loop: no time passes between requests");
+        qFatal("Busy loop: the client sends requests without any time passing.");
     Exchange exchange{client.transport->request(request), client.clock.now(), ++m_sequence};
     for (const auto &[other, pending] : m_inFlight) {
         if (m_exchanges[pending.exchange].key() == exchange.key())
-            m_violations += QStringLiteral("under way twice: ") + QString::fromLatin1(exchange.key());
+            m_violations += QStringLiteral("In flight twice: ") + QString::fromLatin1(exchange.key());
     }
     TransportReply reply = network(exchange.request);
     const Milliseconds deadline = exchange.request.timeout;
@@ -126,7 +126,7 @@ void InProcessSystem::startExchange(size_t request)
     m_exchanges.push_back(std::move(exchange));
 }
 
-/// The reply that is due, if one is.
+/// Delivers the earliest response that is due. Returns false if there is none.
 bool InProcessSystem::deliverDueResponse()
 {
     const auto first =
@@ -155,7 +155,8 @@ std::optional<Instant> InProcessSystem::nextEventAt() const
     if (const auto pending = client.timer->remainingTime())
         next = client.clock.now() + *pending;
     for (const auto &[request, pending] : m_inFlight) {
-        const Instant at = std::max(pending.at, client.clock.now()); // what slept is late
+        const Instant at =
+            std::max(pending.at, client.clock.now()); // A response can be overdue after sleep().
         next = next ? std::min(*next, at) : at;
     }
     return next;
@@ -171,14 +172,14 @@ QStringList InProcessSystem::violations() const
 {
     QStringList violations = m_violations + requestViolations() + entryViolations();
     if (!client.passesIntegrityCheck())
-        violations += QStringLiteral("the client's store is not sound");
-    // Each version was made by an operation; one that was executed twice would have made two.
+        violations += QStringLiteral("The client's database fails its integrity check");
+    // Each operation creates one version, so a duplicate execution would create an extra version.
     const QString executed =
         server.querySql(QStringLiteral("SELECT count(DISTINCT client_entry_id || ' ' || resource_version) "
                                        "FROM idempotency_records WHERE response_status < 300"));
     const QString versions = server.querySql(QStringLiteral("SELECT ifnull(sum(version), 0) FROM entries"));
     if (executed != versions)
-        violations += QStringLiteral("%1 operations made %2 versions").arg(executed, versions);
+        violations += QStringLiteral("%1 operations created %2 versions").arg(executed, versions);
     return violations;
 }
 
@@ -191,7 +192,8 @@ QStringList InProcessSystem::requestViolations() const
         if (!firstRequest)
             firstRequest = &exchange.request;
         else if (!isSameRequest(*firstRequest, exchange.request))
-            violations += QStringLiteral("not the same again: ") + QString::fromLatin1(exchange.key());
+            violations += QStringLiteral("Retry differs from the first request: ") +
+                          QString::fromLatin1(exchange.key());
     }
     return violations;
 }
@@ -216,7 +218,7 @@ QStringList InProcessSystem::entryViolations() const
     const QSet<QString> serverState(stored.begin(), stored.end());
     for (const QString &entry : synced) {
         if (!serverState.contains(entry))
-            violations += QStringLiteral("shown, but not on the server: ") + entry;
+            violations += QStringLiteral("Synced, but not on the server: ") + entry;
     }
     return violations;
 }

@@ -7,8 +7,9 @@
 
 namespace daybook {
 
-/// The database of a server that knows one person, and that person's session: made once, since a password
-/// takes its time, and used for many systems.
+/// A server database with one account, and that account's tokens.
+///
+/// Password hashing is slow, so tests create it once and reuse it.
 struct SeededServer
 {
     QByteArray database;
@@ -17,22 +18,23 @@ struct SeededServer
     static SeededServer create();
 };
 
-/// A client (store, queue, worker) and the server's handlers and storage in one process, with a network
-/// between them that the test makes. Time passes only when told, on both clocks.
+/// Runs a client and the server's handlers and storage in one process, connected by a scripted network.
+///
+/// Both clocks advance only in run() and sleep().
 class InProcessSystem
 {
 public:
     using Network = std::function<TransportReply(const TransportRequest &)>;
 
-    /// A request for an entry: when it was handed to the network, and what came back when.
+    /// An entry request and its response.
     struct Exchange
     {
         TransportRequest request;
         Instant sentAt;
-        int requestSequence = 0; ///< among all requests and replies
+        int requestSequence = 0; ///< Position among all requests and responses.
         TransportReply reply = {};
         Instant respondedAt = {};
-        int responseSequence = 0; ///< 0 while nothing came
+        int responseSequence = 0; ///< 0 until the response arrives.
 
         QByteArray key() const { return headerValue(request, header::idempotencyKey); }
     };
@@ -41,34 +43,36 @@ public:
                              const QString &serverOrigin = QStringLiteral("https://sync.example"));
     Q_DISABLE_COPY_MOVE(InProcessSystem)
 
-    /// The server's own answer.
+    /// Passes \p request to the server and returns its response.
     TransportReply forward(const TransportRequest &request);
-    /// As if the program had been started, again if it ran.
+    /// Starts or restarts the client.
     void start();
-    /// Lets time pass: requests travel, replies come, waits end.
+    /// Advances time by \p length while delivering requests and responses and firing timers.
     void run(Milliseconds length);
-    /// Lets time pass while the program is stopped: nothing happens, what is due is late.
+    /// Advances time by \p length without running the client, as during a system suspend.
     void sleep(Milliseconds length);
 
     const std::vector<Exchange> &exchanges() const { return m_exchanges; }
-    /// How many requests bore this key.
+    /// Returns the number of requests sent with the idempotency key \p key.
     qsizetype sentCount(const QByteArray &key) const;
-    /// What is the matter at either end or was with anything that was sent; empty where all is well: both
-    /// stores are sound, each operation was executed once and never under way twice, each repeat was the same
-    /// request, and what is shown as synced is what the server has.
+    /// Returns a message for each violated invariant:
+    /// - The client's database passes its integrity check.
+    /// - Each operation is executed once and is never in flight twice.
+    /// - Each retry repeats the same request.
+    /// - Each synced entry matches the server state.
     QStringList violations() const;
 
     SyncFixture client;
     server::ServiceFixture server;
-    /// What becomes of a request, for an entry or for the session.
+    /// Produces the response to each request.
     Network network = [this](const TransportRequest &request) { return forward(request); };
-    Milliseconds delay{}; ///< from a request for an entry to its reply; the server acts at once
+    Milliseconds delay{}; ///< The latency of entry responses. The server executes a request immediately.
 
 private:
     struct PendingResponse
     {
         Instant at;
-        size_t exchange = 0; ///< among all
+        size_t exchange = 0; ///< Index into m_exchanges.
         TransportReply reply;
     };
 
@@ -82,11 +86,11 @@ private:
     QStringList entryViolations() const;
 
     std::vector<Exchange> m_exchanges;
-    std::map<size_t, PendingResponse> m_inFlight; ///< by the number of the client's request
-    size_t m_processedCount = 0;                  ///< of the client's requests since its start
+    std::map<size_t, PendingResponse> m_inFlight; ///< Keyed by the transport's request index.
+    size_t m_processedCount = 0;                  ///< Requests processed since the client started.
     int m_sequence = 0;
-    int m_requestsSinceTick = 0; ///< requests since time passed
-    QStringList m_violations;    ///< of what was seen on the way
+    int m_requestsSinceTick = 0; ///< Requests since the clock last advanced.
+    QStringList m_violations;    ///< Violations detected while running.
 };
 
 } // namespace daybook

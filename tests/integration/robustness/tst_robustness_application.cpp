@@ -22,7 +22,7 @@
 
 namespace daybook::tst_robustness_application {
 
-/// The window's program when its disk or its data file is in trouble, and when it is told to end meanwhile.
+/// Tests the application with a full disk or an unusable database, and its exit while work is in progress.
 class TestRobustnessApplication : public QObject
 {
     Q_OBJECT
@@ -70,7 +70,7 @@ namespace {
 
 QString fullText(const QMessageBox &box) { return box.text() + QLatin1Char('\n') + box.informativeText(); }
 
-/// Chooses one answer after the other in dialogs that are waited for, and keeps what they said.
+/// Clicks the given buttons, one per modal message box, and records the text of each box.
 class MessageBoxResponder
 {
 public:
@@ -103,19 +103,19 @@ private:
     QTimer m_timer;
 };
 
-/// Nobody special, who may not write where others only may read.
+/// Drops root privileges for its lifetime, so that file permissions apply.
 class UnprivilegedScope
 {
 public:
     UnprivilegedScope()
     {
         if (m_previousUid == 0 && seteuid(65534) != 0)
-            qFatal("root cannot be somebody else");
+            qFatal("Cannot drop root privileges.");
     }
     ~UnprivilegedScope()
     {
         if (seteuid(m_previousUid) != 0)
-            qFatal("nobody cannot be root again");
+            qFatal("Cannot restore root privileges.");
     }
     Q_DISABLE_COPY_MOVE(UnprivilegedScope)
 
@@ -133,7 +133,7 @@ void TestRobustnessApplication::init()
     qputenv("TZ", "UTC");
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // no keychain
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
     start();
 }
 
@@ -145,7 +145,7 @@ void TestRobustnessApplication::cleanup()
         QVERIFY(checkIntegrity(**store).value().isClean());
 }
 
-/// While an entry is typed and another one is confirmed.
+/// The disk fills up while the user saves one entry and the server acknowledges another.
 void TestRobustnessApplication::r24_diskFullLosesNoData()
 {
     signIn();
@@ -177,7 +177,7 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
 
     m_application.reset();
     QVERIFY(QDir().rename(paths().path(), m_folder->filePath(QStringLiteral("former"))));
-    start(); // as on another computer: what the server has
+    start(); // An empty profile shows the server state.
     driver().signIn(m_server->url(), QStringLiteral("ana"), QStringLiteral("correct horse battery"));
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
 }
@@ -222,8 +222,8 @@ void TestRobustnessApplication::explainsUnusableDatabase_data()
 {
     QTest::addColumn<QString>("scenario");
     QTest::addColumn<ErrorKind>("kind");
-    QTest::newRow("a newer store") << QStringLiteral("newer") << ErrorKind::StoreTooNew;
-    QTest::newRow("a read-only folder") << QStringLiteral("read-only") << ErrorKind::StoreReadOnly;
+    QTest::newRow("newer schema") << QStringLiteral("newer") << ErrorKind::StoreTooNew;
+    QTest::newRow("read-only folder") << QStringLiteral("read-only") << ErrorKind::StoreReadOnly;
 }
 
 void TestRobustnessApplication::explainsUnusableDatabase()
@@ -259,15 +259,15 @@ void TestRobustnessApplication::explainsUnusableDatabase()
 void TestRobustnessApplication::quitNeverHangs_data()
 {
     QTest::addColumn<QString>("activity");
-    QTest::newRow("a request is under way") << QStringLiteral("request");
-    QTest::newRow("another program writes") << QStringLiteral("lock");
-    QTest::newRow("a file comes in") << QStringLiteral("import");
+    QTest::newRow("request in flight") << QStringLiteral("request");
+    QTest::newRow("database locked") << QStringLiteral("lock");
+    QTest::newRow("import running") << QStringLiteral("import");
 }
 
 void TestRobustnessApplication::quitNeverHangs()
 {
     QFETCH(const QString, activity);
-    const int importRows = testSize(8'000, 20'000); // an import stops only between blocks of 64 KiB
+    const int importRows = testSize(8'000, 20'000); // An import stops only between blocks of 64 KiB.
     signIn();
     m_server->suspend();
     add(QStringLiteral("on its way"));
@@ -289,7 +289,7 @@ void TestRobustnessApplication::quitNeverHangs()
         import->click();
         WAIT_VERIFY(notes().size() > 1);
     }
-    m_application.reset(); // must return although the server stays suspended and the lock stays held
+    m_application.reset(); // Must return although the server is suspended and the lock is held.
     if (activity == QLatin1String("import"))
         QVERIFY(checkIntegrity(**connection).value().entries < importRows);
     else

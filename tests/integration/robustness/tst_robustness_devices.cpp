@@ -9,7 +9,7 @@ namespace daybook::tst_robustness_devices {
 
 using namespace std::chrono_literals;
 
-/// What a person finds on several computers, or on one that has travelled.
+/// Tests one account on two devices, and changes of time zone.
 class TestRobustnessDevices : public QObject
 {
     Q_OBJECT
@@ -22,7 +22,7 @@ private Q_SLOTS:
         setTimeZone("Europe/London");
         m_system = std::make_unique<InProcessSystem>(m_seed);
         m_laptop = std::make_unique<SyncFixture>();
-        m_laptop->random = SeededRandom(8); // no two computers make the same ids
+        m_laptop->random = SeededRandom(8); // The devices must generate different ids.
         m_laptop->tokens->tokens = m_system->client.tokens->tokens;
         m_laptop->entryHandler = m_laptop->changesHandler = [this](const TransportRequest &request) {
             return m_system->forward(request);
@@ -67,7 +67,7 @@ private:
         m_laptop->serve();
     }
 
-    /// As an editor does that was opened when \p seen was shown.
+    /// Saves \p fields like an editor that was opened on the state \p base.
     static void save(const SyncFixture &device, const Entry &base, const EntryFields &fields)
     {
         QVERIFY(device.store->editEntry({base.id, base.fields,
@@ -82,7 +82,7 @@ private:
         save(device, base, fields);
     }
 
-    /// The values of all entries that a computer shows.
+    /// Returns the values of all entries on \p device.
     static QStringList valuesOn(const SyncFixture &device)
     {
         QStringList values;
@@ -92,7 +92,7 @@ private:
         return values;
     }
 
-    /// Whether the value can be found in the entry's past.
+    /// Returns true if any stored revision has \p value.
     static bool isInHistory(const SyncFixture &device, int value)
     {
         const auto count = selectFirst(*Connection::open(device.path()).value(),
@@ -106,8 +106,8 @@ private:
     std::unique_ptr<SyncFixture> m_laptop;
 };
 
-/// An entry of each half of the year; in June only the note of January's is edited; then the computer
-/// travels.
+/// Records one entry in winter and one in summer, edits the note of the first in summer, then changes the
+/// time zone.
 void TestRobustnessDevices::r12_recordedTimesDoNotMove()
 {
     const Instant summer = fromEpochMilliseconds(1'781'510'400'000); // 15 June 2026, 08:00 UTC
@@ -125,7 +125,7 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
         m_system->start();
         m_system->run(1min);
         syncLaptop();
-        QCOMPARE(m_system->exchanges().size(), 2U); // nothing was sent again
+        QCOMPARE(m_system->exchanges().size(), 2U); // Nothing was sent again.
         for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
             const QList<Entry> entries = device->store->entriesAfter({}, {}, 10).value();
             QCOMPARE(entries.size(), 2);
@@ -147,13 +147,13 @@ void TestRobustnessDevices::r20_concurrentEditsConflict_data()
     QTest::addColumn<bool>("keepsLocal");
     for (const bool isEditorOpen : {false, true}) {
         for (const bool keepsLocal : {false, true})
-            QTest::addRow("%s, the person keeps %s", isEditorOpen ? "an open editor" : "both offline",
-                          keepsLocal ? "the own" : "the other")
+            QTest::addRow("%s, keep %s", isEditorOpen ? "editor open" : "both offline",
+                          keepsLocal ? "local" : "server")
                 << isEditorOpen << keepsLocal;
     }
 }
 
-/// 71 on one, 72 on the other: a question on the one that comes second, and one answer everywhere.
+/// One device saves 71 and the other 72. The second device gets a conflict, and its resolution reaches both.
 void TestRobustnessDevices::r20_concurrentEditsConflict()
 {
     QFETCH(const bool, isEditorOpen);

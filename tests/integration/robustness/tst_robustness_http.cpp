@@ -21,13 +21,12 @@ ResponseStep redirect(int status, const QUrl &to)
     return {.bytes = serializeResponse(foreignReply(status, {}, {{"Location", to.toEncoded()}}))};
 }
 
-/// Hears whatever anybody says, and never answers.
+/// Records any bytes that it receives and never responds.
 const ResponseStep silentListener{.respondEarly = true};
 
 } // namespace
 
-/// Requirements on what lies between client and server, over real sockets: the client's own network, the
-/// server's own handlers, and a front between them that misbehaves.
+/// Tests the client and the server over real sockets, with a misbehaving proxy between them.
 class TestRobustnessHttp : public QObject
 {
     Q_OBJECT
@@ -69,7 +68,7 @@ private:
     {
         return request.contains(m_system->client.operation(id).id.toString().toLatin1());
     }
-    /// Lets that much time pass on the client's clock, or a little more.
+    /// Advances the client's clock by at least \p length.
     bool run(Milliseconds length)
     {
         const Instant end = m_system->client.clock.now() + length;
@@ -82,14 +81,15 @@ private:
 
 void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate_data()
 {
-    QTest::addColumn<QByteArray>("cutAfter"); // of the reply, before the connection is cut
+    QTest::addColumn<QByteArray>("cutAfter"); // The last part of the response that is sent.
     QTest::newRow("nothing") << QByteArray();
     QTest::newRow("half the status line") << QByteArray("HTTP/1.1 2");
-    QTest::newRow("the head") << QByteArray("\r\n\r\n");
+    QTest::newRow("the headers") << QByteArray("\r\n\r\n");
     QTest::newRow("some of the body") << QByteArray("\"value\"");
 }
 
-/// The third of five is committed; then the connection is cut, as often as the attempt is transmitted.
+/// The server commits the third of five entries, but every transmission of its first attempt loses the
+/// response.
 void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate()
 {
     QFETCH(const QByteArray, cutAfter);
@@ -118,11 +118,11 @@ void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate()
 void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry_data()
 {
     QTest::addColumn<bool>("isEditedRemotely");
-    QTest::newRow("as it was") << false;
-    QTest::newRow("edited elsewhere meanwhile") << true;
+    QTest::newRow("unchanged") << false;
+    QTest::newRow("edited on another device") << true;
 }
 
-/// The reply is lost, and the computer stays off until the server has forgotten what it had said.
+/// The response is lost, and the client stays offline until the server has purged the idempotency record.
 void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
 {
     QFETCH(const bool, isEditedRemotely);
@@ -139,7 +139,7 @@ void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
             server::update("elsewhere", "\"1\"", "72", id.toString().toLatin1()), m_seed.user));
     for (FakeClock *clock : {&m_system->client.clock, &m_system->server.clock})
         clock->advance(24h * 45);
-    QVERIFY(m_system->server.service().purge()); // the server's clean-up
+    QVERIFY(m_system->server.service().purge());
     m_system->restoreServer();
     m_system->start();
     QVERIFY(m_system->runUntilSynced());
@@ -147,7 +147,7 @@ void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
 
     const EntryFields current = m_system->client.store->entry(id).value().fields;
     EntryEdit edit{id, current, 1, current};
-    edit.fields.note = QStringLiteral("it goes on from there");
+    edit.fields.note = QStringLiteral("edited after the retry");
     QVERIFY(m_system->client.store->editEntry(edit));
     m_system->client.worker->wake(AttemptTrigger::NewOperation);
     QVERIFY(m_system->runUntilSynced());
@@ -161,18 +161,17 @@ void TestRobustnessHttp::r06_failingEntryDoesNotBlockOthers_data()
     QTest::addColumn<bool>("afterOutage");
     for (const bool afterOutage : {false, true}) {
         const char *suffix = afterOutage ? ", after an outage" : "";
-        QTest::addRow("a firewall takes it for an attack%s", suffix)
+        QTest::addRow("blocked by a firewall%s", suffix)
             << ResponseStep{.bytes = serializeResponse(foreignReply(403, captivePortalPage))} << afterOutage;
-        QTest::addRow("a gateway's server dies of it%s", suffix)
+        QTest::addRow("bad gateway%s", suffix)
             << ResponseStep{.bytes = serializeResponse(foreignReply(502, captivePortalPage))} << afterOutage;
-        QTest::addRow("the server fails on it%s", suffix)
+        QTest::addRow("internal server error%s", suffix)
             << ResponseStep{.bytes = serializeResponse(problemReply(500, "INTERNAL_ERROR"))} << afterOutage;
-        QTest::addRow("the connection is cut%s", suffix)
-            << ResponseStep{.closeConnection = true} << afterOutage;
+        QTest::addRow("connection closed%s", suffix) << ResponseStep{.closeConnection = true} << afterOutage;
     }
 }
 
-/// The oldest entry of all never gets through, and nobody says that it is its own fault.
+/// The oldest entry always fails, but no response rejects it permanently.
 void TestRobustnessHttp::r06_failingEntryDoesNotBlockOthers()
 {
     QFETCH(const ResponseStep, step);
@@ -201,13 +200,13 @@ void TestRobustnessHttp::r07_captivePortalAcknowledgesNothing_data()
 {
     QTest::addColumn<bool>("redirects");
     QTest::addColumn<bool>("sessionEnds");
-    QTest::newRow("200 and a page") << false << false;
-    QTest::newRow("a redirect to the page") << true << false;
-    QTest::newRow("200 and a page, for a new session too") << false << true;
-    QTest::newRow("a redirect, for a new session too") << true << true;
+    QTest::newRow("200 with HTML") << false << false;
+    QTest::newRow("redirect") << true << false;
+    QTest::newRow("200 with HTML during token refresh") << false << true;
+    QTest::newRow("redirect during token refresh") << true << true;
 }
 
-/// Five minutes behind the sign-in page of a network.
+/// The client spends five minutes behind a captive portal.
 void TestRobustnessHttp::r07_captivePortalAcknowledgesNothing()
 {
     QFETCH(const bool, redirects);
@@ -243,7 +242,7 @@ void TestRobustnessHttp::r07_ignoresSurplusResponse_data()
     QTest::newRow("100") << QByteArray("HTTP/1.1 100 Continue\r\n\r\n") << false;
 }
 
-/// The reply to one deletion must not be taken for that to the next one on the same connection.
+/// An extra response to one deletion must not acknowledge the next deletion on the same connection.
 void TestRobustnessHttp::r07_ignoresSurplusResponse()
 {
     QFETCH(const QByteArray, before);
@@ -266,7 +265,7 @@ void TestRobustnessHttp::r07_ignoresSurplusResponse()
 void TestRobustnessHttp::r08_redirectsAreNotFollowed_data()
 {
     QTest::addColumn<int>("status");
-    QTest::addColumn<QString>("to"); // with the port of another server
+    QTest::addColumn<QString>("to"); // %1 is the port of another server.
     for (const int status : {301, 302, 303, 307, 308}) {
         for (const char *to : {"https://127.0.0.1:%1/v1/entries", "/v1/entries/", "http://localhost:%1/"})
             QTest::addRow("%d to %s", status, to) << status << QString::fromLatin1(to);
@@ -293,7 +292,7 @@ void TestRobustnessHttp::r08_redirectsAreNotFollowed()
     QCOMPARE(otherServer.requests(), QList<QByteArray>());
 }
 
-/// What opens the account goes to its server only, and its loss there signs nobody out.
+/// The refresh token is sent only to its own server, and a redirect does not sign the user out.
 void TestRobustnessHttp::r08_tokenRefreshIsNotRedirected()
 {
     const ScriptedServer otherServer({silentListener});
@@ -346,11 +345,11 @@ void TestRobustnessHttp::r09_retryAfterSurvivesRestart()
 void TestRobustnessHttp::r29_survivesClosedConnections_data()
 {
     QTest::addColumn<bool>("closesAll");
-    QTest::newRow("the one that was answered last") << false;
-    QTest::newRow("all, as if there were but one") << true;
+    QTest::newRow("current connection") << false;
+    QTest::newRow("all connections") << true;
 }
 
-/// After every ten requests, without a word; half-way the front is restarted.
+/// The proxy closes connections without notice after every ten requests, and restarts halfway through.
 void TestRobustnessHttp::r29_survivesClosedConnections()
 {
     QFETCH(const bool, closesAll);
@@ -374,18 +373,18 @@ void TestRobustnessHttp::r29_survivesClosedConnections()
     QCOMPARE(serverCount(), count);
 }
 
-/// HTTP/2 has ways of its own to end requests under way together; the client speaks HTTP/1.1 only, where a
-/// reply without a status is none.
+/// HTTP/2 can abort all requests on a connection at once. The client uses only HTTP/1.1, where a missing
+/// status line clearly means that there is no response.
 void TestRobustnessHttp::r29_http2IsNotOffered()
 {
-    const QByteArray alpnH2 = "\x02h2"; // among the protocols of the TLS greeting
+    const QByteArray alpnH2 = "\x02h2"; // The ALPN entry in the TLS ClientHello.
     const ScriptedServer server({silentListener});
     QUrl url = server.url();
     url.setScheme(QStringLiteral("https"));
     QNetworkAccessManager manager;
     const std::unique_ptr<QNetworkReply> control(manager.get(QNetworkRequest(url)));
     WAIT_COMPARE(server.requests().size(), 1);
-    QVERIFY(server.requests()[0].contains(alpnH2)); // what Qt does if it may
+    QVERIFY(server.requests()[0].contains(alpnH2)); // Qt offers HTTP/2 by default.
 
     NetworkTransport transport;
     TransportRequest request;

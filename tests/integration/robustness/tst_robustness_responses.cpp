@@ -12,7 +12,7 @@ using ResponseStep = ScriptedServer::Step;
 
 namespace {
 
-/// What the first attempt comes to, and how long the client then waits by itself.
+/// The expected result of the first attempt and the expected backoff after it.
 struct Expectation
 {
     AttemptResult result = AttemptResult::Unknown;
@@ -26,7 +26,7 @@ struct Expectation
 
 const QByteArray captivePortalPage = "<html>Sign in to this network</html>";
 
-/// Not an answer of this server: the pass ends too, until a probe of half a second to a second.
+/// A response from something other than the server. The client probes again after 0.5 to 1 s.
 const Expectation unexpected{AttemptResult::Unexpected,
                              clientcode::unexpectedReply,
                              SyncState::AwaitingReply,
@@ -47,14 +47,14 @@ const Expectation notReachable{AttemptResult::NotReachable,
                                1s,
                                false};
 
-/// "Not now" of the server itself, for \p wait and up to a tenth more, else for the time of a probe.
+/// A deferral by the server. The backoff is \p wait plus up to 10%, or the probe interval if \p wait is zero.
 Expectation deferred(const char *code, Milliseconds wait = 0ms)
 {
     return {AttemptResult::Deferred, QString::fromLatin1(code), SyncState::RetryWaiting,
             ConnectionState::Online, wait > 0ms ? wait : 500ms, wait > 0ms ? wait + wait / 10 : 1s};
 }
 
-/// The same of a gateway, behind which the server may have acted.
+/// A deferral by a gateway. The server may have executed the request.
 Expectation gateway(Milliseconds wait = 0ms)
 {
     Expectation expected = deferred(clientcode::unexpectedReply.latin1(), wait);
@@ -73,15 +73,16 @@ Headers retryAfter(const QByteArray &value) { return {{"Retry-After", value}}; }
 
 } // namespace
 
-/// The table "What a result means" over real sockets: a row is a whole conversation, from the first answer to
-/// the entry that arrived once.
+/// Tests response classification over real sockets.
+///
+/// Each row injects one response, then checks that the client recovers and the server stores the entry once.
 class TestRobustnessResponses : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { m_seed = SeededServer::create(); }
-    /// One system goes through all rows: making another takes longer than a row.
+    /// All rows share one system, because creating it takes longer than running a row.
     void init()
     {
         if (!m_system)
@@ -106,7 +107,7 @@ private:
     void addRejectionRows();
     void applyRemoteChange(const QByteArray &action, const ClientEntryId &id) const;
     void applyLocalChange(OperationType type, const ClientEntryId &id, const QString &note) const;
-    /// What the server has of it: `version value deleted`, or nothing.
+    /// Returns the server's row as `version value deleted`, or an empty string.
     QString serverState(const ClientEntryId &id) const
     {
         return m_system->server.querySql(
@@ -152,11 +153,11 @@ void TestRobustnessResponses::addForeignResponseRows()
                              431, 451, 499, 500, 501, 505, 506, 507, 508, 510, 511, 520, 599})
         addRow("foreign " + QByteArray::number(status),
                foreignReply(status, status == 204 ? "" : captivePortalPage), unexpected);
-    addRow("401 with a question for a password",
+    addRow("401 with a Basic challenge",
            foreignReply(401, captivePortalPage, {{"WWW-Authenticate", "Basic realm=\"proxy\""}}), unexpected);
     addRow("407", foreignReply(407, captivePortalPage, {{"Proxy-Authenticate", "Basic realm=\"proxy\""}}),
            notReachable);
-    addRow("200 HTML with the protocol's header", serverReply(200, captivePortalPage), unexpected);
+    addRow("200 HTML with the protocol header", serverReply(200, captivePortalPage), unexpected);
     addRow("200 empty", serverReply(200), unexpected);
     addRow("204", serverReply(204, {}, {{"ETag", "\"1\""}, {header::idempotentReplayed, "false"}}),
            unexpected);
@@ -169,9 +170,9 @@ void TestRobustnessResponses::addMalformedResponseRows()
     const auto cut = [](const QByteArray &bytes) {
         return ResponseStep{.bytes = bytes, .closeConnection = true};
     };
-    addRow("closed at once", cut({}), unknown);
+    addRow("closed immediately", cut({}), unknown);
     addRow("cut in the status line", cut("HTTP/1.1 20"), unknown);
-    addRow("cut in the head", cut(head), unknown);
+    addRow("cut in the headers", cut(head), unknown);
     addRow("cut in the body", cut(head + "Content-Length: 100\r\n\r\n{\"entryId\":"), unexpected);
     addRow("cut in a chunk", cut(head + "Transfer-Encoding: chunked\r\n\r\n50\r\n{\"entryId\":"), unexpected);
     addRow("cut before the last chunk", cut(head + "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n"),
@@ -180,11 +181,11 @@ void TestRobustnessResponses::addMalformedResponseRows()
     addRow("not HTTP", cut("SSH-2.0-server\r\n\r\n"), unknown);
     addRow("without a status", cut("HTTP/1.1  \r\n\r\n{}"), unknown);
     addRow("over 1 MiB", serverReply(200, QByteArray(1024 * 1024 + 1, ' ')), unexpected);
-    addRow("silence", ResponseStep(), unknown);
-    addRow("a head without end", ResponseStep{.bytes = head, .repeatedBytes = "X-More: x\r\n"}, unknown);
-    addRow("a byte now and then",
-           ResponseStep{.bytes = head + "Content-Length: 9999\r\n\r\n", .repeatedBytes = " "}, unknown);
-    addRow("a body without end",
+    addRow("no response", ResponseStep(), unknown);
+    addRow("endless headers", ResponseStep{.bytes = head, .repeatedBytes = "X-More: x\r\n"}, unknown);
+    addRow("slow body", ResponseStep{.bytes = head + "Content-Length: 9999\r\n\r\n", .repeatedBytes = " "},
+           unknown);
+    addRow("endless body",
            ResponseStep{.bytes = head + "Transfer-Encoding: chunked\r\n\r\n", .repeatedBytes = "1\r\n \r\n"},
            unknown);
 }
@@ -220,7 +221,7 @@ void TestRobustnessResponses::addDeferralRows()
     addRow("Retry-After: huge", unavailable("99999999999999999999"), storageDeferred(24h));
     addRow("Retry-After: far ahead", unavailable(server::httpDate(serverNow + 24h * 365)),
            storageDeferred(24h));
-    addRow("Retry-After: words", unavailable("soon"), storageDeferred());
+    addRow("Retry-After: text", unavailable("soon"), storageDeferred());
 }
 
 void TestRobustnessResponses::addRejectionRows()
@@ -259,7 +260,7 @@ void TestRobustnessResponses::classifiesResponseAndRecovers()
     QFETCH(const Expectation, expected);
     m_system->handler = [&step](const QByteArray &) { return step; };
     if (!step.closeConnection && (step.bytes.isEmpty() || !step.repeatedBytes.isEmpty()))
-        m_system->deadline = 1s; // the request must be sent before it expires
+        m_system->deadline = 1s; // Long enough to send the request.
     const ClientEntryId id = m_system->client.addEntries(1).first();
     const auto attempt = [&](int number) { return m_system->client.attempts(id).value(number - 1); };
     m_system->start();
@@ -294,9 +295,9 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange_data()
     using enum OperationType;
     QTest::addColumn<OperationType>("localChange");
     QTest::addColumn<QByteArray>("remoteChange");
-    QTest::addColumn<QString>("note"); // that an edit here changes, else the value
+    QTest::addColumn<QString>("note"); // If empty, a local edit changes the value instead.
     QTest::addColumn<int>("status");
-    QTest::addColumn<std::optional<SyncState>>("badge"); // empty where the entry is gone
+    QTest::addColumn<std::optional<SyncState>>("badge"); // Empty if the entry is deleted.
     QTest::addColumn<QString>("server");
     const auto row = [](const char *name, OperationType localChange, const QByteArray &remoteChange,
                         int status, std::optional<SyncState> badge, const char *server,
@@ -305,16 +306,18 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange_data()
                             << QString::fromLatin1(server);
     };
     const QString note = QStringLiteral("mine");
-    row("made, made the same", CreateEntry, "makes the same", 200, SyncState::Synced, "1 1000 0");
-    row("made, made another", CreateEntry, "makes", 409, SyncState::Conflict, "1 72000 0");
-    row("made, made and deleted", CreateEntry, "makes and deletes", 410, SyncState::Conflict, "2 0 1");
-    row("edited, edited elsewhere", UpdateEntry, "edits", 412, SyncState::Synced, "3 72000 0", note);
-    row("edited, edited the same", UpdateEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
-    row("edited, deleted", UpdateEntry, "deletes", 410, SyncState::Conflict, "2 0 1");
-    row("edited, lost on the server", UpdateEntry, "lost", 404, SyncState::Conflict, "");
-    row("deleted, edited", DeleteEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
-    row("deleted, deleted", DeleteEntry, "deletes", 410, std::nullopt, "2 0 1");
-    row("deleted, lost on the server", DeleteEntry, "lost", 404, std::nullopt, "");
+    row("create, identical remote create", CreateEntry, "makes the same", 200, SyncState::Synced, "1 1000 0");
+    row("create, different remote create", CreateEntry, "makes", 409, SyncState::Conflict, "1 72000 0");
+    row("create, remote create and delete", CreateEntry, "makes and deletes", 410, SyncState::Conflict,
+        "2 0 1");
+    row("edit, remote edit of another field", UpdateEntry, "edits", 412, SyncState::Synced, "3 72000 0",
+        note);
+    row("edit, remote edit of the same field", UpdateEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
+    row("edit, remote delete", UpdateEntry, "deletes", 410, SyncState::Conflict, "2 0 1");
+    row("edit, lost on the server", UpdateEntry, "lost", 404, SyncState::Conflict, "");
+    row("delete, remote edit", DeleteEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
+    row("delete, remote delete", DeleteEntry, "deletes", 410, std::nullopt, "2 0 1");
+    row("delete, lost on the server", DeleteEntry, "lost", 404, std::nullopt, "");
 }
 
 void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const ClientEntryId &id) const
@@ -332,7 +335,7 @@ void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const 
         sendToServer(server::update("edited-" + entry, "\"1\"", "72", entry));
     if (action.endsWith("deletes"))
         sendToServer(server::remove("deleted-" + entry, "\"1\"", entry));
-    if (action == "lost") { // as after an older database was put back
+    if (action == "lost") { // Simulates restoring an older server backup.
         for (const char *table : {"idempotency_records", "entries"})
             m_system->server.executeSql(QStringLiteral("DELETE FROM %1 WHERE client_entry_id = '%2'")
                                             .arg(QLatin1StringView(table), id.toString()));
@@ -353,7 +356,7 @@ void TestRobustnessResponses::applyLocalChange(OperationType type, const ClientE
         QVERIFY(m_system->client.store->deleteEntries({id}));
 }
 
-/// 404, 409, 410 and 412 as the server itself says them.
+/// Covers the server's own 404, 409, 410 and 412 responses.
 void TestRobustnessResponses::handlesConcurrentRemoteChange()
 {
     QFETCH(const OperationType, localChange);

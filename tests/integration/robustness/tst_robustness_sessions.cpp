@@ -6,7 +6,7 @@ namespace daybook::tst_robustness_sessions {
 using namespace std::chrono_literals;
 using ConnectionState = ServiceStatus::Connection;
 
-/// Sessions that end while much is waiting, against the server's own handlers, on clocks that the test moves.
+/// Tests sessions that expire while operations are pending, using the server's handlers and simulated time.
 class TestRobustnessSessions : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ private:
                                            QString::fromLatin1(ann.refreshToken)};
         m_system->client.worker->resumeAfterSignIn();
     }
-    /// The operation of each entry, and how often it was executed.
+    /// Returns how often the server executed each operation, by operation id.
     QHash<QString, int> executionCounts() const
     {
         QHash<QString, int> counts;
@@ -56,7 +56,8 @@ private:
     std::unique_ptr<InProcessSystem> m_system;
 };
 
-/// However it came to be where the own one is looked for: the server compares, and nothing is dropped.
+/// The client holds another account's tokens. The server detects the mismatch, and the operations stay
+/// pending.
 void TestRobustnessSessions::r16_wrongAccountTokenExecutesNothing()
 {
     const auto ids = m_system->client.addEntries(3);
@@ -76,7 +77,8 @@ void TestRobustnessSessions::r16_wrongAccountTokenExecutesNothing()
     QCOMPARE(executionCounts(), expected);
 }
 
-/// 20 wait, the session ends at the seventh, and ten renewals fail, the last one for good.
+/// The session expires at the seventh of 20 operations. Nine token refreshes fail temporarily and the tenth
+/// permanently.
 void TestRobustnessSessions::r17_sessionExpiresDuringSync()
 {
     const auto ids = m_system->client.addEntries(20);
@@ -90,7 +92,7 @@ void TestRobustnessSessions::r17_sessionExpiresDuringSync()
     };
     m_system->start();
     m_system->run(1min);
-    QVERIFY2(refreshCount <= 7, "renewals follow each other closely");
+    QVERIFY2(refreshCount <= 7, "Token refreshes do not back off.");
     m_system->run(2h);
     QCOMPARE(refreshCount, 10);
     QCOMPARE(m_system->client.status.connection, ConnectionState::SignInNeeded);
@@ -104,7 +106,7 @@ void TestRobustnessSessions::r17_sessionExpiresDuringSync()
     QCOMPARE(executionCounts(), expected);
 }
 
-/// Nobody notices: the queue goes on with another token.
+/// The client refreshes the token and continues without user action.
 void TestRobustnessSessions::r17_accessTokenExpiresDuringSync()
 {
     const auto ids = m_system->client.addEntries(20);
@@ -125,7 +127,7 @@ void TestRobustnessSessions::r17_accessTokenExpiresDuringSync()
     QCOMPARE(executionCounts(), onceEach(ids));
 }
 
-/// 50 wait for an hour with three starts, while people go on recording.
+/// The session is invalid for an hour and three restarts, while the user adds to 50 pending entries.
 void TestRobustnessSessions::r18_passwordChangeKeepsQueue()
 {
     const QString password = QStringLiteral("quite another secret");

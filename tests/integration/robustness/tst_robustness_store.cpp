@@ -10,7 +10,7 @@ namespace daybook::tst_robustness_store {
 
 using namespace std::chrono_literals;
 
-/// What happens to the data file itself.
+/// Tests recovery of a corrupt database file.
 class TestRobustnessStore : public QObject
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ private Q_SLOTS:
 
 private:
     QByteArray checkpointedFile(QHash<QString, int> &rootPages) const;
-    /// A copy of what a program left that was killed.
+    /// Copies the files that a killed process left behind into \p folder, and returns the database path.
     QString copyCrashedDatabase(const QTemporaryDir &folder) const
     {
         const QString path = folder.filePath(QStringLiteral("daybook.sqlite"));
@@ -34,7 +34,7 @@ private:
             QFile::copy(m_crashedFolder.filePath(QStringLiteral("left") + suffix), path + suffix);
         return path;
     }
-    /// Of the unsent ones, those that are as they were, with their operations and attempts.
+    /// Returns the number of unsent entries whose fields, operations and attempts are unchanged.
     qsizetype intactUnsentCount(const StoreFixture &fixture) const
     {
         return std::count_if(m_unsent.begin(), m_unsent.end(), [&](const EntryDetails &before) {
@@ -76,7 +76,8 @@ void TestRobustnessStore::initTestCase()
             QFile::copy(fixture.path + suffix, m_crashedFolder.filePath(QStringLiteral("left") + suffix)));
 }
 
-/// As it is, its journal taken in.
+/// Returns the database file after a WAL checkpoint, and stores the root page of each table and index in \p
+/// rootPages.
 QByteArray TestRobustnessStore::checkpointedFile(QHash<QString, int> &rootPages) const
 {
     const QTemporaryDir folder;
@@ -104,7 +105,7 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
     QTest::newRow("emptied") << QByteArray() << true << true << unsentCount << false;
     QTest::newRow("replaced") << QByteArray("dear diary, today was fine\n").repeated(10'000) << true << true
                               << unsentCount << false;
-    QTest::newRow("its journal is gone") << intact << false << true << syncedCount << false;
+    QTest::newRow("WAL missing") << intact << false << true << syncedCount << false;
 
     QHash<QString, int> rootPages;
     const QByteArray checkpointed = checkpointedFile(rootPages);
@@ -112,16 +113,16 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
         return QByteArray(checkpointed)
             .replace((page - 1) * pageSize, pageSize, QByteArray(pageSize, '\x55'));
     };
-    QTest::newRow("its beginning is gone")
+    QTest::newRow("first page corrupt")
         << withCorruptPage(1) << false << true << syncedCount + unsentCount << true;
     for (const char *name :
          {"accounts", "entries", "offline_operations", "entries_by_id", "operations_pending"})
-        QTest::addRow("the root of %s is gone", name)
+        QTest::addRow("root page of %s corrupt", name)
             << withCorruptPage(rootPages.value(QString::fromLatin1(name))) << false << false
             << syncedCount + unsentCount << true;
     for (int page = 1; page <= checkpointed.size() / pageSize; ++page)
         if (checkpointed.mid((page - 1) * pageSize, pageSize).contains("unsent"))
-            QTest::addRow("page %d with unsent ones is gone", page)
+            QTest::addRow("page %d with unsent entries corrupt", page)
                 << withCorruptPage(page) << false << false << -1 << false;
 }
 
@@ -142,7 +143,7 @@ void TestRobustnessStore::r26_recoversCorruptFile()
         QVERIFY2(opened.error().kind == ErrorKind::StoreCorrupt, qPrintable(opened.error().detail));
     }
     const RecoveryReport report = unwrap(recoverDatabase(path, m_clock, m_random));
-    if (!hasWal) // which SQLite would have taken in
+    if (!hasWal) // SQLite would checkpoint a WAL into the file.
         QCOMPARE(fileContents(report.damagedFilePath).mid(pageSize), file.mid(pageSize));
     const StoreFixture after(path);
     QCOMPARE(after.integrityViolations(), QString());
@@ -154,7 +155,8 @@ void TestRobustnessStore::r26_recoversCorruptFile()
         QCOMPARE(intactUnsentCount(after), unsentCount);
 }
 
-/// Whoever hears that nothing is lost throws the damaged file away.
+/// The reported loss must be exact, because a user who is told that nothing was lost may delete the corrupt
+/// file.
 void TestRobustnessStore::r26_reportsLostEntries()
 {
     QHash<QString, int> rootPages;
@@ -179,7 +181,7 @@ void TestRobustnessStore::r26_keepsOriginalIfDiskIsFull()
     const QString path = copyCrashedDatabase(folder);
     QVERIFY(overwriteFile(path, file) && QFile::remove(path + QStringLiteral("-wal")));
     {
-        const FullDisk full(file.size() - pageSize); // enough for a new store
+        const FullDisk full(file.size() - pageSize); // Enough space for an empty database.
         const auto report = recoverDatabase(path, m_clock, m_random);
         QVERIFY(!report);
         QCOMPARE(report.error().kind, ErrorKind::DiskFull);
@@ -194,7 +196,7 @@ void TestRobustnessStore::r26_eachRecoveryKeepsBackup()
     const QString path = copyCrashedDatabase(folder);
     const QString first = unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath;
     const QString second =
-        unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath; // within the same second
+        unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath; // Within the same second.
     QCOMPARE(QDir(folder.path()).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name),
              QList<QFileInfo>({QFileInfo(first), QFileInfo(second), QFileInfo(path)}));
 }
@@ -210,7 +212,7 @@ void TestRobustnessStore::r26_resyncsAfterRecovery()
         if (entry.server)
             remoteEntries.append({entry.id, *entry.server});
     QCOMPARE(remoteEntries.size(), syncedCount);
-    const ClientEntryId lost = remoteEntries.takeLast().id; // the server's own disk was hit as well
+    const ClientEntryId lost = remoteEntries.takeLast().id; // The server has lost this entry.
     const QString cursor = QStringLiteral("next");
     while (!unwrap(after.syncStore->applyChanges(unwrap(after.syncStore->pullCheckpoint()), remoteEntries,
                                                  cursor, true))

@@ -16,7 +16,7 @@ using ConnectionState = ServiceStatus::Connection;
 
 namespace {
 
-/// Of an operation that failed again and again; that of a server that cannot be reached is 5 min.
+/// The maximum backoff of an operation. For an unreachable server, the maximum is 5 minutes.
 constexpr Milliseconds maxRetryInterval = 1h;
 
 TransportReply noConnection(const TransportRequest &) { return failedReply(End::NotConnected); }
@@ -35,7 +35,7 @@ EntryFields fieldsAt(qint64 thousandths, Instant at)
     return fields;
 }
 
-/// Counts what the program logs at its highest level, for as long as it lives.
+/// Counts the bytes logged during its lifetime, with all of Daybook's logging categories enabled.
 class LogMeter
 {
 public:
@@ -58,7 +58,7 @@ public:
     qint64 bytes() const { return s_bytes; }
 
 private:
-    inline static std::atomic<qint64> s_bytes = 0; ///< a message handler knows no object
+    inline static std::atomic<qint64> s_bytes = 0; ///< Static, because a message handler cannot capture.
     QtMessageHandler m_previousHandler = nullptr;
 };
 
@@ -66,8 +66,7 @@ Milliseconds cpuTime() { return Milliseconds(static_cast<qint64>(std::clock()) *
 
 } // namespace
 
-/// Requirements that take minutes to months, against the server's own handlers, on clocks that the test
-/// moves.
+/// Tests requirements that span minutes to months, using the server's handlers and simulated time.
 class TestRobustnessTime : public QObject
 {
     Q_OBJECT
@@ -101,7 +100,7 @@ private:
     {
         m_system->network = [this](const TransportRequest &request) { return m_system->forward(request); };
     }
-    /// What the server has of it: `version value`, or nothing.
+    /// Returns the server's row as `version value`, or an empty string.
     QString serverState(const ClientEntryId &id) const
     {
         return m_system->server.querySql(
@@ -128,7 +127,8 @@ private:
         m_system->client.worker->wake(AttemptTrigger::NewOperation);
     }
 
-    /// Requests sent before the time that a reply named had come. What was under way then is not counted.
+    /// Counts the requests sent before a Retry-After time had passed. Requests that were already in flight
+    /// are excluded.
     int requestsTooEarly() const
     {
         Instant until;
@@ -188,7 +188,7 @@ void TestRobustnessTime::r03_restartsDoNotDuplicateOperations()
         QCOMPARE(m_system->client.store->operations(id).value().size(), 1);
 }
 
-/// An outage of 30 days with 100 failures of every kind after each start; then the server is back.
+/// Simulates a 30-day outage with 100 mixed failures after each start, then restores the server.
 void TestRobustnessTime::r05_survivesLongOutage()
 {
     m_system->client.addEntries(40);
@@ -218,7 +218,7 @@ void TestRobustnessTime::r05_survivesLongOutage()
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
 
-/// The third is refused as invalid, the sixth as too large.
+/// The server rejects the third entry as invalid and the sixth as too large.
 void TestRobustnessTime::r06_rejectedEntryDoesNotBlockOthers()
 {
     const auto ids = m_system->client.addEntries(10);
@@ -259,13 +259,13 @@ void TestRobustnessTime::r06_rejectedEntryDoesNotBlockOthers()
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
 
-/// Up to 2,000 entries for a server that takes 10 a second, and says 503 until a date in the middle.
+/// The server accepts 10 requests per second. Halfway through, it returns 503 with a Retry-After date.
 void TestRobustnessTime::r09_respectsRateLimits()
 {
     const int count = testSize(200, 2000);
     m_system->client.addEntries(count);
     m_system->delay = 20ms;
-    m_system->server.clock.advance(7min); // the date is the server's
+    m_system->server.clock.advance(7min); // Retry-After dates refer to the server's clock.
     qint64 second = 0;
     int requestsThisSecond = 0;
     int executed = 0;
@@ -298,7 +298,8 @@ void TestRobustnessTime::r09_respectsRateLimits()
     QCOMPARE(requestsTooEarly(), 0);
 }
 
-/// Up to 1,000 pending entries: ten minutes of a closed port, then ten of a gateway's 503.
+/// Up to 1,000 entries are pending during ten minutes of refused connections and ten minutes of gateway 503
+/// responses.
 void TestRobustnessTime::r10_backsOffWhileServerIsUnreachable()
 {
     const int count = testSize(150, 1000);
@@ -314,7 +315,7 @@ void TestRobustnessTime::r10_backsOffWhileServerIsUnreachable()
         QVERIFY(m_system->exchanges().size() - attempts <= 20);
         QVERIFY(m_system->exchanges().size() - attempts >= 2);
         QVERIFY(m_system->client.timer->timeoutCount() - wakeUps <= 30);
-        QVERIFY(cpuTime() - cpuBefore < 12s); // 2 %
+        QVERIFY(cpuTime() - cpuBefore < 12s); // 2% of ten minutes.
         const size_t before = m_system->exchanges().size();
         m_system->client.worker->syncNow();
         m_system->run(0ms);
@@ -352,7 +353,8 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     m_system->run(1s);
     QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
 
-    m_system->client.clock.setNow(correctTime + 10s); // put right, in the middle of a wait and of a session
+    m_system->client.clock.setNow(correctTime +
+                                  10s); // The clock is corrected, then skewed again during a backoff.
     m_system->network = noConnection;
     edit(id, 72'000);
     m_system->run(30s);
@@ -361,12 +363,12 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     m_system->run(1min);
     QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
 
-    m_system->run(2h); // the access token ends after one
+    m_system->run(2h); // The access token expires after one hour.
     edit(id, 73'000);
     m_system->run(1s);
     QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
     QCOMPARE(m_system->client.status.connection, ConnectionState::Online);
-    QCOMPARE(m_system->client.tokens->storeCount, 1); // refreshed once, and no more
+    QCOMPARE(m_system->client.tokens->storeCount, 1); // Exactly one token refresh.
 
     const QString time = QString::number(toEpochMilliseconds(breakfast.recordedAt.instant));
     QCOMPARE(
@@ -379,9 +381,9 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent_data()
 {
     QTest::addColumn<bool>("reachesServer");
     QTest::addColumn<bool>("isResponseLost");
-    QTest::newRow("answered") << true << false;
-    QTest::newRow("the first reply is lost") << true << true;
-    QTest::newRow("the first request is lost") << false << true;
+    QTest::newRow("response received") << true << false;
+    QTest::newRow("first response lost") << true << true;
+    QTest::newRow("first request lost") << false << true;
 }
 
 void TestRobustnessTime::r22_editWhileInFlightIsSent()
@@ -409,16 +411,15 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
         m_system->run(100ms);
         QVERIFY(m_system->client.clock.now() < m_system->exchanges().front().sentAt + 1min);
     }
-    QCOMPARE(serverState(id), QStringLiteral("2 72000")); // 71 never left
+    QCOMPARE(serverState(id), QStringLiteral("2 72000")); // The value 71 was coalesced and never sent.
     const auto &last = m_system->exchanges().back();
     QCOMPARE(last.reply.status, 200);
-    QVERIFY(m_system->client.clock.now() - last.respondedAt < 100ms); // not a moment before
+    QVERIFY(m_system->client.clock.now() - last.respondedAt < 100ms); // Synced only after the last response.
     QCOMPARE(m_system->client.store->entry(id).value().fields.value.thousandths(), 72'000);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
 
-/// Stopped for ten minutes with a request under way; the network is gone afterwards, for a minute.
-/// A save each 300 ms, while nearly always a request is under way and one in ten replies is lost.
+/// Saves every 300 ms, while a request is almost always in flight and one response in ten is lost.
 void TestRobustnessTime::r25_continuousEditingWhileSyncing()
 {
     QTest::failOnWarning(QRegularExpression(QStringLiteral(".")));
@@ -450,6 +451,7 @@ void TestRobustnessTime::r25_continuousEditingWhileSyncing()
         QCOMPARE(serverState(id).section(u' ', 1), QString::number(thousandths));
 }
 
+/// The device is suspended for ten minutes with a request in flight, then has no network for one minute.
 void TestRobustnessTime::r27_survivesSuspendDuringRequest()
 {
     m_system->client.addEntries(3);
@@ -471,13 +473,13 @@ void TestRobustnessTime::r27_survivesSuspendDuringRequest()
     QCOMPARE(serverCount(), 3);
 }
 
-/// Timers stand still while a computer sleeps: a wait that is over by then must not begin anew.
+/// Timers do not run during a suspend. A backoff that has expired meanwhile must not restart.
 void TestRobustnessTime::r27_survivesSuspendDuringBackoff()
 {
     m_system->client.addEntries(3);
     m_system->network = noConnection;
     m_system->start();
-    m_system->run(1h); // waits of minutes by now
+    m_system->run(1h); // The backoff grows to minutes.
     m_system->sleep(10min);
     restoreServer();
     m_system->run(1min);
@@ -485,7 +487,7 @@ void TestRobustnessTime::r27_survivesSuspendDuringBackoff()
     QCOMPARE(serverCount(), 3);
 }
 
-/// What was sent from the old address is never answered; nobody tells the client.
+/// After an IP address change, requests on the old connections get neither a response nor an error.
 void TestRobustnessTime::r27_recoversFromDeadConnections()
 {
     m_system->client.addEntries(10);
@@ -496,7 +498,7 @@ void TestRobustnessTime::r27_recoversFromDeadConnections()
     m_system->client.worker->wake(AttemptTrigger::NewOperation);
     m_system->run(1s);
     m_system->delay = 20ms;
-    m_system->run(30s); // the deadline of what is lost
+    m_system->run(30s); // The lost requests time out.
     m_system->run(5s);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
     QCOMPARE(serverCount(), 20);

@@ -17,7 +17,7 @@ namespace daybook::tst_robustness_window {
 
 using namespace std::chrono_literals;
 
-/// What a person does in the window, with the store behind it as the program has it.
+/// Tests the main window with a real store and model.
 class TestRobustnessWindow : public QObject
 {
     Q_OBJECT
@@ -37,7 +37,7 @@ private Q_SLOTS:
     void r23_syncPreservesFocusAndSelection();
 
 private:
-    /// As after a start of the program.
+    /// Creates a new store, model and window, as on application startup.
     void open()
     {
         close();
@@ -60,7 +60,7 @@ private:
         m_window->show();
         activate();
     }
-    /// Nobody does it where there is no window manager.
+    /// Activates the window explicitly, because the test has no window manager.
     void activate() const
     {
         m_window->activateWindow();
@@ -120,7 +120,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         QTest::keyClick(&value, Qt::Key_V, Qt::ControlModifier);
     } else {
         QTest::keyClicks(&value, QStringLiteral("93"));
-        if (inputMethod == QLatin1String("keypad")) // where it is printed with a point
+        if (inputMethod == QLatin1String("keypad")) // The keypad's decimal key produces a period.
             QTest::sendKeyEvent(QTest::Click, &value, Qt::Key_Period, QStringLiteral("."),
                                 Qt::KeypadModifier);
         else
@@ -130,7 +130,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
     }
     QTest::keyClick(&value, Qt::Key_Return);
 
-    for (const char *note : {"", "after a run"}) { // saved as it is, then with another field
+    for (const char *note : {"", "after a run"}) { // Save unchanged, then with an edited note.
         const Entry stored = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
         QCOMPARE(stored.fields.value.thousandths(), 93'500);
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
@@ -151,7 +151,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
 }
 
-/// 50 entries with one time are confirmed, one a second, while a note of 2,000 characters is typed.
+/// Acknowledges 50 entries with equal times, one per second, while the user types a 2,000-character note.
 void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
 {
     for (int i = 0; i < 50; ++i)
@@ -159,7 +159,8 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
     open();
     const QList<ClientEntryId> before = order();
     QCOMPARE(before.size(), 50);
-    QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton); // the list has one order
+    // Clicking the header must not change the order.
+    QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton);
     select(20);
     const int scrolled = 15 * table().rowHeight(0) + 7;
     table().verticalScrollBar()->setValue(scrolled);

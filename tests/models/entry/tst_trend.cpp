@@ -19,7 +19,7 @@ private Q_SLOTS:
         QCOMPARE(trend.points, QList({point(0, 70'200), point(1, 74'900), point(2, 71'000)}));
     }
 
-    /// A saw of 100,000 values with one spike up and one down, which any picture has to show.
+    /// A sawtooth of 100,000 values with one positive and one negative spike, which must both survive.
     void downsamplingKeepsExtremes()
     {
         constexpr int count = 100'000;

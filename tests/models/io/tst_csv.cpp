@@ -7,7 +7,7 @@
 
 namespace daybook::tst_csv {
 
-/// Table files of other programs: their text, their rows, and the one rule by which a whole file is read.
+/// Tests encoding detection, CSV parsing and format detection.
 class TestCsv : public QObject
 {
     Q_OBJECT
@@ -43,15 +43,14 @@ void TestCsv::detectsEncoding_data()
     using enum TextEncoding;
     row("empty", {}, Utf8, {});
     row("UTF-8", "Caf\xC3\xA9 \xE2\x82\xAC", Utf8, QStringLiteral("Café €"));
-    row("UTF-8 with its mark", "\xEF\xBB\xBFvalue", Utf8, QStringLiteral("value"));
+    row("UTF-8 with BOM", "\xEF\xBB\xBFvalue", Utf8, QStringLiteral("value"));
     row("Windows-1252", "Caf\xE9 \x80 \x96 \xFC", Windows1252, QStringLiteral("Café € – ü"));
     row("Windows-1252 at the very end", "Caf\xE9", Windows1252, QStringLiteral("Café"));
-    row("Windows-1252 with neighbours", "Alimenta\xE7\xE3o;Educa\xE7\xE3o", Windows1252,
+    row("Windows-1252 with adjacent accents", "Alimenta\xE7\xE3o;Educa\xE7\xE3o", Windows1252,
         QStringLiteral("Alimentação;Educação"));
     row("Windows-949", "\xC7\xD1\xB1\xDB, \x8C\x63 \xB0\xAA", Windows949, QStringLiteral("한글, 똠 값"));
-    row("UTF-16 LE with its mark", QByteArray("\xFF\xFE\x12\xAC", 4), Utf16LittleEndian,
-        QStringLiteral("값"));
-    row("UTF-16 BE with its mark", QByteArray("\xFE\xFF\xAC\x12", 4), Utf16BigEndian, QStringLiteral("값"));
+    row("UTF-16 LE with BOM", QByteArray("\xFF\xFE\x12\xAC", 4), Utf16LittleEndian, QStringLiteral("값"));
+    row("UTF-16 BE with BOM", QByteArray("\xFE\xFF\xAC\x12", 4), Utf16BigEndian, QStringLiteral("값"));
     row("UTF-16 LE", QByteArray("1\0;\0", 4), Utf16LittleEndian, QStringLiteral("1;"));
     row("UTF-16 BE", QByteArray("\0001\0;", 4), Utf16BigEndian, QStringLiteral("1;"));
 }
@@ -61,7 +60,7 @@ void TestCsv::detectsEncoding()
     QFETCH(QByteArray, bytes);
     QFETCH(TextEncoding, encoding);
     EncodingDetector detector;
-    for (const char byte : bytes) // wherever a file is cut into pieces
+    for (const char byte : bytes) // Chunk boundaries must not matter.
         detector.add(QByteArrayView(&byte, 1));
     QCOMPARE(detector.encoding(), encoding);
     TextDecoder decoder(encoding);
@@ -71,7 +70,7 @@ void TestCsv::detectsEncoding()
     QTEST(text, "text");
 }
 
-/// Some programs shorten texts within a character.
+/// Some applications truncate text in the middle of a character.
 void TestCsv::truncatedCharacterIsStillUtf8()
 {
     EncodingDetector detector;
@@ -87,18 +86,18 @@ void TestCsv::splitsRows_data()
         QTest::newRow(label) << QString::fromUtf8(text) << rows;
     };
     const auto cells = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char('/')); };
-    row("nothing", "", {});
+    row("empty", "", {});
     row("CR LF", "a,b\r\nc,d\r\n", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
-    row("LF, the last line without", "a,b\nc,d", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
+    row("LF, no final line break", "a,b\nc,d", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
     row("CR", "a\rb", {{1, cells("a"), false}, {2, cells("b"), false}});
     row("empty lines", "\n\na\n\nb\n", {{3, cells("a"), false}, {5, cells("b"), false}});
     row("empty cells", ",a,\n,,\n", {{1, cells("/a/"), false}, {2, cells("//"), false}});
     row("quotation marks", R"("a ""b"", c",d)", {{1, cells(R"(a "b", c/d)"), false}});
     row("line breaks in a cell", "\"a\r\nb\nc\",d\ne",
         {{1, cells("a\r\nb\nc/d"), false}, {4, cells("e"), false}});
-    row("a quotation mark within", "6\" pipe,b", {{1, cells("6\" pipe/b"), false}});
-    row("one that never ends", "a\n\"b,c\nd", {{1, cells("a"), false}, {2, cells("b,c\nd"), true}});
-    row("spaces belong to cells", " a , b", {{1, cells(" a / b"), false}});
+    row("quotation mark in an unquoted cell", "6\" pipe,b", {{1, cells("6\" pipe/b"), false}});
+    row("unterminated quotation mark", "a\n\"b,c\nd", {{1, cells("a"), false}, {2, cells("b,c\nd"), true}});
+    row("spaces are preserved", " a , b", {{1, cells(" a / b"), false}});
 }
 
 void TestCsv::splitsRows()
@@ -168,7 +167,7 @@ void TestCsv::parsesTimes_data()
     QTest::addColumn<DateOrder>("order");
     QTest::addColumn<QString>("time");
     const auto row = [](const char *text, DateOrder order, const char *time) {
-        QTest::addRow("%s, rule %d", text, static_cast<int>(order))
+        QTest::addRow("%s, order %d", text, static_cast<int>(order))
             << QString::fromUtf8(text) << order << QString::fromLatin1(time);
     };
     using enum DateOrder;
@@ -200,7 +199,7 @@ void TestCsv::parsesTimes_data()
     row("2026-04-03 noon", DayFirst, "");
     row("29-Foo-2022", DayFirst, "");
     row("3/4/202", DayFirst, "");
-    row("2026-03-29 02:30", DayFirst, ""); // the clocks were put forward over it
+    row("2026-03-29 02:30", DayFirst, ""); // In the daylight saving time gap.
     row("2026-03-29 02:30+01:00", DayFirst, "2026-03-29T02:30:00+01:00");
     row("12.5", DayFirst, "");
 }
@@ -216,7 +215,7 @@ void TestCsv::parsesTimes()
 
 namespace {
 
-/// The rules in short: separator, decimal point, order of dates, columns; `?` for what only a person knows.
+/// Returns the separator, decimal point, date order and column indexes as one string. `?` means ambiguous.
 QString summarize(const CsvFormat &format)
 {
     QString text =
@@ -282,30 +281,29 @@ void TestCsv::detectsOneFormatPerFile_data()
         "31/02/2026");
     row("month first", "1.5,04/03/2026\n2,04/13/2026\n", ",.M01----",
         "1.5|2026-04-03T00:00||\n2|2026-04-13T00:00||");
-    row("dates that mean one thing or another", "1.5,03/04/2026\n2,05/06/2026\n", ",.?01----");
-    row("with points they mean one thing", "1.5,03.04.2026\n", ",.D01----", "1.5|2026-04-03T00:00||");
-    row("the same day either way", "1.5,03/03/2026\n", ",.D01----", "1.5|2026-03-03T00:00||");
-    row("numbers that do", "1.234;2026-04-03\n5.678;2026-04-04\n", ";?D01----");
-    row("one that tells", "1.234;2026-04-03\n45,85;2026-04-04\n", ";,D01----",
+    row("ambiguous dates", "1.5,03/04/2026\n2,05/06/2026\n", ",.?01----");
+    row("dates with dots are day first", "1.5,03.04.2026\n", ",.D01----", "1.5|2026-04-03T00:00||");
+    row("same date in both orders", "1.5,03/03/2026\n", ",.D01----", "1.5|2026-03-03T00:00||");
+    row("ambiguous numbers", "1.234;2026-04-03\n5.678;2026-04-04\n", ";?D01----");
+    row("one unambiguous number", "1.234;2026-04-03\n45,85;2026-04-04\n", ";,D01----",
         "1234|2026-04-03T00:00||\n45.85|2026-04-04T00:00||");
-    row("tabs, the time in its own column", "day\tTime\tvalue\n2026-04-03\t09:15\t1\n2026-04-04\tlate\t2\n",
+    row("tabs, separate time column", "day\tTime\tvalue\n2026-04-03\t09:15\t1\n2026-04-04\tlate\t2\n",
         "\t.D201---", "1|2026-04-03T09:15||\nline 3: time 2026-04-04 late");
-    row("the time in its own column, beside midnights",
+    row("separate time column, dates with midnight",
         "day,Time,value\n2026-04-03 00:00:00,09:15,1\n2026-04-04 00:00:00,10:15,2\n", ",.D201---",
         "1|2026-04-03T09:15||\n2|2026-04-04T10:15||");
-    row("one of two columns of numbers may count the rows", "No;Date;Price\n1;2026-04-03;5\n", ";.D-1----");
-    row("blanks after the separators", "2026-04-03, 5, Lunch, with Ana\n2026-04-04, 6, Lunch,\n", ",.D10-23-",
+    row("two unnamed numeric columns", "No;Date;Price\n1;2026-04-03;5\n", ";.D-1----");
+    row("spaces after separators", "2026-04-03, 5, Lunch, with Ana\n2026-04-04, 6, Lunch,\n", ",.D10-23-",
         "5|2026-04-03T00:00|Lunch| with Ana\n6|2026-04-04T00:00|Lunch|");
-    row("blanks in an export of ours", "recordedAt,value,category,note\n2026-04-03T00:00:00+02:00,5, a,\n",
+    row("spaces in a Daybook export", "recordedAt,value,category,note\n2026-04-03T00:00:00+02:00,5, a,\n",
         ",.D10-23-", "5|2026-04-03T00:00| a|");
-    row("text by its content", "2026-04-03|5|Lunch|with Ana, outside\n2026-04-04|x|Lunch|\n", "|.D10-23-",
+    row("unnamed text columns", "2026-04-03|5|Lunch|with Ana, outside\n2026-04-04|x|Lunch|\n", "|.D10-23-",
         "5|2026-04-03T00:00|Lunch|with Ana, outside\nline 2: value x");
-    row("a note is no category, however few there are", "time,value,note\n2026-04-03,1,a\n", ",.D10--2-",
-        "1|2026-04-03T00:00||a");
+    row("single note column", "time,value,note\n2026-04-03,1,a\n", ",.D10--2-", "1|2026-04-03T00:00||a");
     row("Korean names",
         "번호,날짜,금액,분류,메모\n1,2026. 4. 3.,\"12,500\",점심,김밥\n2,2026. 4. 4.,\"1,234,000\",집,\n",
         ",.D21-34-", "12500|2026-04-03T00:00|점심|김밥\n1234000|2026-04-04T00:00|집|");
-    row("an export of what was unsynced",
+    row("export of unsynced changes",
         "recordedAt,value,category,note,change,problem,clientEntryId\r\n"
         "2026-01-13T09:10:00+01:00,5,\"a\",\"b\",added,,0190a4f2-7f2e-4c3a-9d1e-0123456789ab\r\n"
         "2026-01-13T09:10:00+01:00,6,\"a\",\"b\",deleted,,0190a4f2-7f2e-4c3a-9d1e-0123456789ac\r\n",
@@ -317,20 +315,20 @@ void TestCsv::detectsOneFormatPerFile_data()
     row("an export with three decimals everywhere",
         "recordedAt,value,category,note\r\n2026-01-13T09:10:00Z,1.234,,\r\n", ",.D10-23-",
         "1.234|2026-01-13T09:10||");
-    row("too exact to be kept", "1.2345,2026-04-03\n1.5,2026-04-03\n", ",.D01----",
+    row("too many decimal places", "1.2345,2026-04-03\n1.5,2026-04-03\n", ",.D01----",
         "line 1: value 1.2345\n1.5|2026-04-03T00:00||");
-    row("what a bank writes above its table",
+    row("bank statement with preamble",
         "Account;DE12 3456 / Current\nUntil;17.12.2026;\nBalance;2.345,67;\n\n"
         "Booked;Valued;Kind;Payee;Amount;\n17.12.2026;17.12.2026;Debit;Baker;-4,80;\n"
         "16.13.2026;16.12.2026;Debit;Broken;x;\n",
         ";,D40-23-", "-4.8|2026-12-17T00:00|Debit|Baker\nline 7: value x");
-    row("words in a row of their own", "1;2026-04-13\nall;of;them;words\n", ";.D01-23-",
+    row("text row after the first entry", "1;2026-04-13\nall;of;them;words\n", ";.D01-23-",
         "1|2026-04-13T00:00||\nline 2: value all");
-    row("no value at all", "2026-04-03,a\n2026-04-04,b\n", ",.D-0--1-");
+    row("no value column", "2026-04-03,a\n2026-04-04,b\n", ",.D-0--1-");
     row("dates without separators", "Datum;Omschrijving;Bedrag (EUR)\n20260113;AH;12,30\n", ";,D20--1-",
         "12.3|2026-01-13T00:00||AH");
-    row("two columns of them", "20260113;20260114;5\n", ";.D20----", "5|2026-01-13T00:00||");
-    row("nothing", "", ",.D------");
+    row("two dates without separators", "20260113;20260114;5\n", ";.D20----", "5|2026-01-13T00:00||");
+    row("empty", "", ",.D------");
 }
 
 void TestCsv::detectsOneFormatPerFile()
@@ -342,7 +340,7 @@ void TestCsv::detectsOneFormatPerFile()
     QTEST(entries, "entries");
 }
 
-/// In Chile clocks are put forward at midnight.
+/// In Chile, daylight saving time starts at midnight.
 void TestCsv::handlesDstGapAtMidnight()
 {
     qputenv("TZ", "America/Santiago");
@@ -393,7 +391,7 @@ void TestCsv::resolvesAmbiguousDstTimeFromPreviousRow()
     };
     QCOMPARE(utcOffsets("01:00 02:00 02:00 03:00"), QStringLiteral("02 02 01 01"));
     QCOMPARE(utcOffsets("02:15 02:45 02:15 02:45"), QStringLiteral("02 02 01 01"));
-    QCOMPARE(utcOffsets("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // the latest first: nothing tells
+    QCOMPARE(utcOffsets("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // Descending order gives no hint.
 }
 
 void TestCsv::formulaEscapingRoundTrips()

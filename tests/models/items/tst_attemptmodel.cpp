@@ -33,7 +33,7 @@ OperationDetails operation(qint64 sequence, int attempts, const ClientEntryId &e
     return result;
 }
 
-/// The model with every signal it may send, under Qt's tester.
+/// An AttemptModel with signal spies and a QAbstractItemModelTester.
 struct TreeFixture
 {
     QModelIndex operation(int row) const { return model.index(row, 0); }
@@ -49,7 +49,8 @@ struct TreeFixture
     {
         return index.data(AttemptModel::AttemptRole).value<Attempt>().number;
     }
-    /// `3:2,1 1:` are two operations, the newer with two attempts.
+    /// Describes the tree. For example, `3:2,1 1:` means operation 3 with attempts 2 and 1, then operation 1
+    /// without attempts.
     QString shape() const
     {
         QStringList operations;
@@ -88,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(tree.shape(), QString());
         tree.model.setOperations({operation(1, 2), operation(5, 0), operation(7, 3)});
         QCOMPARE(tree.shape(), QStringLiteral("7:3,2,1 5: 1:2,1"));
-        QCOMPARE(TreeFixture::sequence(tree.attempt(0, 2)), 1); // an attempt knows its operation
+        QCOMPARE(TreeFixture::sequence(tree.attempt(0, 2)), 1); // An attempt row provides its operation.
         QVERIFY(!tree.operation(0).data(AttemptModel::AttemptRole).isValid());
         QCOMPARE(tree.model.rowCount(tree.attempt(0, 0)), 0);
     }
@@ -107,7 +108,7 @@ private Q_SLOTS:
         updated[1].operation.state = OperationState::Done;
         tree.model.setOperations(updated);
         QCOMPARE(tree.shape(), QStringLiteral("3:1 2:2,1 1:4,3,2,1"));
-        QCOMPARE(tree.inserted.size(), 2); // the operation on top, and two attempts as one
+        QCOMPARE(tree.inserted.size(), 2); // One for the operation and one for both attempts.
         QCOMPARE(tree.removed.size() + tree.reset.size(), 0);
         QCOMPARE(selection.currentIndex(), tree.attempt(3, 2));
         QVERIFY(selection.isSelected(tree.attempt(3, 2)));
@@ -115,7 +116,7 @@ private Q_SLOTS:
         QVERIFY(sending.data(AttemptModel::AttemptRole).value<Attempt>().result ==
                 AttemptResult::Acknowledged);
         QVERIFY(sending.data(AttemptModel::OperationRole).value<Operation>().state == OperationState::Done);
-        QCOMPARE(tree.updated.size(), 3); // the attempt, the operation, and what its attempts say of it
+        QCOMPARE(tree.updated.size(), 3); // The attempt, the operation, and OperationRole of its attempts.
 
         tree.updated.clear();
         tree.inserted.clear();
@@ -125,16 +126,16 @@ private Q_SLOTS:
 
     void insertsAndRemovesRowsWithoutReset_data()
     {
-        QTest::addColumn<QList<int>>("before"); // operation 1, 2, ... with so many attempts; -1: not there
+        QTest::addColumn<QList<int>>("before"); // Attempts per operation; -1 omits the operation.
         QTest::addColumn<QList<int>>("after");
         QTest::addColumn<QString>("shape");
-        QTest::newRow("the oldest goes") << QList{1, 1, 1} << QList{-1, 1, 1} << "3:1 2:1";
-        QTest::newRow("the newest goes") << QList{1, 1, 1} << QList{1, 1, -1} << "2:1 1:1";
-        QTest::newRow("one within goes") << QList{1, 1, 1} << QList{1, -1, 1} << "3:1 1:1";
-        QTest::newRow("one within comes") << QList{1, -1, 1} << QList{1, 2, 1} << "3:1 2:2,1 1:1";
-        QTest::newRow("all others") << QList{1, -1, 1, -1} << QList{-1, 2, -1, 0} << "4: 2:2,1";
-        QTest::newRow("attempts go") << QList{3, 2} << QList{1, 0} << "2: 1:1";
-        QTest::newRow("attempts come") << QList{0, 0} << QList{1, 2} << "2:2,1 1:1";
+        QTest::newRow("oldest removed") << QList{1, 1, 1} << QList{-1, 1, 1} << "3:1 2:1";
+        QTest::newRow("newest removed") << QList{1, 1, 1} << QList{1, 1, -1} << "2:1 1:1";
+        QTest::newRow("middle removed") << QList{1, 1, 1} << QList{1, -1, 1} << "3:1 1:1";
+        QTest::newRow("middle inserted") << QList{1, -1, 1} << QList{1, 2, 1} << "3:1 2:2,1 1:1";
+        QTest::newRow("all replaced") << QList{1, -1, 1, -1} << QList{-1, 2, -1, 0} << "4: 2:2,1";
+        QTest::newRow("attempts removed") << QList{3, 2} << QList{1, 0} << "2: 1:1";
+        QTest::newRow("attempts added") << QList{0, 0} << QList{1, 2} << "2:2,1 1:1";
     }
 
     void insertsAndRemovesRowsWithoutReset()
@@ -185,7 +186,7 @@ private Q_SLOTS:
         AttemptModel model;
         model.setOperations({operation(1, attemptCount)});
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
-        const std::clock_t before = std::clock(); // of the processor
+        const std::clock_t before = std::clock(); // Measures CPU time.
         for (int extra = 1; extra <= 10; ++extra)
             model.setOperations({operation(1, attemptCount + extra)});
         QVERIFY(std::clock() - before < CLOCKS_PER_SEC);

@@ -22,14 +22,14 @@ private Q_SLOTS:
         QTest::newRow("year last") << "en_US" << sameYear << "Mon, Jan 5";
         QTest::newRow("another year") << "en_US" << otherYear << "Fri, Dec 5, 2025";
         QTest::newRow("day before month") << "de_DE" << sameYear << QString::fromUtf8("Mo., 5. Jan.");
-        QTest::newRow("tied with a word") << "pt_BR" << sameYear << "seg., 5 de jan.";
-        QTest::newRow("followed by a word") << "ru_RU" << sameYear << QString::fromUtf8("пн, 5 янв.");
+        QTest::newRow("year joined by a word") << "pt_BR" << sameYear << "seg., 5 de jan.";
+        QTest::newRow("year followed by a word") << "ru_RU" << sameYear << QString::fromUtf8("пн, 5 янв.");
         QTest::newRow("year first") << "ja_JP" << sameYear << QString::fromUtf8("1月5日月曜日");
         QTest::newRow("weekday of one syllable")
             << "ko_KR" << sameYear << QString::fromUtf8("1월 5일 월요일");
         QTest::newRow("year first, with a dot") << "hu_HU" << sameYear << QString::fromUtf8("jan. 5., H");
         QTest::newRow("weekday last") << "tr_TR" << sameYear << "5 Oca Pzt";
-        QTest::newRow("year within stays")
+        QTest::newRow("year in the middle is kept")
             << "lv_LV" << sameYear << QString::fromUtf8("pirmd., 2026. gada 5. janv.");
     }
 
@@ -58,7 +58,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("recordedAt");
         QTest::addColumn<QDate>("day");
-        QTest::newRow("here") << "2026-01-13T23:59:59Z" << QDate(2026, 1, 13);
+        QTest::newRow("local") << "2026-01-13T23:59:59Z" << QDate(2026, 1, 13);
         QTest::newRow("east") << "2026-01-13T00:30:00+09:00" << QDate(2026, 1, 13);
         QTest::newRow("west") << "2026-01-12T23:30:00-08:00" << QDate(2026, 1, 12);
     }
@@ -79,7 +79,7 @@ private Q_SLOTS:
                  QStringLiteral("08:05 UTC-03:30"));
     }
 
-    /// In the hour that comes again 02:30 alone does not tell which one it was.
+    /// When daylight saving time ends, 02:30 occurs twice.
     void showsOffsetInAmbiguousDstHour()
     {
         qputenv("TZ", "Europe/Berlin");

@@ -16,17 +16,18 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int million = 1'000'000;
-constexpr int longTimeoutMs = 60'000; // counting so many takes a while under a sanitizer
+constexpr int longTimeoutMs = 60'000; // Counting a million rows is slow under a sanitizer.
 
-/// A model with its source and every signal it may send; short lists are under Qt's tester, which looks at
-/// every row on every signal.
+/// An EntryTableModel with its source and signal spies.
+///
+/// Only short lists use QAbstractItemModelTester, because it reads every row on every signal.
 struct TableFixture
 {
     explicit TableFixture(int entries) : source(entries), model(source, clock)
     {
         if (entries < million)
             tester.emplace(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        idAt(0); // as a view does when it paints
+        idAt(0); // The first access starts the count.
     }
 
     int rows() const { return model.rowCount(); }
@@ -45,13 +46,13 @@ struct TableFixture
         source.remove(id);
         model.entriesChanged({id});
     }
-    /// As far as the end of the \p pieces th piece, and not a turn of the event loop further.
+    /// Processes events until exactly \p chunks chunks have been counted.
     void waitForChunks(int chunks) const
     {
         while (source.countCalls < chunks)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
     }
-    /// What is shown equals what the source has, row by row.
+    /// Returns true if \p count rows from \p first equal those of the source.
     bool matchesSource(int first, int count) const
     {
         const auto expected = source.entriesAfter({}, {}, count, first);
@@ -81,7 +82,7 @@ Entry newEntry(int minutesAfterNewest)
     return entry;
 }
 
-/// Adds an entry, takes one away, or gives one another time or badge.
+/// Adds or removes an entry, or changes its time or sync status.
 ClientEntryId applyRandomChange(SyntheticEntrySource &source, int entries, QRandomGenerator &random)
 {
     Entry entry = SyntheticEntrySource::entry(random.bounded(entries));
@@ -127,7 +128,8 @@ private Q_SLOTS:
         QCOMPARE(table.source.countCalls, 0);
     }
 
-    /// Two came in, one of them where nothing is in memory, and its page would be forgotten by now.
+    /// Inserts one entry among cached rows and one among uncached rows. Without the pin, the selected page
+    /// would have been evicted.
     void pinnedEntryKeepsRowBeforeRecount()
     {
         constexpr int entryCount = 10'000;
@@ -157,7 +159,7 @@ private Q_SLOTS:
         EntryTableModel model(source, clock);
         QCOMPARE(model.rowCount(), EntryPageCache::pageSize);
         QCoreApplication::processEvents();
-        QCOMPARE(source.countCalls, 0); // nobody has looked yet
+        QCOMPARE(source.countCalls, 0); // No row has been accessed yet.
         QVERIFY(model.index(0, 0).data(EntryTableModel::IdRole).isValid());
         QCOMPARE(source.countCalls, 0);
         WAIT_VERIFY(source.countCalls > 0);
@@ -169,16 +171,16 @@ private Q_SLOTS:
         table.waitForChunks(3);
         QCOMPARE(table.rows(), EntryPageCache::pageSize + RowCounter::chunkSize);
         QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        // One above the first page, one for it, and those below, which come to the view as fewer and fewer.
+        // Three extra queries: above the first page, the first page, and the partial last chunk.
         QCOMPARE(table.source.countCalls, million / RowCounter::chunkSize + 3);
         QVERIFY(table.inserted.size() < 30);
         int rows = EntryPageCache::pageSize;
-        for (const QList<QVariant> &insertion : table.inserted) { // only at the end, where nobody sees them
+        for (const QList<QVariant> &insertion : table.inserted) { // Rows are only appended.
             QCOMPARE(insertion.at(1).toInt(), rows);
             rows = insertion.at(2).toInt() + 1;
         }
         QCOMPARE(table.removed.size() + table.moved.size() + table.reset.size() + table.updated.size(), 0);
-        for (int row = million - 1; row > 0; row -= 77'777) // jumps
+        for (int row = million - 1; row > 0; row -= 77'777)
             QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
         QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize);
     }
@@ -195,7 +197,7 @@ private Q_SLOTS:
             if (i % 3 == 0) {
                 table.removeEntry(id);
             } else {
-                table.idAt(std::max(0, row - EntryPageCache::pageSize)); // its neighbours are in memory
+                table.idAt(std::max(0, row - EntryPageCache::pageSize)); // Cache the preceding rows.
                 Entry added = *table.model.entry(row);
                 added.id = ClientEntryId(QUuid::createUuid());
                 added.fields.recordedAt.instant += 30s;
@@ -203,7 +205,7 @@ private Q_SLOTS:
                 QCOMPARE(table.idAt(row), added.id);
             }
         }
-        QCOMPARE(table.source.countCalls, countCalls); // nothing had to be counted
+        QCOMPARE(table.source.countCalls, countCalls); // No recount was needed.
         QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize + 200);
         QCOMPARE(table.rows(), table.source.count());
         for (int row = 0; row < table.rows() - 100; row += testSize(500'000, 50'000))
@@ -221,7 +223,7 @@ private Q_SLOTS:
             QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
             QVERIFY(table.model.loadedRows() <= capacity);
         }
-        QCOMPARE(table.source.skipCount, 0); // page after page, each from the key above it
+        QCOMPARE(table.source.skipCount, 0); // Each page continues from the last key of the previous page.
         QVERIFY(table.source.fetchedCount <= scrolled + 2 * EntryPageCache::pageSize);
 
         for (const int row : {million - 1, million / 2, 0, million / 3})
@@ -252,7 +254,7 @@ private Q_SLOTS:
         WAIT_COMPARE(table.rows(), 1000);
         table.inserted.clear();
         QList<ClientEntryId> ids;
-        for (const int number : {0, 5, 6, 900}) { // 900 is not in memory
+        for (const int number : {0, 5, 6, 900}) { // Row 900 is not cached.
             Entry entry = SyntheticEntrySource::entry(number);
             entry.sync.state = SyncState::Synced;
             table.source.put(entry);
@@ -274,8 +276,8 @@ private Q_SLOTS:
         QTest::newRow("up to the top") << 40 << 100 << 0;
         QTest::newRow("up a little") << 40 << 2 << 38;
         QTest::newRow("down a little") << 40 << -20 << 59;
-        QTest::newRow("nowhere") << 40 << 0 << 40;
-        QTest::newRow("down to where nothing is in memory") << 40 << -5000 << 5039;
+        QTest::newRow("unchanged") << 40 << 0 << 40;
+        QTest::newRow("down into uncached rows") << 40 << -5000 << 5039;
         QTest::newRow("down to the end") << 40 << -20'000 << 5999;
     }
 
@@ -310,7 +312,7 @@ private Q_SLOTS:
             table.source.put(entry);
             ids << entry.id;
         }
-        table.tester.reset(); // it reads rows, and so decides what is in memory
+        table.tester.reset(); // The tester reads rows, which changes the cache.
         const int countCalls = table.source.countCalls;
         table.model.entriesChanged(ids);
         QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
@@ -328,7 +330,7 @@ private Q_SLOTS:
             table.idAt(page * EntryPageCache::pageSize);
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(9000); });
         QList<ClientEntryId> ids;
-        for (const int number : {1, 130, 4000}) { // the page of 130 is forgotten for that of 9000
+        for (const int number : {1, 130, 4000}) { // Loading row 9000 evicts the page of row 130.
             Entry entry = SyntheticEntrySource::entry(number);
             entry.sync.state = SyncState::Synced;
             table.source.put(entry);
@@ -338,7 +340,7 @@ private Q_SLOTS:
         QVERIFY(table.matchesSource(0, 5000));
     }
 
-    /// The list is read between a change and the word of it.
+    /// Reads rows after the source has changed but before the model is notified.
     void neverShowsEntryTwice_data()
     {
         QTest::addColumn<int>("minutes");
@@ -350,7 +352,7 @@ private Q_SLOTS:
         QFETCH(int, minutes);
         TableFixture table(12'000);
         WAIT_COMPARE(table.rows(), 12'000);
-        table.tester.reset(); // it reads rows, and so decides what is in memory
+        table.tester.reset(); // The tester reads rows, which changes the cache.
         const int from = 6000;
         QCOMPARE(table.idAt(from), SyntheticEntrySource::idAt(from));
         Entry entry = SyntheticEntrySource::entry(from);
@@ -371,7 +373,7 @@ private Q_SLOTS:
         WAIT_VERIFY(table.matchesSource(0, 12'000));
     }
 
-    /// As where an import and the queue tell of the same entries at the same moment.
+    /// An import and the sync service can report the same entry at the same time.
     void ignoresDuplicateIds()
     {
         TableFixture table(100);
@@ -389,7 +391,7 @@ private Q_SLOTS:
         table.tester.reset();
         connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(129); });
         Entry added = newEntry(-128);
-        added.fields.recordedAt.instant -= 30s; // at the top of a page that is not in memory
+        added.fields.recordedAt.instant -= 30s; // The first row of an uncached page.
         Entry edited = SyntheticEntrySource::entry(1);
         edited.sync.state = SyncState::Synced;
         table.source.put(added);
@@ -403,7 +405,7 @@ private Q_SLOTS:
     {
         TableFixture table(200);
         WAIT_COMPARE(table.rows(), 200);
-        QCOMPARE(table.idAt(128), SyntheticEntrySource::idAt(128)); // the second page is in memory as well
+        QCOMPARE(table.idAt(128), SyntheticEntrySource::idAt(128)); // Caches the second page.
         QList<ClientEntryId> ids;
         for (const int number : {10, 11, 12, 50, 127, 128}) {
             table.source.remove(SyntheticEntrySource::idAt(number));
@@ -441,7 +443,7 @@ private Q_SLOTS:
 
     void batchesLargeInsertions()
     {
-        const int count = testSize(4300, 6000); // more than the window holds
+        const int count = testSize(4300, 6000); // More than the cache capacity.
         TableFixture table(0);
         QCOMPARE(table.rows(), 0);
         QList<ClientEntryId> ids;
@@ -451,7 +453,7 @@ private Q_SLOTS:
             ids << entry.id;
         }
         table.model.entriesChanged(ids);
-        QVERIFY(table.rows() < 300); // no key waits until all have been read
+        QVERIFY(table.rows() < 300); // The remaining rows are read in later iterations.
         WAIT_COMPARE(table.rows(), count);
         QVERIFY(table.inserted.size() < 30);
         QVERIFY(table.model.loadedRows() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
@@ -480,10 +482,10 @@ private Q_SLOTS:
         const qint64 fetched = table.source.fetchedCount;
         for (int i = 0; i < 5; ++i)
             table.model.refresh();
-        QCOMPARE(table.source.fetchedCount, fetched); // all of them are one, a little later
+        QCOMPARE(table.source.fetchedCount, fetched); // The calls are coalesced and deferred.
         QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
         WAIT_VERIFY(table.rows() == 501 && table.matchesSource(0, 501));
-        for (const QList<QVariant> &update : table.updated) // no row in memory has become another
+        for (const QList<QVariant> &update : table.updated) // No cached row was replaced by another entry.
             QCOMPARE(update.at(2).value<QList<int>>(), {EntryTableModel::DayStartRole});
         QCOMPARE(table.reset.size(), 0);
     }
@@ -498,7 +500,7 @@ private Q_SLOTS:
         QVERIFY(!table.model.entry(999));
         WAIT_COMPARE(table.rows(), 990);
         QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
-        WAIT_VERIFY(table.matchesSource(0, 990)); // once it has counted to the end
+        WAIT_VERIFY(table.matchesSource(0, 990)); // Succeeds after the recount.
         QCOMPARE(table.reset.size(), 0);
     }
 
@@ -514,7 +516,7 @@ private Q_SLOTS:
             QVERIFY(table.source.lastCountFilter == EntryFilter());
         }
         QCOMPARE(table.reset.size(), 4);
-        QCOMPARE(table.source.fetchedCount, 5 * EntryPageCache::pageSize); // a page each
+        QCOMPARE(table.source.fetchedCount, 5 * EntryPageCache::pageSize); // One page per filter.
         const int countCalls = table.source.countCalls;
         QCoreApplication::processEvents();
         QCOMPARE(table.source.countCalls, countCalls);
@@ -571,8 +573,8 @@ private Q_SLOTS:
         QCOMPARE(table.rows(), 1001);
     }
 
-    /// Whatever happens in the source, told or untold, while somebody scrolls and the list is counted: in the
-    /// end the model shows the list, and what was selected is still the same entry.
+    /// Applies reported and unreported changes during scrolling and counting. The model must converge to the
+    /// source, and persistent indexes must keep their entries.
     void matchesSourceAfterRandomChanges_data()
     {
         QTest::addColumn<int>("entries");
@@ -589,7 +591,7 @@ private Q_SLOTS:
         QFETCH(uint, seed);
         TableFixture table(entries);
         if (entries > 1000)
-            table.tester.reset(); // it reads every row again and again
+            table.tester.reset(); // The tester is too slow for long lists.
         QRandomGenerator random(seed);
         QHash<ClientEntryId, QPersistentModelIndex> selected;
         for (int step = 0; step < testSize(100, 300); ++step) {
@@ -612,7 +614,7 @@ private Q_SLOTS:
         const int rows = static_cast<int>(table.source.count());
         WAIT_VERIFY(table.rows() == rows && table.matchesSource(0, rows));
         for (auto it = selected.cbegin(); it != selected.cend(); ++it) {
-            if (entries <= 1500 && it->isValid()) // all rows are in memory
+            if (entries <= 1500 && it->isValid()) // All rows are cached.
                 QCOMPARE(table.idAt(it->row()), it.key());
         }
         QCOMPARE(table.reset.size(), 0);
@@ -620,7 +622,7 @@ private Q_SLOTS:
 
     void marksFirstRowOfEachDay()
     {
-        TableFixture table(24 * 60); // 8:00 today back to 8:01 yesterday
+        TableFixture table(24 * 60); // From 8:00 today back to 8:01 yesterday.
         const auto starts = [&table] {
             QList<int> rows;
             for (int row = 0; row < table.rows(); ++row) {
@@ -644,7 +646,7 @@ private Q_SLOTS:
         table.removeEntry(SyntheticEntrySource::idAt(481));
         QVERIFY(isDayStartUpdated(481));
         QCOMPARE(starts(), (QList{0, 481}));
-        Entry abroad = SyntheticEntrySource::entry(100); // the place stays, the date there is another
+        Entry abroad = SyntheticEntrySource::entry(100); // Same row, but a different recorded date.
         abroad.fields.recordedAt.utcOffset = 20h;
         table.updated.clear();
         table.putEntry(abroad);

@@ -63,10 +63,10 @@ void TestEntryQuery::pagesCoverAllEntries_data()
 {
     QTest::addColumn<int>("differentTimes");
     QTest::addColumn<int>("pageSize");
-    QTest::newRow("all at one time") << 1 << 4;
-    QTest::newRow("some at one time") << 5 << 4;
-    QTest::newRow("each its own") << 23 << 4;
-    QTest::newRow("one by one") << 5 << 1;
+    QTest::newRow("identical timestamps") << 1 << 4;
+    QTest::newRow("some identical timestamps") << 5 << 4;
+    QTest::newRow("distinct timestamps") << 23 << 4;
+    QTest::newRow("one entry per page") << 5 << 1;
     QTest::newRow("one page") << 5 << 23;
 }
 void TestEntryQuery::pagesCoverAllEntries()
@@ -115,28 +115,28 @@ void TestEntryQuery::filtersEntries_data()
     };
     row("all", {}, {5, 3, 2, 1});
     row("not synced", {Sync::NotSynced, {}, {}}, {5, 4, 3, 2});
-    // A deletion that was refused needs the person as well.
+    // A rejected deletion also needs attention.
     row("needs attention", {Sync::NeedsAttention, {}, {}}, {4, 3});
     row("conflicts", {Sync::Conflicts, {}, {}}, {2});
     row("category", {Sync::All, {}, QStringLiteral("Weight")}, {3, 1});
     row("no category", {Sync::All, {}, QString()}, {5});
-    row("category and chip", {Sync::NotSynced, {}, QStringLiteral("Weight")}, {4, 3});
-    row("cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("VALIDATION_FAILED")}, {3});
-    row("another cause", {Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, {4});
-    row("no such cause", {Sync::NeedsAttention, {}, {}, QString()}, {});
+    row("category and sync filter", {Sync::NotSynced, {}, QStringLiteral("Weight")}, {4, 3});
+    row("error code", {Sync::NeedsAttention, {}, {}, QStringLiteral("VALIDATION_FAILED")}, {3});
+    row("other error code", {Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, {4});
+    row("unused error code", {Sync::NeedsAttention, {}, {}, QString()}, {});
     row("search the note", text("run"), {1});
     row("search the category, other case", text("glu"), {2});
     row("search both", text("wei run"), {1});
-    row("search with chip", {Sync::NotSynced, QStringLiteral("w"), {}}, {4, 3});
-    row("search with chip, deleted", {Sync::NeedsAttention, QStringLiteral("w"), {}}, {4, 3});
+    row("search with sync filter", {Sync::NotSynced, QStringLiteral("w"), {}}, {4, 3});
+    row("search with sync filter, deleted", {Sync::NeedsAttention, QStringLiteral("w"), {}}, {4, 3});
     row("search with category", {Sync::All, QStringLiteral("a"), QStringLiteral("Weight")}, {1});
-    row("search with the category only noted", {Sync::All, QStringLiteral("a"), QStringLiteral("run")}, {});
+    row("category that occurs only in a note", {Sync::All, QStringLiteral("a"), QStringLiteral("run")}, {});
     row("search with no category", {Sync::All, QStringLiteral("100"), QString()}, {5});
-    row("search with everything",
+    row("search with all filters",
         {Sync::NeedsAttention, QStringLiteral("w"), QStringLiteral("Weight"), QStringLiteral("FORBIDDEN")},
         {4});
-    row("only signs", text("%&* \\"), {5, 3, 2, 1});
-    row("nothing", text("absent"), {});
+    row("only punctuation", text("%&* \\"), {5, 3, 2, 1});
+    row("no match", text("absent"), {});
 }
 void TestEntryQuery::filtersEntries()
 {
@@ -146,7 +146,7 @@ void TestEntryQuery::filtersEntries()
     const auto rejection = [](const char *code) {
         return attemptOutcome(AttemptResult::Rejected, QLatin1String(code));
     };
-    // 1 synced, 2 in conflict, 3 refused, 4 its deletion refused, 5 waiting
+    // Entry 1 is synced, 2 in conflict, 3 rejected, 4 has a rejected deletion, and 5 is pending.
     const auto addSynced = [&](qint64 value, const char *category, const char *note, int minutes) {
         const ClientEntryId id = add(value, category, note, minutes);
         fixture.acknowledge(fixture.lease(), makeServerState(1, unwrap(fixture.store->entry(id)).fields));
@@ -232,7 +232,7 @@ void TestEntryQuery::matchesSearchText_data()
     row("\u0939\u093f\u0928\u094d\u0926\u0940", "\u0928", false);
     row("an \U0001f34e a day", "\U0001f34e", true);
     row("an \U0001f34e a day", "\U0001f34f", false);
-    row("account", "\ue000", true); // no word, so nothing is searched for
+    row("account", "\ue000", true); // A search without words matches everything.
     row("account", "\ue0002", false);
     row("pasted", "\ufeffpasted", true);
     row("\u20ba20", "\u20ba20", true);
@@ -255,7 +255,7 @@ void TestEntryQuery::matchesSearchText()
     QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), found ? 1 : 0);
 }
 
-/// However many words of the index begin alike, and however long the beginning is.
+/// Covers indexed and unindexed prefix lengths, and prefixes with too many terms to expand.
 void TestEntryQuery::matchesPrefixesOfAnyLength()
 {
     for (const int half : {0, 1}) {
@@ -314,7 +314,8 @@ void TestEntryQuery::searchIndexFollowsLocalState()
     QVERIFY(unwrap(checkIntegrity(*m_fixture->connection)).isClean());
 }
 
-/// However many entries wait, a search among them gives the same as one through all of them.
+/// With many unsynced entries, the query scans the search index instead of the entries. Both plans must give
+/// the same result.
 void TestEntryQuery::combinesSearchWithLargeSyncFilter()
 {
     constexpr int entries = 264;
@@ -371,7 +372,7 @@ void TestEntryQuery::listsUsedCategories()
     QCOMPARE(unwrap(m_query->categories(1, now)), used.first(1));
 }
 
-/// Somebody has imported a table of payments, each with its payee.
+/// Simulates an import of bank transactions with one category per payee.
 void TestEntryQuery::listsRecentOfManyCategories()
 {
     const AccountId account = m_fixture->account.id;
@@ -394,7 +395,7 @@ void TestEntryQuery::listsLastUsedCategoryFirst()
 {
     const auto first = [this] { return unwrap(m_fixture->store->categories(10)).value(0); };
     add(1, "Weight", "", -1);
-    add(2, "Glucose", "", -2); // after the fact
+    add(2, "Glucose", "", -2); // backdated
     QCOMPARE(first(), QStringLiteral("Glucose"));
     unwrap(m_fixture->store->undo());
     QCOMPARE(first(), QStringLiteral("Weight"));
@@ -403,14 +404,14 @@ void TestEntryQuery::listsLastUsedCategoryFirst()
 void TestEntryQuery::readsTrend_data()
 {
     QTest::addColumn<QString>("category");
-    QTest::addColumn<int>("fromMinute"); // -1: from the first
+    QTest::addColumn<int>("fromMinute"); // -1 means unbounded
     QTest::addColumn<int>("untilMinute");
     QTest::addColumn<QList<qint64>>("expected");
     const QString weight = QStringLiteral("Weight");
     QTest::newRow("all") << weight << -1 << -1 << QList<qint64>{3, 1, 4};
-    QTest::newRow("from a time on") << weight << 2 << -1 << QList<qint64>{1, 4};
-    QTest::newRow("until a time") << weight << -1 << 5 << QList<qint64>{3, 1};
-    QTest::newRow("in between") << weight << 2 << 5 << QList<qint64>{1};
+    QTest::newRow("start only") << weight << 2 << -1 << QList<qint64>{1, 4};
+    QTest::newRow("end only") << weight << -1 << 5 << QList<qint64>{3, 1};
+    QTest::newRow("start and end") << weight << 2 << 5 << QList<qint64>{1};
     QTest::newRow("without category") << QString() << -1 << -1 << QList<qint64>{7};
     QTest::newRow("none") << QStringLiteral("Meter") << -1 << -1 << QList<qint64>();
 }
@@ -456,7 +457,7 @@ void TestEntryQuery::readsTrend()
     }
 }
 
-/// Whatever the filter: the window reads them again with each change.
+/// The UI reloads entries by id after every change, so the lookup must use the index with every filter.
 void TestEntryQuery::idLookupUsesIndex()
 {
     const QList<ClientEntryId> ids(50, ClientEntryId::random(m_fixture->random));
@@ -491,10 +492,11 @@ void TestEntryQuery::pagingUsesIndex_data()
     QTest::newRow("search") << EntryFilter{Sync::All, QStringLiteral("x"), {}} << "rowid=?)";
     QTest::newRow("search and category")
         << EntryFilter{Sync::All, QStringLiteral("x"), category} << "rowid=?)";
-    QTest::newRow("search and badge")
+    QTest::newRow("search and sync filter")
         << EntryFilter{Sync::NotSynced, QStringLiteral("x"), category} << "entries_not_synced";
-    QTest::newRow("badge and category") << EntryFilter{Sync::NotSynced, {}, category} << "entries_not_synced";
-    QTest::newRow("cause") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries_by_cause";
+    QTest::newRow("sync filter and category")
+        << EntryFilter{Sync::NotSynced, {}, category} << "entries_not_synced";
+    QTest::newRow("error code") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries_by_cause";
     QTest::newRow("category") << EntryFilter{Sync::All, {}, category} << "entries_by_category";
     QTest::newRow("not synced") << EntryFilter{Sync::NotSynced, {}, {}} << "entries_not_synced";
     QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention, {}, {}} << "entries_needing_attention";
@@ -511,10 +513,11 @@ void TestEntryQuery::pagingUsesIndex()
     unwrap(query.entriesAfter(filter, {}, 50));
     unwrap(query.countRange(filter, {}, 50));
     for (const QString &sql : connection->preparedStatements()) {
-        if (before.contains(sql) || sql.contains(QLatin1String("temp."))) // dividing a search into words
+        if (before.contains(sql) || sql.contains(QLatin1String("temp."))) // tokenizes the search
             continue;
         const QStringList plan = queryPlan(*connection, sql);
-        // Two walks of at most a page each are sorted to be put together; no walk sorts what it walks over.
+        // A UNION ALL sorts the results of its two scans, which are one page each. No other sorting is
+        // allowed.
         const bool hasTwoScans = sql.contains(QLatin1String("UNION ALL"));
         QCOMPARE(plan.filter(QStringLiteral("TEMP B-TREE")).size(), hasTwoScans ? 2 : 0);
         const QStringList reads = plan.filter(QLatin1String(" entries "));

@@ -8,7 +8,7 @@
 
 namespace daybook::tst_entrystore {
 
-/// Each test ends with what `verify` says about the store.
+/// Tests the basic EntryStore functions. Every test ends with an integrity check.
 class TestEntryStore : public QObject
 {
     Q_OBJECT
@@ -70,11 +70,11 @@ void TestEntryStore::storesFieldsLosslessly_data()
                              << "x";
     QTest::newRow("smallest") << -Decimal::maximumThousandths << "0001-01-01T00:00:00Z"
                               << "";
-    QTest::newRow("west") << qint64(1) << "2026-06-15T09:00:00.007-09:30"
-                          << " spaces kept ";
-    QTest::newRow("emoji, right to left, lines")
+    QTest::newRow("negative UTC offset") << qint64(1) << "2026-06-15T09:00:00.007-09:30"
+                                         << " spaces kept ";
+    QTest::newRow("emoji, right-to-left text and line breaks")
         << qint64(0) << "2026-01-13T09:10:00+09:00" << QString::fromUtf8("🍎\nשלום\t\"'%_\\");
-    QTest::newRow("like a byte order mark")
+    QTest::newRow("leading byte order mark")
         << qint64(1) << "2026-01-13T09:10:00Z" << QStringLiteral("\uFEFFab");
 }
 void TestEntryStore::storesFieldsLosslessly()
@@ -113,7 +113,7 @@ void TestEntryStore::detailsIncludeOperationsAndAttempts()
                                             std::chrono::seconds(60)));
     fixture().clock.advance(std::chrono::seconds(61));
     unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
-    fixture().addSynced(1); // somebody else's
+    fixture().addSynced(1); // an unrelated entry
 
     const EntryDetails details = unwrap(fixture().store->details(id));
     QCOMPARE(details.entry, unwrap(fixture().store->entry(id)));
@@ -126,7 +126,7 @@ void TestEntryStore::detailsIncludeOperationsAndAttempts()
     QCOMPARE(details.operations[1].attempts.size(), 2);
     QCOMPARE(fixture().store->details(ClientEntryId::random(fixture().random)).error().kind,
              ErrorKind::NotFound);
-    unwrap(fixture().store->addEntry(fieldsWith(2))); // no transaction was left open
+    unwrap(fixture().store->addEntry(fieldsWith(2))); // Fails if details() left a transaction open.
 }
 
 void TestEntryStore::reportsNotFoundForDeletedEntry()
@@ -176,8 +176,8 @@ void TestEntryStore::accountsAreIsolated()
 void TestEntryStore::failedSaveIsRolledBack_data()
 {
     QTest::addColumn<QString>("trigger");
-    QTest::newRow("entry refused") << QStringLiteral("BEFORE INSERT ON entries");
-    QTest::newRow("operation refused") << QStringLiteral("BEFORE INSERT ON offline_operations");
+    QTest::newRow("entry insert fails") << QStringLiteral("BEFORE INSERT ON entries");
+    QTest::newRow("operation insert fails") << QStringLiteral("BEFORE INSERT ON offline_operations");
 }
 void TestEntryStore::failedSaveIsRolledBack()
 {
@@ -213,13 +213,13 @@ void TestEntryStore::emitsSignalsAfterSave()
 void TestEntryStore::deletesMultipleEntries()
 {
     QList<ClientEntryId> ids;
-    for (int i = 0; i < 120; ++i) // more than one transaction takes
+    for (int i = 0; i < 120; ++i) // more than one batch
         ids.append(fixture().add(i));
     const ClientEntryId kept = fixture().add(1);
     unwrap(fixture().store->deleteEntries({ids[7]}));
     QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
     QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
-    unwrap(fixture().store->deleteEntries(ids)); // one of them is gone already
+    unwrap(fixture().store->deleteEntries(ids)); // One entry is already deleted.
     QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 1);
     QVERIFY(fixture().store->entry(kept).has_value());
     QCOMPARE(changed.size(), 1);
@@ -244,7 +244,7 @@ void TestEntryStore::keepsCommittedBatchesAfterError()
     const auto deleted = changed.first().first().value<QList<ClientEntryId>>();
     QVERIFY(!deleted.isEmpty());
     QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count,
-             ids.size() - deleted.size()); // a transaction is whole or not
+             ids.size() - deleted.size()); // Each batch is atomic.
 }
 
 DAYBOOK_TEST(TestEntryStore)

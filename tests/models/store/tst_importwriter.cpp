@@ -33,14 +33,14 @@ private Q_SLOTS:
         QTest::addColumn<int>("added");
         const auto row = [](const char *label, const QList<int> &existing, const QList<int> &file,
                             int added) { QTest::newRow(label) << existing << file << added; };
-        row("new ones", {}, {1, 2, 3}, 3);
-        row("all here", {1, 2, 3}, {1, 2, 3}, 0);
-        row("some here, as after a break", {1, 2}, {1, 2, 3}, 1);
-        row("two equal ones stay two", {}, {1, 1}, 2);
-        row("two equal ones, both here", {1, 1}, {1, 1}, 0);
-        row("two equal ones, one here", {1}, {1, 2, 1}, 2);
-        row("one of two that are here", {1, 1}, {1}, 0);
-        row("three equal ones, two here", {1, 1}, {1, 1, 1}, 1);
+        row("no duplicates", {}, {1, 2, 3}, 3);
+        row("all duplicates", {1, 2, 3}, {1, 2, 3}, 0);
+        row("resumed import", {1, 2}, {1, 2, 3}, 1);
+        row("two equal rows, none stored", {}, {1, 1}, 2);
+        row("two equal rows, both stored", {1, 1}, {1, 1}, 0);
+        row("two equal rows, one stored", {1}, {1, 2, 1}, 2);
+        row("one row, two equal entries stored", {1, 1}, {1}, 0);
+        row("three equal rows, two stored", {1, 1}, {1, 1, 1}, 1);
     }
 
     void skipsDuplicates()
@@ -54,7 +54,7 @@ private Q_SLOTS:
             entries.append({fieldsWith(value)});
         const auto added = [&entries](ImportWriter &importer, auto method) {
             qint64 total = 0;
-            for (const ImportedEntry &entry : entries) // in whatever pieces they come
+            for (const ImportedEntry &entry : entries) // The batch size must not matter.
                 total += unwrap((importer.*method)({entry}));
             return static_cast<int>(total);
         };
@@ -80,7 +80,8 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, foreign), QStringLiteral("3 waiting"));
     }
 
-    /// Made again where the entry stands as it did then; what others made of it since is not written over.
+    /// An exported edit is applied only if its entry has not changed since; otherwise it is added as a new
+    /// entry.
     void reappliesExportedEdit()
     {
         const ClientEntryId same = m_fixture->addSynced(1);
@@ -111,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(writer()->add(file)), 0);
     }
 
-    /// The server had done it before anybody knew, and it was taken back.
+    /// The server executed the discarded edit, and a compensating operation reverted it.
     void discardedChangeIsNotDuplicate()
     {
         const ClientEntryId id = m_fixture->addSynced(1);
@@ -166,7 +167,7 @@ private Q_SLOTS:
 
     void findsDuplicatesInOverflowedMillisecond()
     {
-        constexpr qint64 count = 40'000; // more than have a place in it
+        constexpr qint64 count = 40'000; // exceeds the positions of one millisecond
         unwrap(execute(
             *m_fixture->connection,
             QStringLiteral("WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number "

@@ -8,7 +8,7 @@ namespace daybook::tst_idlepurge {
 
 using namespace std::chrono_literals;
 
-/// When the worker lets the store forget. What is forgotten is in tst_retention.
+/// Tests when the worker purges old rows. tst_retention tests which rows are purged.
 class TestIdlePurge : public QObject
 {
     Q_OBJECT
@@ -41,10 +41,10 @@ private Q_SLOTS:
     {
         createExpiredOperations(200);
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
-        QVERIFY(operationCount() >= 150); // one step
+        QVERIFY(operationCount() >= 150); // Only one batch is purged.
         QVERIFY(*m_fixture->timer->remainingTime() > 0ms);
         m_fixture->runFor(1s);
-        QCOMPARE(operationCount(), 1); // the latest confirmation
+        QCOMPARE(operationCount(), 1); // The latest acknowledged operation is kept.
         QVERIFY(m_fixture->timer->timeoutCount() <= 10);
         QVERIFY(!m_fixture->timer->remainingTime());
     }
@@ -55,7 +55,7 @@ private Q_SLOTS:
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
         m_fixture->runFor(1s);
         sendEntries(10);
-        m_fixture->clock.setNow(m_fixture->clock.now() + operationRetention); // old all at once
+        m_fixture->clock.setNow(m_fixture->clock.now() + operationRetention); // Expire all operations.
         m_fixture->runFor(59min);
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
         QCOMPARE(operationCount(), 11);
@@ -99,10 +99,10 @@ private Q_SLOTS:
         executeSql(
             "CREATE TRIGGER keep BEFORE DELETE ON offline_operations BEGIN SELECT raise(ABORT, 'kept'); END");
         QTest::failOnWarning(QRegularExpression(QStringLiteral(".")));
-        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("^nothing forgotten: .*kept")));
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("^purge failed: .*kept")));
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
         QVERIFY(!m_fixture->timer->remainingTime());
-        m_fixture->worker->wake(AttemptTrigger::ExternalChange); // a second warning would fail
+        m_fixture->worker->wake(AttemptTrigger::ExternalChange); // A second warning would fail the test.
         sendEntries(1);
         executeSql("DROP TRIGGER keep");
         m_fixture->runFor(1h);
@@ -127,7 +127,7 @@ private:
         m_fixture->serve();
     }
 
-    /// A worker at rest, and operations that are over for a week.
+    /// Starts the worker, syncs \p count entries and advances the clock beyond the retention period.
     void createExpiredOperations(int count)
     {
         m_fixture->start();

@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 using Completion = TransportReply::Completion;
 using ConnectionState = ServiceStatus::Connection;
 
-/// How the worker keeps up with what others write, whatever becomes of its questions.
+/// Tests how the worker pulls remote changes and recovers from failed pull requests.
 class TestPuller : public QObject
 {
     Q_OBJECT
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QVERIFY(SyncFixture::isLongPoll(fixture().pullTransport->lastRequest()));
     }
 
-    /// Another program took the page first, or an answer said meanwhile that an entry is gone.
+    /// A page is stale if another process or a push response has changed the checkpoint.
     void delaysRefetchOfStalePage()
     {
         addRemoteEntries(1);
@@ -64,7 +64,7 @@ private Q_SLOTS:
                                     fixture().clock, m_fixture->random)
                         .value();
                 if (!other->applyChanges(other->pullCheckpoint().value(), {}, QStringLiteral("one.0"), false))
-                    qFatal("the place cannot be moved");
+                    qFatal("cannot advance the pull checkpoint");
             }
             return changePage(request);
         };
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QCOMPARE(localEntryCount(), 1);
     }
 
-    /// Where nobody watches, as on the command line.
+    /// The CLI disables long polling.
     void pollsEveryFiveMinutesWithoutLongPoll()
     {
         fixture().longPollTimeout = 0s;
@@ -108,13 +108,13 @@ private Q_SLOTS:
         QTest::newRow("no connection")
             << failedReply(Completion::NotConnected) << ConnectionState::NotReachable;
         QTest::newRow("no reply") << failedReply(Completion::NoReply) << ConnectionState::NotResponding;
-        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
-        QTest::newRow("cut page") << serverReply(200, R"({"changes":[{"clientEntryId":)")
-                                  << ConnectionState::NotResponding;
-        QTest::newRow("leads nowhere")
+        QTest::newRow("captive portal") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
+        QTest::newRow("truncated page")
+            << serverReply(200, R"({"changes":[{"clientEntryId":)") << ConnectionState::NotResponding;
+        QTest::newRow("empty page with hasMore")
             << serverReply(200, R"({"changes":[],"nextCursor":"a","hasMore":true})")
             << ConnectionState::NotResponding;
-        QTest::newRow("its fault") << problemReply(500, "INTERNAL_ERROR") << ConnectionState::Online;
+        QTest::newRow("server error") << problemReply(500, "INTERNAL_ERROR") << ConnectionState::Online;
         QTest::newRow("overloaded") << problemReply(503, "STORAGE_UNAVAILABLE", {{"Retry-After", "20"}})
                                     << ConnectionState::Online;
     }
@@ -130,14 +130,13 @@ private Q_SLOTS:
         fixture().start();
         fixture().serve();
         QTEST(fixture().status.connection, "reach");
-        QCOMPARE(requestCount, 2); // not at once
+        QCOMPARE(requestCount, 2); // The retry is delayed.
         QCOMPARE(localEntryCount(), 2);
         fixture().runFor(1min);
         QCOMPARE(localEntryCount(), 5);
         QCOMPARE(fixture().status.lastErrorCode, QString());
     }
 
-    /// 429 to one is 429 to all: new work waits as well.
     void throttledPullAlsoPausesPush()
     {
         m_respond = [](const TransportRequest &) {
@@ -169,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().server.refreshCount(), 1);
     }
 
-    /// Whoever cuts quiet connections says nothing about the server.
+    /// A proxy may close idle connections while the server is healthy.
     void droppedLongPollIsNotOutage()
     {
         fixture().start();
@@ -181,14 +180,14 @@ private Q_SLOTS:
         QCOMPARE(localEntryCount(), 1);
     }
 
-    /// Something on the way ends what the server holds back, while all else gets through.
+    /// An intermediary drops every long poll but forwards all other requests.
     void droppedLongPollsDoNotBusyLoop_data()
     {
         QTest::addColumn<TransportReply>("failure");
-        QTest::newRow("cut") << failedReply(Completion::NoReply);
-        QTest::newRow("a gateway's 502") << foreignReply(502, "<html>");
-        QTest::newRow("a gateway's 503") << foreignReply(503, "<html>");
-        QTest::newRow("a gateway's 504") << foreignReply(504, "<html>");
+        QTest::newRow("connection closed") << failedReply(Completion::NoReply);
+        QTest::newRow("gateway 502") << foreignReply(502, "<html>");
+        QTest::newRow("gateway 503") << foreignReply(503, "<html>");
+        QTest::newRow("gateway 504") << foreignReply(504, "<html>");
     }
 
     void droppedLongPollsDoNotBusyLoop()
@@ -214,8 +213,8 @@ private Q_SLOTS:
     void throttledLongPollAlsoPausesPush_data()
     {
         QTest::addColumn<TransportReply>("reply");
-        QTest::newRow("the server's") << problemReply(503, "STORAGE_UNAVAILABLE");
-        QTest::newRow("a gateway's") << foreignReply(503, "<html>", {{"Retry-After", "20"}});
+        QTest::newRow("server") << problemReply(503, "STORAGE_UNAVAILABLE");
+        QTest::newRow("gateway") << foreignReply(503, "<html>", {{"Retry-After", "20"}});
     }
 
     void throttledLongPollAlsoPausesPush()
@@ -234,7 +233,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    /// As from a server that is about to end.
+    /// A server that is shutting down ends its long polls early.
     void earlyEmptyResponseDoesNotBusyLoop()
     {
         fixture().start();
@@ -279,8 +278,8 @@ private Q_SLOTS:
         QCOMPARE(fixture().summary().permanentFailed, 1);
     }
 
-    /// It refuses what starts from a version that it does not have. That is not to come over and over, and
-    /// its changes are asked for at once.
+    /// A restored server rejects an edit whose base version it has lost. The client must pull immediately
+    /// instead of repeating the rejected request.
     void editSucceedsAfterServerRestore()
     {
         addRemoteEntries(1);
@@ -289,7 +288,7 @@ private Q_SLOTS:
         fixture().start();
         fixture().serve();
         fixture().pullTransport->respondToLast(
-            changePage(fixture().pullTransport->lastRequest())); // early and empty: it is about to end
+            changePage(fixture().pullTransport->lastRequest())); // The server shuts down.
         QCOMPARE(fixture().pullTransport->inFlightCount(), size_t(0));
         m_epoch = QStringLiteral("two");
         entry.version = 3;
@@ -322,7 +321,7 @@ private Q_SLOTS:
 private:
     SyncFixture &fixture() { return *m_fixture; }
 
-    /// Another device adds entries.
+    /// Simulates another device that adds \p count entries.
     void addRemoteEntries(int count)
     {
         for (; count > 0; --count) {
@@ -335,7 +334,7 @@ private:
         }
     }
 
-    /// Two changes a page.
+    /// Responds like the change feed, with two changes per page.
     TransportReply changePage(const TransportRequest &request) const
     {
         if (headerValue(request, "Authorization") != "Bearer " + fixture().server.accessToken.toLatin1())
@@ -358,7 +357,7 @@ private:
     std::unique_ptr<SyncFixture> m_fixture;
     SyncFixture::RequestHandler m_respond;
     QList<RemoteChange> m_changes;
-    QString m_epoch; ///< of the server's database
+    QString m_epoch; ///< changes when the server's database is restored
 };
 
 DAYBOOK_TEST(TestPuller)

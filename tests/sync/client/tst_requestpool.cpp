@@ -46,7 +46,7 @@ private Q_SLOTS:
         QVERIFY(pool.isEmpty());
     }
 
-    /// also after a sleep in which its lease ran out, an operation is under way once at most.
+    /// an operation is never in flight twice, even if its lease expired while the system was suspended.
     void resendingOperationAbortsEarlierRequest()
     {
         FakeTransport network;

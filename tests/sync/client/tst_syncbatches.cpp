@@ -5,7 +5,7 @@
 
 namespace daybook::tst_syncbatches {
 
-/// Many operations in one request: each is judged as if it had gone alone.
+/// Tests batch requests, in which each operation has its own result.
 class TestSyncBatches : public QObject
 {
     Q_OBJECT
@@ -89,7 +89,7 @@ private Q_SLOTS:
         m_respondToBatch = [&](const TransportRequest &batch) {
             for (const TransportRequest &request : unpackBatch(batch))
                 bodies.insert(headerValue(request, header::idempotencyKey), request.body);
-            batchReply(batch, m_respondToOperation); // the server acts
+            batchReply(batch, m_respondToOperation); // The server executes the batch.
             return TransportReply();
         };
         start();
@@ -100,7 +100,7 @@ private Q_SLOTS:
         m_respondToBatch = [&](const TransportRequest &batch) {
             for (const TransportRequest &request : unpackBatch(batch))
                 if (bodies.value(headerValue(request, header::idempotencyKey)) != request.body)
-                    qFatal("a repeat is another request");
+                    qFatal("the retry has a different body");
             return batchReply(batch, m_respondToOperation);
         };
         fixture().runFor(std::chrono::minutes(10));
@@ -114,10 +114,10 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("code");
         QTest::newRow("413") << 413 << QByteArray("PAYLOAD_TOO_LARGE");
         QTest::newRow("422") << 422 << QByteArray("VALIDATION_FAILED");
-        QTest::newRow("a server without batches") << 404 << QByteArray("NOT_FOUND");
+        QTest::newRow("server without batches") << 404 << QByteArray("NOT_FOUND");
     }
 
-    /// It is halved, down to single requests; only these tell which operation is refused.
+    /// The batch is halved down to single requests, which identify the invalid operation.
     void splitsRejectedBatch()
     {
         QFETCH(int, status);
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    /// A large one would take longer than the server waits for a request.
+    /// On a slow connection, a large batch exceeds the server's request timeout.
     void shrinksBatchesAfterTimeout()
     {
         fixture().addEntries(111);
@@ -189,8 +189,8 @@ private Q_SLOTS:
         start();
         fixture().runFor(std::chrono::minutes(5));
         QCOMPARE(fixture().summary().unfinished(), 0);
-        QVERIFY2(timeoutCount < 10,
-                 qPrintable(QString::number(timeoutCount))); // and not before each single one
+        // The client does not retry a large batch every time.
+        QVERIFY2(timeoutCount < 10, qPrintable(QString::number(timeoutCount)));
     }
 
     void cancelsOperationsIndividually()
@@ -238,7 +238,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
-    /// A fault is to hit the one operation that it names.
+    /// A fault must affect exactly one operation.
     void faultInjectionDisablesBatches()
     {
         auto transport = std::make_unique<FakeTransport>();
@@ -259,7 +259,7 @@ private Q_SLOTS:
             return batchReply(batch, m_respondToOperation);
         };
         fixture().serve();
-        const QList<qsizetype> inFlightBatches(6, 50); // were under way
+        const QList<qsizetype> inFlightBatches(6, 50); // Already in flight when batching stops.
         QCOMPARE(m_requestSizes, QList<qsizetype>{1} + inFlightBatches + QList<qsizetype>(10, 1));
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
@@ -277,9 +277,9 @@ private:
         fixture().start(std::move(network), std::move(sessionNetwork));
     }
 
-    SyncFixture::RequestHandler m_respondToOperation; ///< what answers a single operation
-    SyncFixture::RequestHandler m_respondToBatch;     ///< what answers a batch
-    QList<qsizetype> m_requestSizes;                  ///< of the requests: how many operations each had
+    SyncFixture::RequestHandler m_respondToOperation;
+    SyncFixture::RequestHandler m_respondToBatch;
+    QList<qsizetype> m_requestSizes; ///< the number of operations in each request
     std::unique_ptr<SyncFixture> m_fixture;
 };
 

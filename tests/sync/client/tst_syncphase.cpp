@@ -10,7 +10,7 @@ namespace {
 using P = SyncPhase;
 using E = SyncEvent;
 
-/// Every pair that changes the phase, stopping and going offline aside; all others stay.
+/// All transitions except those for Stopped and WentOffline. Other pairs leave the phase unchanged.
 const std::map<std::pair<P, E>, P> transitions = {
     {{P::Idle, E::Leased}, P::Sending},
     {{P::Idle, E::Unreachable}, P::Unreachable},
@@ -117,8 +117,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Whatever happened before: a phase without lanes can be left by something that will happen by itself
-    /// or that a person can do.
+    /// Every phase except Stopping has an event that leads to a phase in which requests are allowed.
     void sendingCanResumeFromEveryPhase()
     {
         for (const P phase : allSyncPhases) {

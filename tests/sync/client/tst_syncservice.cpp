@@ -26,7 +26,7 @@ const ScriptedServer::Step captivePortal{
 
 } // namespace
 
-/// The service with its thread, real timers and real sockets.
+/// Tests the service with its real thread, timers and sockets.
 class TestSyncService : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ private Q_SLOTS:
         });
         service.start();
         WAIT_COMPARE(idle.count(), 1);
-        QCOMPARE(changed, QList({id, id})); // sending, then waiting for confirmation
+        QCOMPARE(changed, QList({id, id})); // Sending, then AwaitingReply.
         QCOMPARE(service.status().connection, ConnectionState::NotResponding);
         QCOMPARE(m_store->entry(id).value().sync.state, SyncState::AwaitingReply);
     }
@@ -85,7 +85,7 @@ private Q_SLOTS:
         service.start();
         WAIT_COMPARE(server.requests().size(), 1);
         service.stop();
-        service.syncNow(); // too late, and harmless
+        service.syncNow(); // Ignored after stop().
         WAIT_COMPARE(stopped.count(), 1);
         QCOMPARE(m_store->operations(id).value().last().lastErrorCode, clientcode::aborted);
         QCOMPARE(m_store->operations(id).value().last().state, OperationState::Pending);
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(m_store->queueSummary().value().queued(), 1);
     }
 
-    /// However fast its thread is: whoever waits for it would else say everything twice.
+    /// Covers the race in which the thread finishes before stop() returns.
     void emitsStoppedOnce()
     {
         SyncService::Configuration withoutDatabase = configuration();
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(remainingFaults, QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
     }
 
-    /// Whoever ends all faults must not be told afterwards, by one that was on its way, that they are on.
+    /// A hit that was queued before setFaults() must not report the old faults as active.
     void queuedHitDoesNotRestoreClearedFaults()
     {
         ScriptedServer server({captivePortal});
@@ -271,7 +271,7 @@ private:
         ann.signedIn = true;
         m_account = AccountRepository(*connection).signIn(transaction, ann).value().id;
         if (!transaction.commit())
-            qFatal("the account cannot be made");
+            qFatal("cannot create the account");
         m_store = EntryStore::open(path(), m_account, m_clock, m_random).value();
         EntryFields fields;
         fields.recordedAt.instant = m_clock.now();

@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(machine.backoffState().probeStep, 1);
         machine.handleThrottled(90s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
         QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 90s}));
-        machine.handleSuccess(); // one that was under way; the block stands
+        machine.handleSuccess(); // A late success does not end the throttle.
         QCOMPARE(machine.phase(), SyncPhase::Throttled);
         QVERIFY(machine.backoffState().block.has_value());
         machine.handleTimeout(m_now + 90s);
@@ -91,11 +91,11 @@ private Q_SLOTS:
 
     void restoresOnlyActiveThrottle_data()
     {
-        QTest::addColumn<qint64>("startOffset"); ///< seconds from now; it is 100 long
+        QTest::addColumn<qint64>("startOffset"); // In seconds from now. The throttle lasts 100 s.
         QTest::addColumn<qint64>("remaining");
-        QTest::newRow("past") << qint64(-100) << qint64(0);
-        QTest::newRow("ahead") << qint64(-10) << qint64(90);
-        QTest::newRow("of a clock that was set back") << qint64(3600) << qint64(0);
+        QTest::newRow("expired") << qint64(-100) << qint64(0);
+        QTest::newRow("active") << qint64(-10) << qint64(90);
+        QTest::newRow("starts in the future") << qint64(3600) << qint64(0);
     }
     void restoresOnlyActiveThrottle()
     {
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(machine.phase(), SyncPhase::Probing);
     }
 
-    /// Of those under way together the first was answered before the clock was put right.
+    /// The first of two concurrent responses arrived before the clock was corrected.
     void newThrottleReplacesExpiredThrottle()
     {
         SyncStateMachine machine(m_random);

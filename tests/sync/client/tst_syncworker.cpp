@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using Completion = TransportReply::Completion;
 using ConnectionState = ServiceStatus::Connection;
 
-/// What the worker does with answers. What it does with time is in tst_syncworkerbackoff.
+/// Tests how the worker handles responses. tst_syncworkerbackoff tests its timing.
 class TestSyncWorker : public QObject
 {
     Q_OBJECT
@@ -78,8 +78,8 @@ private Q_SLOTS:
     void retriesLostResponseWithSameKeyAndBody_data()
     {
         QTest::addColumn<int>("lostIndex");
-        QTest::newRow("the first") << 0;
-        QTest::newRow("the third") << 2;
+        QTest::newRow("first") << 0;
+        QTest::newRow("third") << 2;
     }
     void retriesLostResponseWithSameKeyAndBody()
     {
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->timer->timeoutCount(), 0);
     }
 
-    /// R-07, also behind a redirect.
+    /// R-07, including a portal that redirects.
     void captivePortalAcknowledgesNothing()
     {
         const auto ids = m_fixture->addEntries(8);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
 
-    /// the session ends at the seventh of twenty.
+    /// the token expires at the seventh of twenty requests.
     void refreshesExpiredTokenOnce()
     {
         const auto ids = m_fixture->addEntries(20);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->tokens->storeCount, 1);
     }
 
-    /// nothing more is sent until somebody signs in again.
+    /// nothing is sent until the user signs in again.
     void rejectedRefreshRequiresSignIn()
     {
         m_fixture->addEntries(5);
@@ -245,8 +245,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->summary().pending, 3);
     }
 
-    /// The server executed it long ago and forgot its answer. Others may have written the entry since: what
-    /// stands behind starts from what the operation made of it, not from what nobody here has seen.
+    /// The server executed the operation, but its stored response has expired. The next edit must be based on
+    /// the version in the receipt, because other devices may have changed the entry since.
     void usesReceiptIfResponseExpired()
     {
         const auto ids = m_fixture->addEntries(1);
@@ -278,7 +278,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->timer->remainingTime());
     }
 
-    /// five clicks, timer, network change and new work together.
+    /// repeated Sync Now clicks, timeouts, a network change and a new operation occur together.
     void operationIsNeverInFlightTwice()
     {
         m_fixture->addEntries(30);
@@ -304,7 +304,7 @@ private Q_SLOTS:
         const auto ids = m_fixture->addEntries(8);
         m_fixture->start();
         m_fixture->transport->respond(0, m_fixture->server.handleCreate(m_fixture->transport->request(0)));
-        for (size_t i = 1; i < 7; ++i) // executed, but the answers come too late
+        for (size_t i = 1; i < 7; ++i) // The server executes these, but the worker stops first.
             (void)m_fixture->server.handleCreate(m_fixture->transport->request(i));
         m_fixture->worker->stop();
         QCOMPARE(m_fixture->transport->inFlightCount(), size_t(0));
@@ -342,8 +342,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
 
-    /// A local failure after the server's yes is not a failed attempt: as soon as the store works, the server
-    /// replays.
+    /// If the store fails after the server has acknowledged an operation, the worker resends the operation
+    /// after the store recovers, and the server replays its response.
     void storeFailureAfterResponseLosesNothing()
     {
         const auto ids = m_fixture->addEntries(1);
@@ -362,7 +362,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->status.connection, ConnectionState::Paused);
         QCOMPARE(m_fixture->operation(ids[0]).state, OperationState::Sending);
 
-        m_fixture->runFor(1min); // less than a lease
+        m_fixture->runFor(1min); // Shorter than the lease.
         QCOMPARE(m_fixture->syncState(ids[0]), SyncState::Synced);
         QCOMPARE(m_fixture->server.executedCount(), 1);
         QCOMPARE(m_fixture->sentCount(ids[0]), 2);

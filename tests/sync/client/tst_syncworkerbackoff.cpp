@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 using Completion = TransportReply::Completion;
 using ConnectionState = ServiceStatus::Connection;
 
-/// When the worker tries, waits and wakes.
+/// Tests the worker's backoff and timers.
 class TestSyncWorkerBackoff : public QObject
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    /// ten minutes without a server, then ten of a gateway that says 503.
+    /// the server is unreachable for ten minutes, then a gateway returns 503 for ten minutes.
     void backsOffDuringOutage()
     {
         const auto ids = m_fixture->addEntries(40);
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->summary().unfinished(), 0);
     }
 
-    /// starts over and over, for weeks.
+    /// the application restarts repeatedly during an outage of several weeks.
     void recoversAfterLongOutage()
     {
         m_fixture->addEntries(10);
@@ -65,7 +65,7 @@ private Q_SLOTS:
         };
         for (int start = 0; start < 10; ++start) {
             m_fixture->start();
-            QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1)); // one asks for all
+            QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1)); // A single probe.
             m_fixture->runFor(10min);
             m_fixture->clock.advance(72h);
         }
@@ -90,14 +90,16 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->transport->requestCount(), before);
         m_fixture->worker->wake(AttemptTrigger::Reconnected);
         QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
-        QCOMPARE(m_fixture->idempotencyKey(before), m_fixture->idempotencyKey(0)); // the oldest one
+        QCOMPARE(m_fixture->idempotencyKey(before),
+                 m_fixture->idempotencyKey(0)); // The probe is the oldest operation.
         m_fixture->worker->syncNow();
         QCOMPARE(m_fixture->transport->inFlightCount(), size_t(1));
         m_fixture->transport->respondToLast(
             m_fixture->server.handleCreate(m_fixture->transport->lastRequest()));
         QCOMPARE(m_fixture->transport->inFlightCount(), size_t(6));
         m_fixture->transport->respondToLast(failedReply(Completion::NotConnected));
-        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(5)); // the others go on, no new one starts
+        QCOMPARE(m_fixture->transport->inFlightCount(),
+                 size_t(5)); // Requests in flight continue, but none starts.
     }
 
     ///
@@ -136,7 +138,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->status.nextAttemptAt >= throttledAt + std::chrono::seconds(seconds));
         QCOMPARE(m_fixture->summary().needAttention(), 0);
 
-        m_fixture->start(); // a restart does not forget it
+        m_fixture->start(); // The throttle survives a restart.
         m_fixture->serve();
         QCOMPARE(m_fixture->transport->requestCount(), size_t(0));
         serveNormally();
@@ -161,7 +163,7 @@ private Q_SLOTS:
             AttemptTrigger::Manual);
     }
 
-    /// A broken entry must not stop the queue; a broken server must not be hammered.
+    /// One failing entry must not stop the queue, but a failing server must cause a backoff.
     void fiveConsecutiveFailuresStartBackoff_data()
     {
         QTest::addColumn<bool>("timeouts");
@@ -180,7 +182,7 @@ private Q_SLOTS:
         };
         m_fixture->start();
         m_fixture->serve();
-        // The first alone, six at once, and one more for each of the four that failed before the pass ended.
+        // One probe, six concurrent requests, and a replacement for each of the first four failures.
         QCOMPARE(m_fixture->transport->requestCount(), size_t(1 + 6 + 4));
         QCOMPARE(m_fixture->status.connection,
                  timeouts ? ConnectionState::NotResponding : ConnectionState::Online);
@@ -200,11 +202,11 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->server.executedCount(), 19);
         m_fixture->runFor(24h);
         QCOMPARE(m_fixture->syncState(ids[3]), SyncState::RetryWaiting);
-        QVERIFY(m_fixture->sentCount(ids[3]) > 24); // for ever, and no faster than its backoff
+        QVERIFY(m_fixture->sentCount(ids[3]) > 24); // Retries never stop, but they respect the backoff.
         QVERIFY(m_fixture->sentCount(ids[3]) < 120);
     }
 
-    /// no tight loop around a refresh that cannot be had.
+    /// a failing token refresh must not cause a busy loop.
     void unreachableRefreshUsesProbeBackoff()
     {
         m_fixture->addEntries(5);
@@ -226,7 +228,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->server.refreshCount(), 1);
     }
 
-    /// Nothing polls: a wait costs a look a minute at most, an empty queue none.
+    /// The timer fires at most once per minute during a backoff, and never if the queue is empty.
     void timerFiresAtMostOncePerMinute()
     {
         const auto ids = m_fixture->addEntries(1);
@@ -244,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->syncState(ids[0]), SyncState::Synced);
     }
 
-    /// the computer slept through the reply, and wakes without a network.
+    /// the system is suspended during a request and resumes without a network.
     void recoversFromSuspendDuringRequest()
     {
         const auto ids = m_fixture->addEntries(2);
@@ -262,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->server.executedCount(), 2);
     }
 
-    /// Another program had found the server unreachable, and written that down.
+    /// The throttle must be stored even if another process has changed the backoff state concurrently.
     void retryAfterSurvivesRestart()
     {
         m_fixture->addEntries(1);
@@ -286,7 +288,7 @@ private Q_SLOTS:
         QVERIFY(requestCount > 1);
     }
 
-    /// a wait whose start lies in the future is over.
+    /// a backoff that starts in the future counts as expired.
     void clockSetBackEndsBackoff()
     {
         m_fixture->addEntries(1);
@@ -308,7 +310,7 @@ private Q_SLOTS:
         QTest::newRow("no connection")
             << failedReply(Completion::NotConnected) << ConnectionState::NotReachable;
         QTest::newRow("no reply") << failedReply(Completion::NoReply) << ConnectionState::NotResponding;
-        QTest::newRow("sign-in page") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
+        QTest::newRow("captive portal") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
         QTest::newRow("overloaded") << problemReply(503, "STORAGE_UNAVAILABLE") << ConnectionState::Online;
     }
     void successClearsLastError()
@@ -335,7 +337,7 @@ private Q_SLOTS:
     void reportsRefreshFailureAsLastError()
     {
         m_fixture->addEntries(1);
-        m_fixture->server.accessToken = QStringLiteral("another"); // 401 to the one held
+        m_fixture->server.accessToken = QStringLiteral("another"); // Invalidates the client's token.
         const SyncFixture::RequestHandler refresh = m_fixture->sessionHandler;
         m_fixture->sessionHandler = [](const TransportRequest &) {
             return problemReply(503, "STORAGE_UNAVAILABLE");
@@ -353,7 +355,7 @@ private Q_SLOTS:
 
     void measuresServerClockOffset()
     {
-        QByteArray date = "Tue, 13 Jan 2026 09:00:00 GMT"; // an hour ahead
+        QByteArray date = "Tue, 13 Jan 2026 09:00:00 GMT"; // One hour ahead.
         m_fixture->entryHandler = [&](const TransportRequest &request) {
             TransportReply reply = m_fixture->server.handleCreate(request);
             reply.headers.emplaceBack("Date", date);
@@ -369,14 +371,14 @@ private Q_SLOTS:
         sync();
         const auto first = m_fixture->status.clockOffset;
         QCOMPARE(first, std::optional(Milliseconds(3'600'500)));
-        date = "Tue, 13 Jan 2026 09:00:01 GMT"; // as exact as this is measured, the same
+        date = "Tue, 13 Jan 2026 09:00:01 GMT"; // Within the measurement tolerance.
         sync();
         QCOMPARE(m_fixture->status.clockOffset, first);
         date = "Tue, 13 Jan 2026 08:00:00 GMT";
         sync();
         QCOMPARE(m_fixture->status.clockOffset, std::optional(Milliseconds(500)));
 
-        m_fixture->entryHandler = [](const TransportRequest &) { // whoever this is, it is not the server
+        m_fixture->entryHandler = [](const TransportRequest &) { // A proxy's Date header is ignored.
             return foreignReply(200, "<html>", {{"Date", "Tue, 13 Jan 2026 12:00:00 GMT"}});
         };
         sync();

@@ -13,7 +13,7 @@ namespace {
 constexpr auto year = 24h * 365;
 constexpr int entryCount = 3;
 
-/// Brings the worker to the moment at which the clock goes wrong or the computer falls asleep.
+/// Puts the worker into the state in which the clock changes.
 using Scenario = void (*)(SyncFixture &);
 using ClockChange = void (*)(FakeClock &);
 
@@ -77,8 +77,8 @@ constexpr char rateLimited[] = "RATE_LIMITED";
 
 } // namespace
 
-/// A clock that is wrong by a year, set in the middle of anything, and a night's sleep: none of it makes the
-/// queue wait longer than the minute after which the worker looks at the clock, or keeps it busy.
+/// Verifies that the worker resumes within a minute, without a busy loop, after a clock change or a suspend
+/// in any phase.
 class TestSyncWorkerClock : public QObject
 {
     Q_OBJECT
@@ -91,13 +91,13 @@ private Q_SLOTS:
         const std::pair<const char *, Scenario> scenarios[] = {
             {"nothing sent", nothingSent},
             {"sending", sending},
-            {"operations wait", deferredForOneHour<409, inProgress>},
-            {"account blocked", deferredForOneHour<429, rateLimited>},
+            {"operations backing off", deferredForOneHour<409, inProgress>},
+            {"account throttled", deferredForOneHour<429, rateLimited>},
             {"server not reachable", withoutServer},
             {"probing", probing},
             {"refreshing the session", refreshingSession},
             {"session not refreshed", withoutSession},
-            {"leased by a dead program", leasedByDeadProcess},
+            {"leased by a dead process", leasedByDeadProcess},
         };
         const std::pair<const char *, ClockChange> changes[] = {
             {"a year ahead", [](FakeClock &clock) { clock.setNow(clock.now() + year); }},
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY2(fixture.timer->timeoutCount() - before <= 2,
                  qPrintable(QString::number(fixture.timer->timeoutCount())));
 
-        change(fixture.clock); // and whatever was written meanwhile does no harm later
+        change(fixture.clock); // Timestamps stored under the previous clock must not delay new operations.
         fixture.addEntries(1);
         fixture.worker->wake(AttemptTrigger::NewOperation);
         fixture.runFor(0ms);

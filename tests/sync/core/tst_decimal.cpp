@@ -107,7 +107,7 @@ void TestDecimal::parsesUserInput_data()
 {
     QTest::addColumn<QLocale>("locale");
     QTest::addColumn<QString>("text");
-    QTest::addColumn<QString>("expected"); // empty: refused; two: asked about
+    QTest::addColumn<QString>("expected"); // Empty if invalid; two values if ambiguous.
     const QLocale german(QLocale::German);
     const QLocale russian(QLocale::Russian);
     const QLocale english(QLocale::English, QLocale::UnitedStates);
@@ -121,8 +121,8 @@ void TestDecimal::parsesUserInput_data()
     row("german point with three digits", german, QStringLiteral("1.234"), "1234 or 1.234");
     row("german minus", german, QStringLiteral("\u221212.345"), "-12345 or -12.345");
     row("german comma with three digits", german, QStringLiteral("1,234"), "1.234");
-    row("german point behind four digits", german, QStringLiteral("1234.567"), "1234.567");
-    row("german point behind zero", german, QStringLiteral("0.125"), "0.125");
+    row("german point after four digits", german, QStringLiteral("1234.567"), "1234.567");
+    row("german point after zero", german, QStringLiteral("0.125"), "0.125");
     row("german grouped", german, QStringLiteral("1.234.567,5"), "1234567.5");
     row("german grouped once with fraction", german, QStringLiteral("1.234,5"), "1234.5");
     row("german misplaced group", german, QStringLiteral("12.34.567"), "");
@@ -138,9 +138,9 @@ void TestDecimal::parsesUserInput_data()
     row("english comma as a decimal separator", english, QStringLiteral("93,5"), "");
     row("indian grouped", QLocale(QLocale::English, QLocale::India), QStringLiteral("-1,00,000.5"),
         "-100000.5");
-    row("grouped as in india elsewhere", english, QStringLiteral("1,00,000"), "");
+    row("indian grouping in english", english, QStringLiteral("1,00,000"), "");
     row("bare fraction", english, QStringLiteral(".5"), "0.5");
-    row("bare point behind", english, QStringLiteral("5."), "5");
+    row("trailing point", english, QStringLiteral("5."), "5");
     row("leading zeros", english, QStringLiteral("007"), "7");
     row("spaces around", english, QStringLiteral("  7 "), "7");
     row("minus sign U+2212", english, QStringLiteral("\u22127.25"), "-7.25");
@@ -152,8 +152,8 @@ void TestDecimal::parsesUserInput_data()
     row("persian digits", QLocale(QLocale::Persian), QStringLiteral("\u06F1\u06F2\u066B\u06F5"), "12.5");
     row("full-width", QLocale(QLocale::Japanese), QStringLiteral("\uFF0D\uFF11\uFF12\uFF0E\uFF15"), "-12.5");
     row("superscript", english, QStringLiteral("5\u00B2"), "");
-    row("sign behind", english, QStringLiteral("5-"), "");
-    row("exponent behind a fraction", english, QStringLiteral("1.5e3"), "");
+    row("trailing sign", english, QStringLiteral("5-"), "");
+    row("exponent after a fraction", english, QStringLiteral("1.5e3"), "");
     row("four fraction digits", english, QStringLiteral("1.2345"), "");
     row("exponent", english, QStringLiteral("1e3"), "");
     row("word", english, QStringLiteral("twelve"), "");
@@ -178,7 +178,7 @@ void TestDecimal::parsesUserInput()
         QCOMPARE(value->toString(), expected);
 }
 
-/// Whoever opens an entry and saves it has changed nothing, wherever that is.
+/// Opening an entry in the editor and saving it must not change its value.
 void TestDecimal::userTextRoundTripsInEveryLocale()
 {
     const auto locales =
@@ -219,7 +219,7 @@ void TestDecimal::suggestsValueForDecimalComma()
     QCOMPARE(suggestion("72,4567"), QString());
     const auto rejected = Decimal::fromUserText(QStringLiteral("72,4"), QLocale::c());
     QVERIFY2(!rejected && rejected.error().detail.endsWith(QLatin1String("comma: 72.4")),
-             "it is told, not taken");
+             "the value must be suggested, not accepted");
 }
 
 void TestDecimal::rejectsThousandthsOutOfRange()

@@ -7,7 +7,7 @@ namespace daybook::tst_offsetdatetime {
 
 namespace {
 
-/// The time zone of the computer, until this goes.
+/// Sets the process's time zone for the lifetime of this object.
 class ScopedTimeZone
 {
 public:
@@ -131,7 +131,7 @@ void TestOffsetDateTime::preservesWallClockTime()
 
 void TestOffsetDateTime::usesOffsetInEffectAtInstant()
 {
-    // Summer time in summer and none in winter, whatever the season is now.
+    // The offset depends on the instant, not on the current date.
     const ScopedTimeZone london("Europe/London");
     const OffsetDateTime june = withLocalOffset(OffsetDateTime::fromRfc3339("2026-06-15T08:00:00Z")->instant);
     const OffsetDateTime january =
@@ -150,19 +150,19 @@ void TestOffsetDateTime::resolvesLocalTime_data()
                             << QDateTime::fromString(QString::fromLatin1(wallClock), Qt::ISODate)
                             << QString::fromLatin1(expected);
     };
-    row("any day", "Europe/Berlin", "2026-01-15T02:30:00", "2026-01-15T02:30:00+01:00");
-    row("skipped in spring", "Europe/Berlin", "2026-03-29T02:30:00", "");
-    row("before it", "Europe/Berlin", "2026-03-29T01:59:00", "2026-03-29T01:59:00+01:00");
-    row("after it", "Europe/Berlin", "2026-03-29T03:00:00", "2026-03-29T03:00:00+02:00");
-    row("twice in autumn", "Europe/Berlin", "2026-10-25T02:30:00",
+    row("regular day", "Europe/Berlin", "2026-01-15T02:30:00", "2026-01-15T02:30:00+01:00");
+    row("gap", "Europe/Berlin", "2026-03-29T02:30:00", "");
+    row("before the gap", "Europe/Berlin", "2026-03-29T01:59:00", "2026-03-29T01:59:00+01:00");
+    row("after the gap", "Europe/Berlin", "2026-03-29T03:00:00", "2026-03-29T03:00:00+02:00");
+    row("overlap", "Europe/Berlin", "2026-10-25T02:30:00",
         "2026-10-25T02:30:00+02:00 2026-10-25T02:30:00+01:00");
-    row("after these", "Europe/Berlin", "2026-10-25T03:00:00", "2026-10-25T03:00:00+01:00");
-    row("twice in the south", "Australia/Sydney", "2026-04-05T02:30:00",
+    row("after the overlap", "Europe/Berlin", "2026-10-25T03:00:00", "2026-10-25T03:00:00+01:00");
+    row("overlap in the southern hemisphere", "Australia/Sydney", "2026-04-05T02:30:00",
         "2026-04-05T02:30:00+11:00 2026-04-05T02:30:00+10:00");
-    row("half an hour twice", "Australia/Lord_Howe", "2026-04-05T01:45:00",
+    row("30-minute overlap", "Australia/Lord_Howe", "2026-04-05T01:45:00",
         "2026-04-05T01:45:00+11:00 2026-04-05T01:45:00+10:30");
-    row("a day that never was", "Pacific/Apia", "2011-12-30T12:00:00", "");
-    row("no summer time", "UTC", "2026-03-29T02:30:00", "2026-03-29T02:30:00Z");
+    row("skipped day", "Pacific/Apia", "2011-12-30T12:00:00", "");
+    row("no daylight saving time", "UTC", "2026-03-29T02:30:00", "2026-03-29T02:30:00Z");
 }
 
 void TestOffsetDateTime::resolvesLocalTime()

@@ -17,7 +17,7 @@ void TestResult::valueOutlivesTemporaryResult()
 {
     const auto shared = std::make_shared<int>(7);
     const auto makeResult = [&shared] { return Result<std::shared_ptr<int>>(shared); };
-    // As a range-based for loop takes hold of what it walks over.
+    // A range-based for loop binds its range in the same way.
     const auto &dereferenced = *makeResult();
     QCOMPARE(shared.use_count(), 2);
     const auto &value = makeResult().value();

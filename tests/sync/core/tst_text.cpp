@@ -33,11 +33,11 @@ void TestText::validatesText_data()
     row("five emoji", emoji.repeated(5), false, emoji.repeated(5));
     row("line break and bell", QStringLiteral("a\n\a"), true, QStringLiteral("a\n\a"));
     row("right to left", QStringLiteral("\u05D0\u200F"), true, QStringLiteral("\u05D0\u200F"));
-    row("zero", QStringLiteral("a") + QChar(0) + QStringLiteral("b"), false, QStringLiteral("ab"));
-    row("no character", QChar(0xFFFE) + QStringLiteral("a") + QChar(0xFFFF), false, QStringLiteral("a"));
+    row("NUL", QStringLiteral("a") + QChar(0) + QStringLiteral("b"), false, QStringLiteral("ab"));
+    row("noncharacters", QChar(0xFFFE) + QStringLiteral("a") + QChar(0xFFFF), false, QStringLiteral("a"));
     row("byte order mark", QStringLiteral("\uFEFFa"), true, QStringLiteral("\uFEFFa"));
     row("replacement character", QStringLiteral("\uFFFD"), true, QStringLiteral("\uFFFD"));
-    row("no character of a higher plane", QStringLiteral("\U0001FFFE"), true, QStringLiteral("\U0001FFFE"));
+    row("supplementary noncharacter", QStringLiteral("\U0001FFFE"), true, QStringLiteral("\U0001FFFE"));
     row("lone high surrogate", QStringLiteral("a") + QChar(0xD83D), false, QStringLiteral("a"));
     row("lone low surrogate", QChar(0xDE00) + QStringLiteral("a"), false, QStringLiteral("a"));
     row("high before plain", QString(QChar(0xD83D)) + QLatin1Char('x'), false, QStringLiteral("x"));
@@ -67,7 +67,7 @@ void TestText::parsesIds_data()
     QTest::newRow("nil") << QStringLiteral("00000000-0000-0000-0000-000000000000") << false;
     QTest::newRow("short") << QStringLiteral("0190a4f2-7f2e-4c3a-9d1e-0123456789a") << false;
     QTest::newRow("not hexadecimal") << QStringLiteral("0190a4f2-7f2e-4c3a-9d1e-0123456789ag") << false;
-    QTest::newRow("dashes elsewhere") << QStringLiteral("0190a4f27-f2e-4c3a-9d1e-0123456789ab") << false;
+    QTest::newRow("misplaced hyphens") << QStringLiteral("0190a4f27-f2e-4c3a-9d1e-0123456789ab") << false;
     QTest::newRow("empty") << QString() << false;
 }
 

@@ -4,7 +4,7 @@
 
 namespace daybook::tst_batchmessages {
 
-/// Messages that hold many others.
+/// Tests batch and change feed messages.
 class TestBatchMessages : public QObject
 {
     Q_OBJECT

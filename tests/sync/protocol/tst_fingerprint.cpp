@@ -40,7 +40,7 @@ private Q_SLOTS:
     void dependsOnTypeAndEntryId();
 };
 
-// The digests were computed outside this program, from the form documented in fingerprint.h.
+// The digests were computed independently from the encoding that fingerprint.h documents.
 void TestFingerprint::matchesFixedVectors_data()
 {
     QTest::addColumn<OperationType>("type");
@@ -122,7 +122,7 @@ void TestFingerprint::dependsOnContent_data()
     QTest::newRow("millisecond") << fields("120", "2026-01-13T09:10:00.001+09:00", {}, {});
     QTest::newRow("same wall clock elsewhere") << fields("120", "2026-01-13T09:10:00+08:00", {}, {});
     QTest::newRow("category") << fields("120", time, u"a"_s, {});
-    QTest::newRow("the same as note") << fields("120", time, {}, u"a"_s);
+    QTest::newRow("note") << fields("120", time, {}, u"a"_s);
     QTest::newRow("white space") << fields("120", time, u" "_s, {});
 }
 

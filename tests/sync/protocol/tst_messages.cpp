@@ -29,7 +29,7 @@ EntryResource sampleEntry()
             instant("2026-01-13T00:10:02.007Z")};
 }
 
-/// A create body with one more or one other member: members are separated by commas.
+/// Returns a request body with schemaVersion 1 and the comma-separated \p members.
 QByteArray createBody(const QByteArray &members) { return R"({"schemaVersion":1,)" + members + '}'; }
 
 QByteArray sampleMembers(const QByteArray &value = "120",
@@ -132,7 +132,7 @@ void TestMessages::acceptsValuesAtLimits()
     for (const char *time :
          {"0001-01-01T00:00:00Z", "9999-12-31T23:59:59.999999999Z", "2024-02-29T12:00:00-23:59"})
         QVERIFY2(!problemCode(decodeCreateEntry(createBody(sampleMembers("1", time)))), time);
-    // Code points count, neither bytes nor UTF-16 units.
+    // Lengths are in code points, not bytes or UTF-16 units.
     const QByteArray texts = ",\"category\":\"" + QByteArray("😀").repeated(64) + "\",\"note\":\"" +
                              QByteArray("日").repeated(2000) + '"';
     QVERIFY(!problemCode(decodeCreateEntry(createBody(sampleMembers() + texts))));
@@ -159,8 +159,8 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     };
 
     QTest::newRow("not JSON") << QByteArray("{") << ProblemCode::MalformedJson << QStringList();
-    QTest::newRow("twice") << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson
-                           << QStringList();
+    QTest::newRow("duplicate member")
+        << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson << QStringList();
     otherSchema("0");
     otherSchema("2");
     otherSchema("1.5");
@@ -173,7 +173,8 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})
         row(QByteArray("body ").append(json).constData(), json, {QString()});
     row("no schemaVersion", '{' + sampleMembers() + '}', {u"/schemaVersion"_s});
-    row("schemaVersion is a text", R"({"schemaVersion":"1",)" + sampleMembers() + '}', {u"/schemaVersion"_s});
+    row("schemaVersion is a string", R"({"schemaVersion":"1",)" + sampleMembers() + '}',
+        {u"/schemaVersion"_s});
     row("schemaVersion is null", R"({"schemaVersion":null,)" + sampleMembers() + '}', {u"/schemaVersion"_s});
 
     row("no value",
@@ -194,7 +195,8 @@ void TestMessages::rejectsInvalidEntryRequests_data()
           "9999-12-31T23:59:59-00:01", "2026-01-13T09:10:00+24:00"})
         time(text);
 
-    row("id is no UUID", createBody(R"("clientEntryId":"1","value":1,"recordedAt":"2026-01-13T09:10:00Z")"),
+    row("id is not a UUID",
+        createBody(R"("clientEntryId":"1","value":1,"recordedAt":"2026-01-13T09:10:00Z")"),
         {u"/clientEntryId"_s});
     row("id in braces",
         createBody(R"("clientEntryId":"{4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12}","value":1,)"
@@ -223,7 +225,7 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     row("member in another case", createBody(sampleMembers() + R"(,"Note":"")"), {u"/Note"_s});
     row("name to escape", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
     row("empty name", createBody(sampleMembers() + R"(,"":1)"), {u"/"_s});
-    row("version of the server", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
+    row("server-assigned version", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
 }
 
 void TestMessages::rejectsInvalidEntryRequests()
@@ -316,7 +318,7 @@ void TestMessages::receiptsRoundTrip()
             201, type, entryId(), 1, instant("2026-01-13T00:10:01Z"), instant("2026-02-12T00:10:01Z")};
         QCOMPARE(decodeReceipt(encodeReceipt(receipt)), std::optional(receipt));
     }
-    // What was refused inside the transaction has no version.
+    // The receipt of a rejected operation has version 0.
     const Receipt rejected{404, OperationType::DeleteEntry,      entryId(),
                            0,   instant("2026-01-13T00:10:01Z"), Instant()};
     QCOMPARE(decodeReceipt(encodeReceipt(rejected)), std::optional(rejected));

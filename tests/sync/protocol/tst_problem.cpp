@@ -18,7 +18,7 @@ struct Row
     bool retryable;
 };
 
-/// The protocol's table once more, so that no code changes by accident.
+/// An independent copy of the error code table, to catch accidental changes.
 constexpr Row rows[] = {
     {ProblemCode::IdempotencyKeyMissing, "IDEMPOTENCY_KEY_MISSING", 400, false},
     {ProblemCode::IdempotencyKeyInvalid, "IDEMPOTENCY_KEY_INVALID", 400, false},
@@ -187,27 +187,27 @@ void TestProblem::rejectsMalformedProblem_data()
     const auto row = [](const char *name, const QByteArray &body) { QTest::newRow(name) << body; };
     const QByteArray start =
         R"({"type":"urn:daybook:problem:VERSION_CONFLICT","code":"VERSION_CONFLICT","status":412)";
-    row("nothing", "");
+    row("empty", "");
     row("HTML", "<html></html>");
-    row("foreign JSON", R"({"error":"no"})");
+    row("unrelated JSON", R"({"error":"no"})");
     row("array", "[]");
     row("unknown code", R"({"type":"urn:daybook:problem:NEW","code":"NEW","status":412})");
-    row("another's type", R"({"type":"about:blank","code":"VERSION_CONFLICT","status":412})");
+    row("wrong type", R"({"type":"about:blank","code":"VERSION_CONFLICT","status":412})");
     row("no type", R"({"code":"VERSION_CONFLICT","status":412})");
     row("no code", R"({"type":"urn:daybook:problem:VERSION_CONFLICT","status":412})");
     row("status of another code",
         R"({"type":"urn:daybook:problem:ENTRY_DELETED","code":"ENTRY_DELETED","status":412})");
     row("status in the body differs",
         R"({"type":"urn:daybook:problem:VERSION_CONFLICT","code":"VERSION_CONFLICT","status":400})");
-    row("cut", start);
-    row("status twice", start + R"(,"status":412})");
+    row("truncated", start);
+    row("duplicate status", start + R"(,"status":412})");
     row("detail is a number", start + R"(,"detail":1})");
     row("errors is an object", start + R"(,"errors":{}})");
     row("errors without detail", start + R"(,"errors":[{"pointer":"/a"}]})");
     row("fields are numbers", start + R"(,"differingFields":[1]})");
     row("current without version", start + R"(,"current":{"deleted":true}})");
     row("current without content", start + R"(,"current":{"version":4}})");
-    row("current is a text", start + R"(,"current":"4"})");
+    row("current is a string", start + R"(,"current":"4"})");
 }
 
 void TestProblem::rejectsMalformedProblem()

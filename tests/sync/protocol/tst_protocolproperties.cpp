@@ -14,13 +14,14 @@ QByteArray escapedJsonString(const QString &text)
     return json + '"';
 }
 
-/// The same fields, spelled as no encoder of ours would: another exponent, another offset, all texts escaped.
+/// Encodes \p fields differently from Daybook's encoder: with an exponent, another UTC offset and fully
+/// escaped strings.
 QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offset)
 {
     const OffsetDateTime recordedAt{fields.recordedAt.instant, std::chrono::minutes(offset)};
     const qint64 thousandths = fields.value.thousandths();
     QByteArray digits = QByteArray::number(thousandths);
-    if (thousandths != 0) // no leading zeros
+    if (thousandths != 0) // JSON does not allow leading zeros.
         digits +=
             exponent < 0 ? QByteArray(-exponent, '0') + 'e' + QByteArray::number(exponent - 3) : ".0E-03";
     return "{ \"note\" : " + escapedJsonString(fields.note) +
@@ -28,7 +29,7 @@ QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offs
            escapedJsonString(fields.category) + ",\"value\":" + digits + ",\"\\u0073chemaVersion\":1e0 }\r\n";
 }
 
-/// What an operation asks for.
+/// The inputs of a fingerprint.
 struct Request
 {
     OperationType type = OperationType::CreateEntry;
@@ -49,7 +50,7 @@ void showValue(const Request &request, std::ostream &out)
     out << request.canonicalBytes().toHex().toStdString();
 }
 
-/// Out of few entries, and of contents that are often equal.
+/// Draws from few ids and field values, so that equal requests are frequent.
 rc::Gen<Request> requests()
 {
     const auto id = gen::map(gen::inRange(1, 3), [](int number) {
@@ -79,7 +80,7 @@ private Q_SLOTS:
 
 void TestProtocolProperties::requestsRoundTrip()
 {
-    const bool holds = rc::check("a create request comes back as it was", [] {
+    const bool holds = rc::check("a create request round-trips", [] {
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
         const auto decoded = decodeCreateEntry(encodeCreateEntry(id, fields));
@@ -93,7 +94,7 @@ void TestProtocolProperties::requestsRoundTrip()
 
 void TestProtocolProperties::entriesRoundTrip()
 {
-    const bool holds = rc::check("an entry in a reply comes back as it was", [] {
+    const bool holds = rc::check("an entry response round-trips", [] {
         EntryResource entry;
         entry.entryId = QStringLiteral("e");
         entry.clientEntryId = *arbitraryEntryId();
@@ -108,7 +109,7 @@ void TestProtocolProperties::entriesRoundTrip()
 
 void TestProtocolProperties::equalFingerprintsMeanEqualContent()
 {
-    const bool holds = rc::check("form and fingerprint are equal exactly when what is stored is", [] {
+    const bool holds = rc::check("fingerprints are equal if and only if the stored content is equal", [] {
         const Request a = *requests();
         const Request other = *requests();
         const Request b{*gen::element(a.type, other.type), *gen::element(a.id, other.id),
@@ -122,7 +123,7 @@ void TestProtocolProperties::equalFingerprintsMeanEqualContent()
 
 void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
 {
-    const bool holds = rc::check("another spelling is the same request", [] {
+    const bool holds = rc::check("JSON formatting does not change the fingerprint", [] {
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
         const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
@@ -139,19 +140,17 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
 
 void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
 {
-    const bool holds =
-        rc::check("a body with one byte changed is refused, or means what its own encoding means", [] {
-            QByteArray body = encodeUpdateEntry(*arbitraryFields());
-            body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
-            const auto decoded = decodeUpdateEntry(body);
-            if (const auto *problem = std::get_if<Problem>(&decoded)) {
-                RC_ASSERT(problem->status() == 400 || problem->status() == 422);
-                return;
-            }
-            const auto &request = std::get<EntryRequest>(decoded);
-            RC_ASSERT(std::get<EntryRequest>(decodeUpdateEntry(encodeUpdateEntry(request.fields))) ==
-                      request);
-        });
+    const bool holds = rc::check("a body with one changed byte is rejected or round-trips", [] {
+        QByteArray body = encodeUpdateEntry(*arbitraryFields());
+        body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
+        const auto decoded = decodeUpdateEntry(body);
+        if (const auto *problem = std::get_if<Problem>(&decoded)) {
+            RC_ASSERT(problem->status() == 400 || problem->status() == 422);
+            return;
+        }
+        const auto &request = std::get<EntryRequest>(decoded);
+        RC_ASSERT(std::get<EntryRequest>(decodeUpdateEntry(encodeUpdateEntry(request.fields))) == request);
+    });
     QVERIFY(holds);
 }
 

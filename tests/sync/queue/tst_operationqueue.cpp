@@ -133,7 +133,7 @@ void TestOperationQueue::ordersPendingBeforeRetries()
     QList<OperationId> ids;
     for (int i = 0; i < 5; ++i)
         ids.append(fixture().lastOperation(fixture().add(i)).id);
-    // The second waits on, the first and the fourth have waited long enough.
+    // The second operation is still backing off. The first and the fourth are due.
     const Instant now = fixture().clock.now();
     for (const auto &[index, length] : {std::pair(0, 20), {1, 100}, {3, 10}})
         unwrap(execute(*fixture().connection,
@@ -151,7 +151,7 @@ void TestOperationQueue::ordersPendingBeforeRetries()
     QVERIFY(readyIds(0).isEmpty());
 }
 
-/// Every statement of saving, leasing and reconciling finds its rows through an index.
+/// Checks the query plan of every statement used for saving, leasing and reconciling.
 void TestOperationQueue::statementsUseIndexes()
 {
     const auto connection = unwrap(Connection::open(fixture().path));
@@ -210,11 +210,11 @@ void TestOperationQueue::statementsUseIndexes()
         const bool scans =
             plan.contains(QLatin1String("SCAN offline")) || plan.contains(QLatin1String("SCAN entries")) ||
             plan.contains(QLatin1String("SCAN operation_attempts")) ||
-            plan.contains(QLatin1String("operations_pending (account_id=?)")) || // all that waits
+            plan.contains(QLatin1String("operations_pending (account_id=?)")) || // all pending operations
             plan.contains(QLatin1String("operations_unfinished_of_entry (account_id=?)"));
         QVERIFY2(!scans, qPrintable(sql + QLatin1Char('\n') + plan));
     }
-    // The order by sequence comes from the indexes, except among the few that ready() found.
+    // Each branch of the ready() query must use its own index.
     const auto readyQueryUses = [&](const char *index) {
         for (const QString &sql : connection->preparedStatements())
             if (sql.startsWith(QLatin1String("SELECT")) &&

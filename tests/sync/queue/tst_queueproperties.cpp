@@ -11,7 +11,7 @@ namespace gen = rc::gen;
 using std::chrono::hours;
 using std::chrono::seconds;
 
-/// What must never happen to an operation, as conditions on its row before and after.
+/// An SQL trigger that detects a forbidden change to an operation's row.
 struct ViolationTrigger
 {
     const char *event;
@@ -19,7 +19,7 @@ struct ViolationTrigger
     const char *message;
 };
 
-/// The transitions that the table allows, and staying.
+/// Returns the pairs of states that canTransition() allows, plus unchanged states, as an SQL list.
 QString allowedTransitions()
 {
     QStringList pairs;
@@ -31,12 +31,12 @@ QString allowedTransitions()
     return pairs.join(QLatin1String(", "));
 }
 
-/// Has the database write down whatever goes wrong with an operation, however short and whoever does it.
+/// Installs triggers that log every forbidden change, including changes that last only within a transaction.
 void installViolationTriggers(Connection &connection)
 {
     const ViolationTrigger triggers[] = {
-        {"INSERT", QStringLiteral("new.state <> 0"), "'began as ' || new.state"},
-        {"DELETE", QStringLiteral("old.state <= 5"), "'forgotten as ' || old.state"},
+        {"INSERT", QStringLiteral("new.state <> 0"), "'inserted in state ' || new.state"},
+        {"DELETE", QStringLiteral("old.state <= 5"), "'deleted in state ' || old.state"},
         {"UPDATE", QStringLiteral("(old.state, new.state) NOT IN (VALUES %1)").arg(allowedTransitions()),
          "old.state || ' became ' || new.state"},
         {"UPDATE",
@@ -44,14 +44,14 @@ void installViolationTriggers(Connection &connection)
              "(old.seq, old.operation_id, old.account_id, old.local_entity_id, old.operation_type) "
              "IS NOT "
              "(new.seq, new.operation_id, new.account_id, new.local_entity_id, new.operation_type)"),
-         "'became another one'"},
+         "'identity changed'"},
         {"UPDATE",
          QStringLiteral(
              "old.first_attempt_at IS NOT NULL AND (old.first_attempt_at, old.payload_version, "
              "old.payload_json, old.payload_fingerprint, old.base_version) IS NOT "
              "(new.first_attempt_at, new.payload_version, new.payload_json, new.payload_fingerprint, "
              "new.base_version)"),
-         "'changed after it had left'"},
+         "'modified after it was sent'"},
     };
     unwrap(execute(connection, QStringLiteral("CREATE TABLE complaints (what TEXT)")));
     int number = 0;
@@ -63,13 +63,14 @@ void installViolationTriggers(Connection &connection)
                 .arg(QString::number(++number), QLatin1String(event), condition, QLatin1String(message))));
 }
 
-/// A person, two processes that send, the other side, and clocks that anybody sets.
+/// Simulates a user, two sync workers, another device and clock changes.
 class RandomScenario
 {
 public:
     RandomScenario() { installViolationTriggers(*fixture.connection); }
 
-    /// What happens is picked by \p what, to which entry or attempt by \p which, and how by \p how.
+    /// Performs one step. \p action selects its kind, \p target the entry or attempt, and \p variant the
+    /// details.
     void step(int action, size_t target, int variant)
     {
         if (action < 5)
@@ -127,13 +128,13 @@ private:
         }
     }
 
-    /// One of the last few, so that much happens to each.
+    /// Picks one of the last four entries, so that each entry receives many actions.
     ClientEntryId entry(size_t target) const
     {
         return m_ids[std::max(m_ids.size() - 1 - qsizetype(target % 4), qsizetype(0))];
     }
 
-    /// The person may come too late, and is told so.
+    /// A random user action may not apply to the entry's current state.
     void expectSuccessOrStale(const Result<void> &done)
     {
         if (!done)
@@ -148,7 +149,7 @@ private:
             m_attempts.append({lease, syncStore});
     }
 
-    /// However late, and whoever holds the lease by now.
+    /// Records an outcome for \p attempt, whose lease may have been lost.
     void finishAttempt(const Attempt &attempt, int variant)
     {
         const auto &[lease, syncStore] = attempt;
@@ -159,7 +160,7 @@ private:
         case 1:
             unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
             break;
-        case 2: m_server.receive(lease.operation); [[fallthrough]]; // the reply is lost
+        case 2: m_server.receive(lease.operation); [[fallthrough]]; // The response is lost.
         case 3:
             unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
                                           retryDelay));
@@ -196,15 +197,15 @@ private:
 
     std::unique_ptr<SyncStore> m_other = fixture.openSyncStore("two");
     InMemoryServer m_server;
-    bool m_isRejecting = false; ///< whatever it did not execute so far
+    bool m_isRejecting = false; ///< rejects operations that have not been executed
     QList<ClientEntryId> m_ids;
-    QList<Attempt> m_attempts; ///< not ended so far, their leases lost or not
+    QList<Attempt> m_attempts; ///< unfinished, including attempts whose lease was lost
     qint64 m_value = 0;
 };
 
 } // namespace
 
-/// Whatever happens to the queue, in whatever order.
+/// Tests the queue's invariants with random sequences of events.
 class TestQueueProperties : public QObject
 {
     Q_OBJECT
@@ -216,7 +217,7 @@ private Q_SLOTS:
 void TestQueueProperties::operationsFollowStateTable()
 {
     using Steps = std::vector<std::tuple<int, size_t, int>>;
-    const bool passed = rc::check("no operation leaves the state table, and the store stays sound", [] {
+    const bool passed = rc::check("operations follow the state table and the database stays consistent", [] {
         RandomScenario scenario;
         const auto stepGenerator =
             gen::tuple(gen::inRange(0, 20), gen::inRange<size_t>(0, 60), gen::inRange(0, 8));

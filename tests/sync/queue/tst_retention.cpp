@@ -20,7 +20,7 @@ constexpr auto week = operationRetention;
 
 } // namespace
 
-/// What is over is forgotten, and nothing else. Each test ends with what `verify` says.
+/// Tests which operations are purged. Every test ends with an integrity check.
 class TestRetention : public QObject
 {
     Q_OBJECT
@@ -55,7 +55,7 @@ private:
         while (unwrap(fixture().syncStore->purge(50))) {
         }
     }
-    /// Entries that the server has, made at once.
+    /// Adds \p count synced entries with finished operations in one transaction.
     void fill(int count);
     qint64 fileSize()
     {
@@ -99,7 +99,7 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek_data()
     row("superseded", "edit edit lease ok", "C:superseded C:superseded C:done");
     row("never sent", "delete", "C:superseded");
     row("deleted", "lease ok delete lease ok", "C:done D:done");
-    row("several tries", "lease no-answer due later due ok", "C:done");
+    row("several attempts", "lease no-answer due later due ok", "C:done");
     row("discarded", "lease ok edit lease refuse discard", "C:done U:discarded");
 }
 
@@ -114,7 +114,7 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek()
         unwrap(fixture().store->discardChange(id));
     QCOMPARE(fixture().operations(id), operations);
     const qint64 before = fixture().queryNumber(countAttempts);
-    fixture().addSynced(2); // the latest confirmation
+    fixture().addSynced(2); // keeps the latest acknowledgment on another entry
 
     fixture().clock.advance(week - 1ms);
     purge();
@@ -145,7 +145,7 @@ void TestRetention::limitsFinishedOperationsBySequence()
 {
     const ClientEntryId waiting = fixture().add(1);
     unwrap(fixture().edit(waiting, fieldsWith(2)));
-    fixture().clock.advance(100h); // the first ones end with the latest times
+    fixture().clock.advance(100h); // The lowest sequence numbers get the latest completion times.
     fill(30);
     fixture().clock.advance(-100h);
     fill(maxFinishedOperations - 10);
@@ -164,14 +164,14 @@ void TestRetention::keepsOperationsOfUnsyncedEntry_data()
         QTest::newRow(name) << QString::fromLatin1(steps) << QString::fromLatin1(operations);
     };
     row("pending", "edit lease ok edit", "C:superseded C:done U:pending");
-    row("a chain", "edit edit edit", "C:superseded C:superseded C:superseded C:pending");
+    row("superseded chain", "edit edit edit", "C:superseded C:superseded C:superseded C:pending");
     row("sending", "lease ok edit lease", "C:done U:sending");
     row("waiting", "lease ok edit lease no-answer", "C:done U:retry_waiting");
-    row("refused", "lease ok edit lease refuse", "C:done U:permanent_failed");
+    row("rejected", "lease ok edit lease refuse", "C:done U:permanent_failed");
     row("conflict", "lease ok edit lease conflict", "C:done U:conflict");
-    row("conflict, decided", "lease ok edit lease conflict edit", "C:done U:superseded U:pending");
-    row("behind another", "lease ok edit lease no-answer edit", "C:done U:retry_waiting U:pending");
-    row("to be deleted", "lease ok edit delete", "C:done U:superseded D:pending");
+    row("resolved conflict", "lease ok edit lease conflict edit", "C:done U:superseded U:pending");
+    row("blocked successor", "lease ok edit lease no-answer edit", "C:done U:retry_waiting U:pending");
+    row("pending deletion", "lease ok edit delete", "C:done U:superseded D:pending");
     row("quarantined", "lease ok edit unknown", "C:done U:quarantined");
 }
 
@@ -181,7 +181,7 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
     QFETCH(QString, operations);
     fixture().addSynced(2);
     fixture().clock.advance(1h);
-    fixture().addSynced(3); // the latest confirmation
+    fixture().addSynced(3); // keeps the latest acknowledgment on another entry
     fixture().clock.advance(-1h);
     const ClientEntryId id = fixture().add(1);
     const bool isUnknown = steps.endsWith(QLatin1String(" unknown"));
@@ -200,7 +200,8 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
     QCOMPARE(fixture().queryNumber(countOperations), details.operations.size() + 1);
 }
 
-/// Where a clock set back makes what ended later look older, it stays as long as what it answered.
+/// If the clock is set back, a later operation can look older than its predecessors. It must not be purged
+/// before them.
 void TestRetention::purgesEntryOperationsInOrder()
 {
     const ClientEntryId id = fixture().add(1);
@@ -221,7 +222,7 @@ void TestRetention::purgesEntryOperationsInOrder()
     QCOMPARE(fixture().operations(id), QString());
 }
 
-/// A year ahead for a minute: what is over goes early, and what is not goes on.
+/// With the clock a year ahead, finished operations are purged early, but unfinished operations are kept.
 void TestRetention::clockJumpKeepsUnfinishedOperations()
 {
     const ClientEntryId finished = fixture().addSynced(1);
@@ -235,7 +236,7 @@ void TestRetention::clockJumpKeepsUnfinishedOperations()
     QCOMPARE(fixture().operations(unfinished), QStringLiteral("C:done U:retry_waiting"));
     QCOMPARE(fixture().operations(last), QStringLiteral("C:done"));
 
-    // A year back: nothing is older than now.
+    // With the clock a year behind, no operation is old enough.
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
     fixture().addSynced(4);
     purge();
@@ -246,11 +247,11 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation_data()
 {
     QTest::addColumn<qint64>("version");
     QTest::addColumn<QString>("operations");
-    QTest::newRow("news") << qint64(4) << QStringLiteral("U:pending");
-    QTest::newRow("known") << qint64(2) << QString();
+    QTest::newRow("newer version") << qint64(4) << QStringLiteral("U:pending");
+    QTest::newRow("known version") << qint64(2) << QString();
 }
 
-/// An edit of which its sender hears only when a clock gone wrong has made the others forget it.
+/// A worker receives an acknowledgment after a clock jump has made another worker purge the operation.
 void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
 {
     QFETCH(qint64, version);
@@ -276,17 +277,17 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(3));
 }
 
-/// A deletion is not taken back with an id of which the server may hold the tombstone.
+/// The server may have a tombstone for the old id, whose version is no longer known.
 void TestRetention::undoOfPurgedDeletionUsesNewId()
 {
     const ClientEntryId id = fixture().add(1);
     play(fixture(), id, QStringLiteral("lease ok delete lease ok"));
     fixture().clock.advance(1h);
-    fixture().addSynced(2); // whose confirmation is the latest, and stays
+    fixture().addSynced(2); // keeps the latest acknowledgment on another entry
     fixture().clock.advance(week);
     purge();
     QCOMPARE(fixture().operations(id), QString());
-    unwrap(fixture().store->undo()); // the add of the second entry
+    unwrap(fixture().store->undo()); // reverts the addition of the second entry
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     QCOMPARE(unwrap(fixture().store->entriesAfter({}, {}, 10)).size(), 1);
@@ -327,7 +328,8 @@ void TestRetention::purgesInSmallSteps()
         purgedPerStep.append(std::exchange(before, after) - after);
         QCOMPARE(fixture().integrityViolations(), QString());
     }
-    // Two operations with an attempt each, and one with six; the latest confirmation stays.
+    // Each step purges two operations with one attempt each, or the operation with six attempts. The latest
+    // acknowledgment is kept.
     QCOMPARE(purgedPerStep, (QList<qint64>{2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1, 0}));
 }
 

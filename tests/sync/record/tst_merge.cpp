@@ -34,21 +34,21 @@ void TestMerge::mergesFieldByField_data()
     QTest::addColumn<QList<EntryField>>("conflicts");
     const EntryFields base = fields(70000, "Weight", "");
     using List = QList<EntryField>;
-    QTest::newRow("nobody") << base << base << base << List();
-    QTest::newRow("only mine") << fields(71000, "Weight", "") << base << fields(71000, "Weight", "")
-                               << List();
-    QTest::newRow("only theirs") << base << fields(72000, "Weight", "") << fields(72000, "Weight", "")
-                                 << List();
+    QTest::newRow("no change") << base << base << base << List();
+    QTest::newRow("local change") << fields(71000, "Weight", "") << base << fields(71000, "Weight", "")
+                                  << List();
+    QTest::newRow("remote change") << base << fields(72000, "Weight", "") << fields(72000, "Weight", "")
+                                   << List();
     QTest::newRow("different fields")
         << fields(71000, "Weight", "") << fields(70000, "Weight", "after a run", 5)
         << fields(71000, "Weight", "after a run", 5) << List();
-    QTest::newRow("both the same") << fields(71000, "Weight", "") << fields(71000, "Weight", "")
-                                   << fields(71000, "Weight", "") << List();
-    QTest::newRow("both differently") << fields(71000, "Weight", "") << fields(72000, "Weight", "x")
-                                      << fields(71000, "Weight", "x") << List{EntryField::Value};
-    QTest::newRow("everything") << fields(1, "a", "b", 1) << fields(2, "c", "d", 2) << fields(1, "a", "b", 1)
-                                << List{EntryField::Value, EntryField::RecordedAt, EntryField::Category,
-                                        EntryField::Note};
+    QTest::newRow("same change") << fields(71000, "Weight", "") << fields(71000, "Weight", "")
+                                 << fields(71000, "Weight", "") << List();
+    QTest::newRow("different changes") << fields(71000, "Weight", "") << fields(72000, "Weight", "x")
+                                       << fields(71000, "Weight", "x") << List{EntryField::Value};
+    QTest::newRow("all fields conflict")
+        << fields(1, "a", "b", 1) << fields(2, "c", "d", 2) << fields(1, "a", "b", 1)
+        << List{EntryField::Value, EntryField::RecordedAt, EntryField::Category, EntryField::Note};
 }
 
 void TestMerge::mergesFieldByField()

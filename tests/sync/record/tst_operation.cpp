@@ -21,7 +21,7 @@ private Q_SLOTS:
 
 void TestOperation::transitionsMatchTable_data()
 {
-    // The whole table, written out a second time: every pair that is not here must be refused.
+    // An independent copy of the transition table. All other transitions must be rejected.
     static const std::map<OperationState, std::set<OperationState>> allowed = {
         {Pending, {Sending, Superseded, Discarded, Quarantined}},
         {Sending, {Sending, Done, RetryWaiting, Pending, PermanentFailed, Conflict}},

@@ -28,17 +28,17 @@ void TestSyncState::derivesSyncStatus_data()
         QTest::newRow(label) << state << QString(code) << expectedState;
     };
     using enum OperationState;
-    row("never left", Pending, {}, SyncState::Pending);
+    row("unsent", Pending, {}, SyncState::Pending);
     row("server not reachable", Pending, clientcode::notReachable, SyncState::Pending);
-    row("after Sync now, still unanswered", Pending, clientcode::noReply, SyncState::AwaitingReply);
-    row("ended by us under way", Pending, clientcode::aborted, SyncState::AwaitingReply);
-    row("on its way", Sending, {}, SyncState::Sending);
-    row("on its way again", Sending, clientcode::noReply, SyncState::Sending);
+    row("pending after a lost response", Pending, clientcode::noReply, SyncState::AwaitingReply);
+    row("aborted in flight", Pending, clientcode::aborted, SyncState::AwaitingReply);
+    row("in flight", Sending, {}, SyncState::Sending);
+    row("retry in flight", Sending, clientcode::noReply, SyncState::Sending);
     row("no reply", RetryWaiting, clientcode::noReply, SyncState::AwaitingReply);
-    row("sign-in page", RetryWaiting, clientcode::unexpectedReply, SyncState::AwaitingReply);
-    row("not now", RetryWaiting, QLatin1StringView("RATE_LIMITED"), SyncState::RetryWaiting);
-    row("refused", PermanentFailed, QLatin1StringView("VALIDATION_FAILED"), SyncState::NeedsAttention);
-    row("unreadable", Quarantined, {}, SyncState::NeedsAttention);
+    row("captive portal", RetryWaiting, clientcode::unexpectedReply, SyncState::AwaitingReply);
+    row("throttled", RetryWaiting, QLatin1StringView("RATE_LIMITED"), SyncState::RetryWaiting);
+    row("rejected", PermanentFailed, QLatin1StringView("VALIDATION_FAILED"), SyncState::NeedsAttention);
+    row("quarantined", Quarantined, {}, SyncState::NeedsAttention);
     row("conflict", Conflict, QLatin1StringView("VERSION_CONFLICT"), SyncState::Conflict);
 }
 

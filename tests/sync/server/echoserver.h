@@ -10,7 +10,8 @@
 
 namespace daybook::server {
 
-/// A server whose handler notes what it is given and answers from another thread.
+/// An HttpServer that records each request and responds from another thread, by default with the request
+/// target.
 class EchoServer
 {
 public:
@@ -35,7 +36,7 @@ public:
     QUrl url() const { return QUrl(m_http->url()); }
     void destroyServer() { m_http.reset(); }
 
-    /// Method, target and body of each request, one a line.
+    /// Returns `method target body` for each request.
     QList<QByteArray> receivedRequests() const
     {
         const std::lock_guard lock(m_mutex);
@@ -53,7 +54,7 @@ public:
         const std::lock_guard lock(m_mutex);
         m_response = std::move(response);
     }
-    /// Keeps replies back until release().
+    /// Delays responses until release() is called.
     void hold() { m_holding = true; }
     void release()
     {
@@ -93,7 +94,7 @@ private:
     QList<std::function<void()>> m_held;
     ServerRequest m_lastRequest;
     QList<ResponseCallback>
-        m_retainedCallbacks; // a handler may forget to forget them; no connection may depend on it
+        m_retainedCallbacks; // Connections must close even if a handler keeps its callback.
     ServerResponse m_response;
     std::atomic<bool> m_holding = false;
     std::atomic<int> m_concurrentRequests = 0;

@@ -27,11 +27,11 @@ struct RawResponse
     }
 };
 
-/// A client that sends exactly the bytes it is given.
+/// A blocking HTTP client that sends bytes verbatim, including malformed requests.
 class RawClient
 {
 public:
-    /// Gives up on a server that is silent for so many milliseconds; only a failing test waits so long.
+    /// Connects over plain TCP. Each blocking call times out after \p timeoutMs.
     explicit RawClient(const QUrl &url, int timeoutMs = 30'000)
         : m_socket(std::make_unique<QTcpSocket>()),
           m_timeoutMs(timeoutMs)
@@ -41,7 +41,7 @@ public:
         m_socket->connectToHost(url.host(), static_cast<quint16>(url.port()));
         m_connected = m_socket->waitForConnected(timeoutMs);
     }
-    /// Speaks TLS, and trusts nothing but the certificate in \p trusted.
+    /// Connects over TLS and trusts only the certificate in \p caCertificatePath.
     RawClient(const QUrl &url, const QString &caCertificatePath)
     {
         auto socket = std::make_unique<QSslSocket>();
@@ -62,7 +62,7 @@ public:
         }
     }
 
-    /// The next reply; its status is 0 when the connection ends instead.
+    /// Reads the next response. Its status is 0 if the connection closes first.
     RawResponse receive(bool hasBody = true)
     {
         RawResponse response;

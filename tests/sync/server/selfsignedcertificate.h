@@ -7,12 +7,11 @@
 
 namespace daybook::server {
 
-/// A key and a certificate for an address of this computer that it signed itself, made anew in a folder of
-/// its own. It is good for two days.
+/// A temporary key and self-signed certificate for an IP address, valid for two days.
 class SelfSignedCertificate
 {
 public:
-    /// \p environment of what makes it, which may have another day.
+    /// Runs openssl with \p environment, which allows tests to fake the date.
     explicit SelfSignedCertificate(
         const QString &address = QStringLiteral("127.0.0.1"),
         const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())

@@ -9,7 +9,7 @@
 namespace daybook::server {
 namespace {
 
-/// Where all databases of this test are; null where each is an SQLite file.
+/// Returns the shared PostgreSQL server, or null if the tests use SQLite.
 PostgresqlServer *postgresql()
 {
     static const auto server =
@@ -17,14 +17,14 @@ PostgresqlServer *postgresql()
     return server.get();
 }
 
-/// Runs \p sql on a connection of its own.
+/// Runs \p sql on a separate connection.
 QString runSql(const QString &location, const QString &sql)
 {
     const auto database = Database::open(location);
     if (!database)
         qFatal("%s", qUtf8Printable(database.error().detail));
     if (!(*database)->hasConcurrentWriters())
-        (*database)->run("PRAGMA foreign_keys = OFF"); // a test may damage what it likes
+        (*database)->run("PRAGMA foreign_keys = OFF"); // Lets tests corrupt the data.
     const QByteArray bytes = sql.toUtf8();
     QSqlError error;
     QSqlQuery *query = (*database)->prepared(bytes.constData(), error);

@@ -10,26 +10,27 @@
 
 namespace daybook::server {
 
-/// A service on a database of its own, asked without sockets. The database is an SQLite file in a temporary
-/// folder; with DAYBOOK_TEST_POSTGRESQL in the environment it is one of a PostgreSQL that the test starts.
+/// Runs a Service on a temporary database and sends it requests without sockets.
+///
+/// Uses SQLite, or a private PostgreSQL server if DAYBOOK_TEST_POSTGRESQL is set.
 class ServiceFixture
 {
 public:
-    /// \p database: an earlier one's databaseBytes(), to start from.
+    /// Starts from a copy of \p database, the databaseBytes() of another fixture, if it is not empty.
     explicit ServiceFixture(const QByteArray &database = {});
     ~ServiceFixture();
 
-    /// Opens the service, on the database of an earlier one where there was one.
+    /// Opens the service. The database is kept across restarts.
     void start();
-    /// Ends the service; everything is in the one file then.
+    /// Destroys the service, which checkpoints an SQLite database into its main file.
     void stop();
-    /// The database, or on PostgreSQL its address, for other fixtures to start from.
+    /// Returns the content of the SQLite file, or the URL of the PostgreSQL database.
     QByteArray databaseBytes() const;
 
-    /// Asks and waits for the answer.
+    /// Sends \p request and blocks until the response arrives.
     ServerResponse send(const ServerRequest &request);
     std::future<ServerResponse> sendAsync(const ServerRequest &request);
-    /// The rows of the query as text: columns separated by blanks, rows by `; `.
+    /// Returns the result of \p sql as text, with spaces between columns and `; ` between rows.
     QString querySql(const QString &sql) const;
     void executeSql(const QString &sql) const;
 
@@ -44,10 +45,10 @@ private:
     std::unique_ptr<Service> m_service;
 };
 
-/// Asks without waiting for the answer.
+/// Sends \p request to \p service without blocking.
 std::future<ServerResponse> sendAsync(Service &service, const ServerRequest &request);
 
-/// Somebody with an account and a session.
+/// The ID and tokens of a signed-in account.
 struct TestAccount
 {
     QByteArray accountId;
@@ -56,13 +57,13 @@ struct TestAccount
 };
 
 ServerRequest jsonRequest(const QByteArray &method, const QByteArray &target, const QByteArray &body);
-/// With the person's Authorization and Daybook-Account.
+/// Returns \p request with the Authorization and Daybook-Account headers of \p account.
 ServerRequest authenticated(ServerRequest request, const TestAccount &account);
 QByteArray headerValue(const ServerResponse &response, const char *name);
-/// The code of a problem; empty for any other reply.
+/// Returns the problem code of \p response, or an empty string if it is not a problem.
 QString problemCode(const ServerResponse &response);
 TestAccount signIn(ServiceFixture &fixture, const QString &username, const QString &password);
-/// Makes the account `username` with the password `a long secret` and signs in.
+/// Creates the account \p username with the password `a long secret`, and signs in.
 TestAccount signUp(ServiceFixture &fixture, const QString &username);
 TestAccount accountFromSession(const ServerResponse &session);
 

@@ -21,13 +21,13 @@ ServerRequest signInRequest()
 
 } // namespace
 
-/// The service as a whole: its state, its paths, its database.
+/// Tests health checks, routing, overload and storage failures of the whole service.
 class TestService : public TwoUserServiceTest
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void cleanup() { m_service.reset(); } // some have stopped it
+    void cleanup() { m_service.reset(); } // Skips the integrity check, because some tests stop the service.
 
     void lockedDatabaseReturns503WithoutRecord();
     void fullDiskReturns503WithoutRecord();
@@ -43,7 +43,7 @@ private Q_SLOTS:
     void storesOnlyHashesOfSecrets();
 
 private:
-    /// Keeps the thread that checks passwords busy until the promise is kept.
+    /// Blocks the password worker until \p release is fulfilled.
     void blockPasswordWorker(std::promise<void> &release);
 };
 
@@ -71,7 +71,7 @@ void TestService::lockedDatabaseReturns503WithoutRecord()
 void TestService::fullDiskReturns503WithoutRecord()
 {
     const QList<Step> steps = {create("k1", "1.5"), create("k2", "2.5", entryTwo)};
-    m_service->runSteps({read().expect(404, "ENTRY_NOT_FOUND")}); // notes the first use of the session
+    m_service->runSteps({read().expect(404, "ENTRY_NOT_FOUND")}); // Records the first use of the token.
     QList<ServerResponse> responses;
     {
         const FullDisk full;
@@ -138,8 +138,8 @@ void TestService::shutdownRejectsQueuedSignIns()
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
 }
 
-/// The writer is busy for longer than two seconds; the first copy waits for it, the others are told to come
-/// again.
+/// The writer is blocked for more than two seconds. The original request keeps waiting, while duplicates get
+/// 409.
 void TestService::duplicateTimesOutAsInProgress()
 {
     std::promise<void> started;
@@ -206,7 +206,7 @@ void TestService::reportsLivenessAndReadiness()
     QCOMPARE(m_service->send({"GET", "/livez", {}, {}, {}}).status, 200);
     QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503);
     m_service->runSteps(
-        {create("k1", "1.5").expect(201, "\"1\"", "false")}); // what comes while it drains is served
+        {create("k1", "1.5").expect(201, "\"1\"", "false")}); // Requests are still served during shutdown.
 }
 
 void TestService::reportsConfiguration()
@@ -230,17 +230,17 @@ void TestService::routesByMethodAndPath_data()
     QTest::addColumn<QByteArray>("allow");
 
     const QByteArray one = "/v1/entries/" + entryOne;
-    QTest::newRow("nowhere") << QByteArray("GET") << QByteArray("/v2/entries") << 404 << QByteArray();
+    QTest::newRow("unknown path") << QByteArray("GET") << QByteArray("/v2/entries") << 404 << QByteArray();
     QTest::newRow("root") << QByteArray("GET") << QByteArray("/") << 404 << QByteArray();
-    QTest::newRow("a slash too many")
-        << QByteArray("POST") << QByteArray("/v1/entries/") << 404 << QByteArray();
-    QTest::newRow("no id") << QByteArray("GET") << QByteArray("/v1/entries/abc") << 404 << QByteArray();
-    QTest::newRow("below an id") << QByteArray("GET") << one + "/x" << 404 << QByteArray();
+    QTest::newRow("trailing slash") << QByteArray("POST") << QByteArray("/v1/entries/") << 404
+                                    << QByteArray();
+    QTest::newRow("invalid ID") << QByteArray("GET") << QByteArray("/v1/entries/abc") << 404 << QByteArray();
+    QTest::newRow("path below an ID") << QByteArray("GET") << one + "/x" << 404 << QByteArray();
     QTest::newRow("entries") << QByteArray("GET") << QByteArray("/v1/entries") << 405 << QByteArray("POST");
     QTest::newRow("entry") << QByteArray("POST") << one << 405 << QByteArray("GET, HEAD, PUT, DELETE");
-    QTest::newRow("method in lower case")
+    QTest::newRow("lowercase method")
         << QByteArray("get") << QByteArray("/livez") << 405 << QByteArray("GET, HEAD");
-    QTest::newRow("only the head") << QByteArray("HEAD") << QByteArray("/livez") << 200 << QByteArray();
+    QTest::newRow("HEAD request") << QByteArray("HEAD") << QByteArray("/livez") << 200 << QByteArray();
     QTest::newRow("with a query") << QByteArray("GET") << QByteArray("/livez?x=1") << 200 << QByteArray();
 }
 

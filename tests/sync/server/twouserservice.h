@@ -10,7 +10,7 @@ inline const QByteArray entryTwo = "22222222-2222-4222-8222-222222222222";
 
 enum UserIndex { Ann, Bob };
 
-/// One request and what must come back.
+/// A request and its expected response.
 struct Step
 {
     UserIndex user = Ann;
@@ -20,8 +20,8 @@ struct Step
     QByteArray ifMatch = {};
     QByteArray body = {};
     int status = 0;
-    QByteArray tagOrCode = {}; ///< the entity tag of a success, the code of a problem
-    QByteArray replayed = {};  ///< Idempotent-Replayed; empty where the reply is not stored
+    QByteArray tagOrCode = {}; ///< the ETag of a success, or the problem code
+    QByteArray replayed = {};  ///< Idempotent-Replayed; empty if the response is not stored
 
     Step by(UserIndex otherUser) const;
     Step expect(int expectedStatus, const QByteArray &expectedTagOrCode,
@@ -38,41 +38,41 @@ Step withdraw(const QByteArray &key);
 
 QByteArray createJson(const QByteArray &id, const QByteArray &value, const QByteArray &note = {});
 ServerRequest makeRequest(const Step &step, const TestAccount &account);
-/// All of them in one `POST /v1/batch`.
+/// Returns a `POST /v1/batch` request that contains \p steps.
 ServerRequest makeBatchRequest(const QList<Step> &steps, const TestAccount &account);
-/// The replies in that of a batch.
+/// Returns the individual responses in a batch response.
 std::vector<ServerResponse> batchResponses(const ServerResponse &batch);
 
-/// Two people who have signed in, and the database that knows them: made once, used for many tests.
+/// A database with two signed-in accounts. Tests share it because password hashing is slow.
 struct SeedDatabase
 {
     QByteArray database;
-    QList<TestAccount> accounts; ///< by Who
+    QList<TestAccount> accounts; ///< indexed by UserIndex
 
     static SeedDatabase build();
 };
 
-/// A running service that two people talk to.
+/// A running service on a copy of a SeedDatabase.
 class TwoUserService : public ServiceFixture
 {
 public:
     explicit TwoUserService(const SeedDatabase &seed);
 
     ServerRequest request(const Step &step) const { return makeRequest(step, m_accounts[step.user]); }
-    /// Asks step by step and checks each answer.
+    /// Sends \p steps one at a time and verifies each response.
     void runSteps(const QList<Step> &steps);
-    /// Ann asks all at once, in one batch.
+    /// Sends \p steps as one batch from Ann and verifies each response.
     void runBatch(const QList<Step> &steps);
-    /// Lets the time of all records pass and runs the purge.
+    /// Expires and purges all idempotency records.
     void purgeAllRecords();
-    /// `username version value` of each entry, with `deleted` behind a tombstone.
+    /// Returns `username version value` for each entry, followed by `deleted` for a tombstone.
     QString entries() const;
 
 private:
     const QList<TestAccount> m_accounts;
 };
 
-/// A test that talks to a new service in each of its functions, behind which the database is sound.
+/// Base class that starts a new service for each test function and checks the database integrity afterward.
 class TwoUserServiceTest : public QObject
 {
     Q_OBJECT

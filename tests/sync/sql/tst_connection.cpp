@@ -89,7 +89,7 @@ private Q_SLOTS:
                  QStringList(QStringLiteral("daybook.sqlite")));
     }
 
-    /// Where a process was killed while it made or rescued a store: its copies hold all entries.
+    /// A process that is killed during creation or recovery leaves copies that contain user data.
     void removesStaleTemporaryFiles()
     {
         QVERIFY(Connection::open(m_path).has_value());
@@ -106,7 +106,7 @@ private Q_SLOTS:
     void rejectsInvalidFile_data()
     {
         QTest::addColumn<QByteArray>("bytes");
-        QTest::newRow("emptied") << QByteArray();
+        QTest::newRow("empty") << QByteArray();
         QTest::newRow("text") << QByteArray("dear diary, today was fine\n").repeated(100);
         QTest::newRow("zeros") << QByteArray(8192, '\0');
     }
@@ -188,8 +188,7 @@ private Q_SLOTS:
     }
 
     /// With a longer busy timeout, SQLite backs off, and a save misses the short gaps between the
-    /// transactions
-    /// of a draining queue.
+    /// transactions of a draining queue.
     void blockedWriterRetriesWithoutBackoff()
     {
         const auto connection = Connection::open(m_path);

@@ -11,7 +11,7 @@ namespace daybook::tst_migrator {
 
 namespace {
 
-/// The store of a program that knew schema \p version.
+/// Opens an empty database with schema \p version.
 std::unique_ptr<Connection> openWithSchemaVersion(const QString &path, int version)
 {
     auto connection = unwrap(Connection::open(path));
@@ -35,7 +35,7 @@ const QString insertEntry = QStringLiteral(
     "INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_offset, category, "
     "note, deleted, sync_state, sync_error) VALUES (?, ?, ?, ?, 60, ?, ?, ?, 0, '')");
 
-/// What SQLite says a store is made of.
+/// Returns the definitions of all tables, indexes, views and triggers.
 QStringList schema(Connection &connection)
 {
     return unwrap(selectAll(connection,
@@ -44,7 +44,7 @@ QStringList schema(Connection &connection)
                             readText));
 }
 
-/// All of an entry but its place.
+/// Returns all columns of each entry except its position.
 QStringList rows(Connection &connection)
 {
     return unwrap(selectAll(
@@ -78,7 +78,8 @@ private Q_SLOTS:
             store.run(QStringLiteral("INSERT INTO accounts (account_id, server_origin, server_account_id, "
                                      "username, display_name, signed_in) VALUES (2, 'o', 'a', '', '', 1), "
                                      "(3, 'o', 'b', '', '', 1)"));
-            // Ties within an account and across them, before 1970, deleted ones.
+            // Includes equal timestamps within and across accounts, timestamps before 1970, and deleted
+            // entries.
             for (int i = 0; i < 60; ++i)
                 unwrap(execute(*connection, insertEntry, 2 + i % 2, numberedId<ClientEntryId>(i * 7 % 60 + 1),
                                i, (i % 5 - 2) * 1000, QStringLiteral("Category %1").arg(i % 3),
@@ -111,8 +112,8 @@ private Q_SLOTS:
             QCOMPARE(unwrap(query.countRange(filter, {}, 100)).count, values.size());
         }
         const IntegrityReport report = unwrap(checkIntegrity(*connection));
-        for (const Violation &violation : report.violations) // the rest of the store is made up
-            QVERIFY2(!violation.detail.contains(QLatin1String("place")) &&
+        for (const Violation &violation : report.violations) // The test data violates other invariants.
+            QVERIFY2(!violation.detail.contains(QLatin1String("position")) &&
                          !violation.detail.contains(QLatin1String("search")),
                      qPrintable(violation.detail));
         QVERIFY(report.violationCounts.at(0) == 0);

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(signIn(onOtherServer).id != first.id);
     }
 
-    /// Whoever was to end it may have been killed before.
+    /// The marker is persistent, because the process may be killed before it revokes the session.
     void tracksPendingRevocations()
     {
         Account ada = signIn(account(QStringLiteral("a-1")));
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(m_accounts->pendingRevocations()), QList<Account>{ada});
         signOut(bob.id);
         QCOMPARE(unwrap(m_accounts->pendingRevocations()).size(), 2);
-        signIn(ada); // with a session of its own
+        signIn(ada); // starts a new session
         QCOMPARE(unwrap(m_accounts->pendingRevocations()).size(), 1);
         auto transaction = unwrap(Transaction::begin(*m_connection));
         unwrap(m_accounts->clearPendingRevocation(transaction, bob.id));
@@ -93,7 +93,7 @@ private Q_SLOTS:
         const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
         unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
         unwrap(store->addEntry(fieldsWith(3)));
-        QVERIFY(unwrap(m_accounts->unsyncedSummaries()).isEmpty()); // signed in
+        QVERIFY(unwrap(m_accounts->unsyncedSummaries()).isEmpty()); // The account is still signed in.
         signIn(account(QStringLiteral("b-2")));
         QList<UnsyncedAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2}};
         QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
@@ -103,7 +103,7 @@ private Q_SLOTS:
         signIn(onOtherServer);
         QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
         Account recreated = account(QStringLiteral("a-2"));
-        recreated.username = ada.username.toUpper(); // the same for servers
+        recreated.username = ada.username.toUpper(); // Usernames are case-insensitive.
         signIn(recreated);
         expected.first().isReplaced = true;
         QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);

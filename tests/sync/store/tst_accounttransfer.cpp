@@ -52,7 +52,7 @@ private Q_SLOTS:
         while (const qint64 batchSize = unwrap(m_transfer->transferBatch())) {
             moved += batchSize;
             QVERIFY(batchSize <= entriesPerTransaction);
-            QCOMPARE(unwrap(accounts().localEntryCount()), count - moved); // each is somewhere, and once
+            QCOMPARE(unwrap(accounts().localEntryCount()), count - moved); // No entry is lost or duplicated.
             QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, moved);
         }
         QCOMPARE(moved, count);
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QVERIFY(m_local->entry(id).has_value());
     }
 
-    /// In a copy of the folder they may have been moved before.
+    /// A restored data folder can contain local entries that have already been transferred.
     void transferKeepsPendingChangeWithSameId()
     {
         const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending D:pending"));
     }
 
-    /// The folder was restored, and the account's entry came from the server.
+    /// The data folder was restored, and the account's copy of the entry was pulled from the server.
     void repeatedTransferCreatesNoDuplicate()
     {
         const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(2)));
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->history(id).size(), 1);
     }
 
-    /// The account was removed on the server, or lost with its database, and made anew.
+    /// The account was deleted or lost on the server and then registered again.
     void transfersEntriesOfReplacedAccount()
     {
         const ClientEntryId synced = m_fixture->addSynced(1);
@@ -132,7 +132,8 @@ private Q_SLOTS:
         const ClientEntryId inFlight = m_fixture->add(4);
         play(*m_fixture, inFlight, QStringLiteral("lease no-answer"));
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
-        QVERIFY(unwrap(accounts().unsyncedSummaries()).isEmpty()); // nobody will come for them
+        QVERIFY(unwrap(accounts().unsyncedSummaries())
+                    .isEmpty()); // The replaced account can never sign in again.
         QCOMPARE(unwrap(accounts().localEntryCount()), 3);
 
         const auto transfer =
@@ -149,7 +150,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Once somebody has signed out, nobody can tell whose name it is by now.
+    /// After a sign-out, the same username may belong to another user.
     void sameUsernameAfterSignOutTransfersNothing()
     {
         m_fixture->add(1);
@@ -193,23 +194,23 @@ private Q_SLOTS:
         QCOMPARE(ids, QSet<ClientEntryId>({deleted, rejected, inFlight, edited, changed}));
         QCOMPARE(unwrap(m_fixture->store->awaitingResponseCount()), 1);
 
-        unwrap(m_fixture->edit(changed, fieldsWith(6))); // after the list was written down
+        unwrap(m_fixture->edit(changed, fieldsWith(6))); // after the entries were listed
         QCOMPARE(unwrap(m_transfer->discard(unsynced)), 4);
         QCOMPARE(describeEntry(*m_fixture, synced), QStringLiteral("1 synced"));
         QCOMPARE(describeEntry(*m_fixture, deleted), QStringLiteral("2 synced"));
         QCOMPARE(describeEntry(*m_fixture, rejected), QStringLiteral("gone"));
         QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("6 waiting"));
-        // Who uses the computer next finds nothing of it.
+        // The discarded data must not be available to the next user of the device.
         QCOMPARE(m_fixture->operations(rejected) + m_fixture->operations(edited), QStringLiteral("C:done"));
         QVERIFY(m_fixture->history(rejected).isEmpty());
         for (const Revision &revision : m_fixture->history(edited))
             QCOMPARE(revision.fields, fieldsWith(7));
-        // The server may have it: it is asked after the next sign-in, and nobody sees it until then.
+        // The server may have this operation, so it is canceled after the next sign-in.
         QVERIFY(m_fixture->lastOperation(inFlight).cancelRequested);
         QCOMPARE(unwrap(m_transfer->unsyncedEntries()).size(), 1);
     }
 
-    /// Nobody who has it in a file wants it deleted on the server with the next sign-in.
+    /// A change that the user has exported must not be reverted on the server after the next sign-in.
     void keepPolicyPreservesInFlightChange()
     {
         const ClientEntryId inFlight = m_fixture->add(1);
@@ -222,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(m_transfer->unsyncedEntries()).size(), 1);
     }
 
-    /// Else 10,000 of them take minutes.
+    /// With a table scan per entry, 10,000 entries would take minutes.
     void deletionsUseIndex()
     {
         unwrap(m_local->addEntry(fieldsWith(1)));
@@ -239,7 +240,7 @@ private Q_SLOTS:
         QCOMPARE(deletions, 2);
     }
 
-    /// Neither in the search index, nor in what is free by now: whoever reads the file finds none of it.
+    /// The text must remain neither in the search index nor in free pages.
     void erasesDiscardedTextFromFile()
     {
         QRandomGenerator letters(1);
@@ -253,14 +254,15 @@ private Q_SLOTS:
         for (int i = 0; i < 300; ++i) {
             const bool isSynced = i < 100;
             QStringList note{text()};
-            while (isSynced && note.size() < 100) // what stays needs more than one piece
+            while (isSynced && note.size() < 100) // Large enough to need several merge steps.
                 note += text();
             const EntryFields fields = fieldsWith(i, note.join(QLatin1Char(' ')));
             unwrap(m_fixture->store->addEntry(fields));
             if (isSynced)
                 m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fields));
             else
-                words += note.first().toLatin1().last(8); // the index leaves out how its neighbour begins
+                // The index omits prefixes shared with the previous term.
+                words += note.first().toLatin1().last(8);
         }
         QCOMPARE(m_fixture->integrityViolations(), QString());
         QVERIFY(!textsInFile(words).isEmpty());
@@ -274,7 +276,7 @@ private Q_SLOTS:
         QVERIFY(!unwrap(m_transfer->purgeSearchIndex()));
     }
 
-    /// Whoever reads keeps it in the journal, and a program that is ended meanwhile has not forgotten it.
+    /// A reader prevents truncating the WAL. The purge must resume later, even after a restart.
     void erasesDiscardedTextAfterReaderFinishes()
     {
         unwrap(m_fixture->store->addEntry(fieldsWith(1, QStringLiteral("confidential"))));

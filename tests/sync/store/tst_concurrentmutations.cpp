@@ -13,8 +13,8 @@ const QString unfinishedEntries =
 
 Result<ClientEntryId> readEntryId(const Statement &row) { return row.id<ClientEntryId>(0); }
 
-/// Sends at full speed from two journals, with every end an attempt can have. Leases run out meanwhile, and
-/// what became of the attempt is written down all the same.
+/// Sends operations through two sync stores with random outcomes. Leases expire along the way, and late
+/// outcomes are still recorded.
 class RandomSender
 {
 public:
@@ -25,7 +25,7 @@ public:
     {
     }
 
-    /// **Thread:** any one.
+    /// Runs \p rounds rounds in the calling thread.
     void run(int rounds)
     {
         const std::array syncStores = {open("two"), open("three")};
@@ -39,8 +39,8 @@ public:
         }
     }
 
-    /// Another round. Both go on at the same time, but neither gets more than two steps ahead: whoever has
-    /// the store gets it again before the other one.
+    /// Advances by one round. The two threads run concurrently but stay within two rounds of each other;
+    /// otherwise one thread would keep winning the write lock.
     void nextRound()
     {
         m_roundRequested.release();
@@ -63,7 +63,7 @@ private:
 
     size_t randomBelow(size_t bound) { return size_t(m_random.next64() % bound); }
 
-    /// What is sent arrives at once or never; its answer may come at any time.
+    /// A request arrives immediately or never, but its response can be delayed indefinitely.
     void startAttempts(SyncStore &syncStore)
     {
         for (const Lease &lease : unwrap(syncStore.lease(6, AttemptTrigger::NewOperation)).leases) {
@@ -82,7 +82,7 @@ private:
         const bool canReject = !arrived && !m_server.hasExecuted(lease.operation);
         switch (randomBelow(10)) {
         case 0: unwrap(syncStore->releaseLeases()); break;
-        case 1: break; // nobody hears of it any more
+        case 1: break; // The outcome is never recorded.
         case 2:
             unwrap(syncStore->recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
                                           retryDelay));
@@ -112,8 +112,7 @@ private:
 
 } // namespace
 
-/// A person who changes their mind while a sender in another thread takes, sends and settles the same
-/// entries.
+/// Tests that the user's last mutation wins while another thread syncs the same entries.
 class TestConcurrentMutations : public QObject
 {
     Q_OBJECT
@@ -135,7 +134,7 @@ private:
     InMemoryServer m_server;
     SeededRandom m_random{1};
     qint64 m_value = 0;
-    /// What the person wants of each entry; nothing: that it is not there.
+    /// The expected value of each entry; empty if the entry must be deleted.
     std::map<ClientEntryId, std::optional<Decimal>> m_expected;
 };
 
@@ -163,7 +162,7 @@ void TestConcurrentMutations::lastMutationWins()
     QCOMPARE(m_server.liveValues(), localValues);
 }
 
-/// Whatever the sender does, an add, an edit and a deletion are always taken.
+/// Adding, editing and deleting must succeed in every state of the queue.
 void TestConcurrentMutations::mutateRandomly()
 {
     std::vector<ClientEntryId> existing;
@@ -187,7 +186,7 @@ void TestConcurrentMutations::mutateRandomly()
     case 4: revert(&EntryStore::redo); break;
     case 5:
         if (m_fixture.store->discardChange(id))
-            m_expected.erase(id); // what the server has, or will turn out to have
+            m_expected.erase(id); // The result depends on the server state.
         break;
     case 6: (void)m_fixture.store->sendAsNew(id); break;
     case 7: (void)m_fixture.store->retryChange(id); break;
@@ -195,7 +194,7 @@ void TestConcurrentMutations::mutateRandomly()
     }
 }
 
-/// Only the value, since the other side writes notes.
+/// Changes only the value, because the simulated remote device changes the note.
 void TestConcurrentMutations::edit(const ClientEntryId &id)
 {
     const Entry entry = unwrap(m_fixture.store->entry(id));
@@ -218,7 +217,7 @@ void TestConcurrentMutations::revert(Step step)
         m_expected[id] = localValue(id);
 }
 
-/// The faults are over; the person decides for their own side.
+/// Sends all operations without faults and resolves conflicts in favor of the local state.
 void TestConcurrentMutations::drainQueue()
 {
     for (;;) {

@@ -15,7 +15,7 @@ qint64 firstPositionOf(Instant at) { return toEpochMilliseconds(at) * positionsP
 
 } // namespace
 
-/// Where entries stand in the list, and what the server has of them.
+/// Tests the assignment of positions and the storage of the server state.
 class TestRecordTable : public QObject
 {
     Q_OBJECT
@@ -36,10 +36,10 @@ private Q_SLOTS:
     void assignsPositionForAnyTime_data()
     {
         QTest::addColumn<qint64>("milliseconds");
-        QTest::newRow("the first") << qint64(-62'135'596'800'000);
+        QTest::newRow("earliest") << qint64(-62'135'596'800'000);
         QTest::newRow("before 1970") << qint64(-1);
         QTest::newRow("1970") << qint64(0);
-        QTest::newRow("the last") << qint64(253'402'300'799'999);
+        QTest::newRow("latest") << qint64(253'402'300'799'999);
     }
     void assignsPositionForAnyTime()
     {
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QCOMPARE(positionOf(neighbor), firstPositionOf(next));
         QCOMPARE(positionViolations(), QStringList());
 
-        // Another note is no reason to move.
+        // Changing the note keeps the position.
         updateLocalState(overflowed, noon, QStringLiteral("noted"));
         QCOMPARE(positionOf(overflowed), firstPositionOf(next) + 1);
     }
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(positions.last(), firstPositionOf(noon) + 39);
     }
 
-    /// And takes no room while it is what is shown.
+    /// Also checks that a server_* column is NULL while it equals the local value.
     void preservesServerStateAcrossLocalChanges()
     {
         const QString sql = QStringLiteral(
@@ -174,7 +174,7 @@ private:
         unwrap(transaction.commit());
     }
 
-    /// Takes every free place of a millisecond.
+    /// Occupies every free position of the millisecond \p at.
     void fillMillisecond(Instant at)
     {
         unwrap(execute(*m_fixture->connection, QStringLiteral(R"(WITH RECURSIVE places (place) AS (
@@ -186,12 +186,12 @@ WHERE place NOT IN (SELECT position FROM entries))"),
                        at));
     }
 
-    /// What `verify` says of places and of the search.
+    /// Returns the integrity violations that concern positions or the search index.
     QStringList positionViolations()
     {
         QStringList details;
         for (const Violation &violation : unwrap(checkIntegrity(*m_fixture->connection)).violations)
-            if (violation.detail.contains(QLatin1String("place")) ||
+            if (violation.detail.contains(QLatin1String("position")) ||
                 violation.detail.contains(QLatin1String("search")))
                 details.append(violation.detail);
         return details;

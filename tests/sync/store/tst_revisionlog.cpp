@@ -3,7 +3,7 @@
 
 namespace daybook::tst_revisionlog {
 
-/// What an entry was before, as people look back at it.
+/// Tests the revisions that are saved when an entry changes.
 class TestRevisionLog : public QObject
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(fixture().store->details(id)).revisions, unwrap(history.revisionsOf(id, 10)));
     }
 
-    /// An edit as any other, so that it can be undone.
+    /// Restoring a revision is an ordinary edit and can be undone.
     void restoresRevision()
     {
         const ClientEntryId id = fixture().add(100);
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 synced"));
     }
 
-    /// However long the past is: details are read again with each change.
+    /// The UI reloads the details after every change, so their cost must not grow with the history.
     void limitsRevisionsAndUsesIndex()
     {
         const QStringList plan = queryPlan(

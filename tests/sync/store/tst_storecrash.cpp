@@ -14,15 +14,16 @@ namespace {
 
 constexpr int neverCrash = 0;
 
-/// What a child process that ended by itself, and one that was ended at a point, give back.
+/// Exit codes of the child process. A crash exits with exitCodeFirstFailpoint plus the number of the
+/// failpoint.
 constexpr int exitCodeCompleted = 1;
 constexpr int exitCodeFirstFailpoint = 2;
 
-/// Where all that a step does is on the disk.
+/// At these failpoints, the step has been committed.
 constexpr std::array failpointsAfterCommit = {Failpoint::SaveCommitted, Failpoint::LeaseCommitted,
                                               Failpoint::ReconcileCommitted};
 
-/// Every row of every table but those that the search derives.
+/// Returns all rows of all tables except the search index.
 QStringList contents(Connection &connection)
 {
     const auto tables = unwrap(selectAll(
@@ -46,8 +47,8 @@ QStringList contents(Connection &connection)
 
 } // namespace
 
-/// A process that is ended at every single passage of every point between two effects of a step: the next
-/// start finds what was before the step or what is behind it, and nothing in between.
+/// Kills a process at each failpoint that a step reaches, and checks that the database is in the state before
+/// or after the step.
 class TestStoreCrash : public QObject
 {
     Q_OBJECT
@@ -58,8 +59,9 @@ private Q_SLOTS:
     void everyStepIsAtomic();
 
 private:
-    /// Plays \p before and then \p step in a process of its own, which ends at the \p passage of the step;
-    /// gives how it ended and what it left.
+    /// Plays \p before and then \p step in a child process, which exits when \p step reaches its nth
+    /// failpoint, where n is \p crashAtHit.
+    /// \returns the exit code and the contents of the database.
     std::pair<int, QStringList> runInChildProcess(const QString &before, const QString &step, int crashAtHit);
 
     QTemporaryDir m_folder;
@@ -133,7 +135,7 @@ void TestStoreCrash::everyStepIsAtomic()
             QVERIFY(crashAtHit > 2);
             return;
         }
-        QVERIFY2(exitCode >= exitCodeFirstFailpoint, "the store is damaged");
+        QVERIFY2(exitCode >= exitCodeFirstFailpoint, "the integrity check failed");
         const auto point = static_cast<Failpoint>(exitCode - exitCodeFirstFailpoint);
         const bool isCommitted = std::find(failpointsAfterCommit.begin(), failpointsAfterCommit.end(),
                                            point) != failpointsAfterCommit.end();

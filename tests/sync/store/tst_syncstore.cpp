@@ -15,7 +15,7 @@ AttemptOutcome noResponse() { return attemptOutcome(AttemptResult::Unknown, clie
 
 } // namespace
 
-/// Each test ends with what `verify` says about the store.
+/// Tests leasing and the recording of outcomes. Every test ends with an integrity check.
 class TestSyncStore : public QObject
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ private Q_SLOTS:
     void init() { m_fixture = std::make_unique<StoreFixture>(); }
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
-    // Taking
+    // Leasing
     void leasesOldestFirstOnePerEntry();
     void leaseRecordsAttempt();
     void leasesAfterBackoffExpires_data();
@@ -39,7 +39,7 @@ private Q_SLOTS:
     void reportsReclaimedEntriesAsChanged();
     void concurrentWorkersLeaseDistinctOperations();
 
-    // Ends
+    // Outcomes
     void recordsOutcome_data();
     void recordsOutcome();
     void keepsAwaitingReplyState_data();
@@ -59,7 +59,7 @@ private:
     std::unique_ptr<StoreFixture> m_fixture;
 };
 
-// --- Taking ----------------------------------------------------------------------------------------------
+// --- Leasing ---------------------------------------------------------------------------------------------
 
 void TestSyncStore::leasesOldestFirstOnePerEntry()
 {
@@ -95,9 +95,9 @@ void TestSyncStore::leasesAfterBackoffExpires_data()
 {
     QTest::addColumn<int>("seconds");
     QTest::addColumn<bool>("ready");
-    QTest::newRow("at once") << 0 << false;
+    QTest::newRow("immediately") << 0 << false;
     QTest::newRow("just before") << 9 << false;
-    QTest::newRow("in time") << 10 << true;
+    QTest::newRow("exactly due") << 10 << true;
     QTest::newRow("long after") << 100'000 << true;
     QTest::newRow("clock set back") << -1 << true;
 }
@@ -122,10 +122,10 @@ void TestSyncStore::reclaimsExpiredLeases_data()
 {
     QTest::addColumn<int>("seconds");
     QTest::addColumn<bool>("reclaimed");
-    QTest::newRow("still holds") << 89 << false;
-    QTest::newRow("over") << 90 << true;
-    QTest::newRow("clock a little back") << 0 << false;
-    QTest::newRow("further ahead than a lease can be") << -1 << true;
+    QTest::newRow("not expired") << 89 << false;
+    QTest::newRow("expired") << 90 << true;
+    QTest::newRow("just acquired") << 0 << false;
+    QTest::newRow("clock set back") << -1 << true;
 }
 void TestSyncStore::reclaimsExpiredLeases()
 {
@@ -170,7 +170,8 @@ void TestSyncStore::pausedAccountLeasesNothing()
     QVERIFY(!unwrap(fixture().syncStore->nextReadyAt()));
     fixture().signIn(fixture().account.serverAccountId);
     QVERIFY(blocked(tenSeconds));
-    fixture().clock.setNow(fixture().clock.now() - std::chrono::hours(1)); // it had been wrong
+    fixture().clock.setNow(fixture().clock.now() -
+                           std::chrono::hours(1)); // Setting the clock back ends the backoff.
     QVERIFY(!unwrap(fixture().syncStore->summary()).blockedUntil);
     QVERIFY(!leaseAll().isEmpty());
 }
@@ -214,11 +215,11 @@ void TestSyncStore::unknownPayloadIsQuarantined()
 void TestSyncStore::unreadableRowIsQuarantined_data()
 {
     QTest::addColumn<QString>("column");
-    QTest::newRow("what the edit started from") << QStringLiteral("base_json");
-    QTest::newRow("what it sends") << QStringLiteral("payload_json");
+    QTest::newRow("merge base") << QStringLiteral("base_json");
+    QTest::newRow("payload") << QStringLiteral("payload_json");
 }
 
-/// One damaged row holds back its own entry, not the account.
+/// A damaged row blocks only its own entry.
 void TestSyncStore::unreadableRowIsQuarantined()
 {
     QFETCH(QString, column);
@@ -237,7 +238,7 @@ void TestSyncStore::unreadableRowIsQuarantined()
     QCOMPARE(entry(damaged).sync.state, SyncState::NeedsAttention);
     unwrap(fixture().edit(damaged, fieldsWith(4)));
     QCOMPARE(fixture().operations(damaged), QStringLiteral("C:done U:quarantined U:pending"));
-    unwrap(execute(*fixture().connection, // so that verify has nothing to find
+    unwrap(execute(*fixture().connection, // Repair the row for the integrity check.
                    QStringLiteral("UPDATE offline_operations SET payload_json = ? WHERE state = 5"), before));
 }
 
@@ -286,7 +287,7 @@ void TestSyncStore::concurrentWorkersLeaseDistinctOperations()
     QCOMPARE(all.size(), entries);
 }
 
-// --- Ends ------------------------------------------------------------------------------------------------
+// --- Outcomes --------------------------------------------------------------------------------------------
 
 void TestSyncStore::recordsOutcome_data()
 {
@@ -344,7 +345,7 @@ void TestSyncStore::keepsAwaitingReplyState_data()
     }
 }
 
-/// An end that says nothing about what was sent before does not take "waiting for confirmation" away.
+/// A later attempt that the server does not process keeps the entry in the AwaitingReply state.
 void TestSyncStore::keepsAwaitingReplyState()
 {
     QFETCH(QString, firstCode);
@@ -359,7 +360,7 @@ void TestSyncStore::keepsAwaitingReplyState()
     QCOMPARE(entry(id).sync.state, SyncState::AwaitingReply);
     QCOMPARE(entry(id).sync.errorCode, firstCode);
     QCOMPARE(lastAttempt(fixture().lastOperation(id).id).errorCode, code);
-    // An answer of the server does.
+    // A response to the operation itself ends that state.
     unwrap(fixture().syncStore->recordRetry(
         fixture().lease(), attemptOutcome(AttemptResult::Deferred, QStringLiteral("BUSY")), tenSeconds));
     QCOMPARE(entry(id).sync.state, SyncState::RetryWaiting);
@@ -367,10 +368,10 @@ void TestSyncStore::keepsAwaitingReplyState()
 
 void TestSyncStore::ignoresOutcomeOfLostLease_data()
 {
-    QTest::addColumn<QString>("holder"); ///< who has the operation by now
-    QTest::newRow("another journal") << QStringLiteral("two");
-    QTest::newRow("the same journal, next attempt") << QStringLiteral("one");
-    QTest::newRow("nobody") << QString();
+    QTest::addColumn<QString>("holder"); ///< the current lease owner
+    QTest::newRow("another worker") << QStringLiteral("two");
+    QTest::newRow("same worker, next attempt") << QStringLiteral("one");
+    QTest::newRow("released") << QString();
 }
 void TestSyncStore::ignoresOutcomeOfLostLease()
 {

@@ -11,7 +11,7 @@ AttemptOutcome noResponse() { return attemptOutcome(AttemptResult::Unknown, clie
 
 } // namespace
 
-/// SyncStore: until when nothing is sent. Each test ends with what `verify` says about the store.
+/// Tests the backoff of operations and accounts. Every test ends with an integrity check.
 class TestSyncStoreBackoff : public QObject
 {
     Q_OBJECT
@@ -41,7 +41,7 @@ private:
 
 void TestSyncStoreBackoff::clearBackoffMakesRetriesDue()
 {
-    constexpr int entries = 250; // more than one transaction ends
+    constexpr int entries = 250; // more than one batch
     for (int i = 0; i < entries; ++i)
         fixture().add(i);
     unwrap(execute(*fixture().connection,
@@ -75,7 +75,7 @@ void TestSyncStoreBackoff::releasesOnlyOwnLeases()
     QCOMPARE(unwrap(fixture().store->attempts(lease.operation.id)).last().result,
              std::optional(AttemptResult::Aborted));
     QCOMPARE(unwrap(fixture().store->entry(ownEntry)).sync.state, SyncState::AwaitingReply);
-    // It may have arrived, so a deletion follows it.
+    // The create may have arrived, so the deletion is queued behind it.
     unwrap(fixture().store->deleteEntries({ownEntry}));
     QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending D:pending"));
 }
@@ -83,7 +83,7 @@ void TestSyncStoreBackoff::releasesOnlyOwnLeases()
 void TestSyncStoreBackoff::reportsNextReadyTime_data()
 {
     QTest::addColumn<QString>("situation");
-    QTest::addColumn<int>("seconds"); ///< from now; -1: never
+    QTest::addColumn<int>("seconds"); ///< from now, or -1 for never
     QTest::newRow("empty") << "" << -1;
     QTest::newRow("pending") << "add" << 0;
     QTest::newRow("waiting") << "add wait" << 10;
@@ -91,8 +91,8 @@ void TestSyncStoreBackoff::reportsNextReadyTime_data()
     QTest::newRow("leased") << "add lease" << 90;
     QTest::newRow("leased, clock set back") << "add lease back" << 0;
     QTest::newRow("leased and waiting") << "add wait add lease" << 10;
-    QTest::newRow("refused") << "add refuse" << -1;
-    QTest::newRow("behind a refused one") << "add lease edit refused" << -1;
+    QTest::newRow("rejected") << "add refuse" << -1;
+    QTest::newRow("behind a rejected operation") << "add lease edit refused" << -1;
     QTest::newRow("blocked") << "add block" << 30;
     QTest::newRow("blocked, waiting") << "add wait block" << 30;
 }
@@ -148,12 +148,12 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention_data()
     QTest::addColumn<int>("immediateRetries");
     QTest::addColumn<int>("hours"); ///< from the first attempt to the last
     QTest::addColumn<SyncState>("badge");
-    QTest::newRow("a day and eight attempts") << 8 << 0 << 24 << SyncState::NeedsAttention;
-    QTest::newRow("a day and seven") << 7 << 5 << 24 << SyncState::RetryWaiting;
-    QTest::newRow("many in less than a day") << 12 << 0 << 23 << SyncState::RetryWaiting;
+    QTest::newRow("eight attempts in 24 hours") << 8 << 0 << 24 << SyncState::NeedsAttention;
+    QTest::newRow("seven attempts in 24 hours") << 7 << 5 << 24 << SyncState::RetryWaiting;
+    QTest::newRow("twelve attempts in 23 hours") << 12 << 0 << 23 << SyncState::RetryWaiting;
 }
 
-/// It goes on all the same, and the person can let it be tried at once with all others of its cause.
+/// The operation is still retried automatically, and retryRejected() includes it.
 void TestSyncStoreBackoff::persistentFailureNeedsAttention()
 {
     QFETCH(int, backoffAttempts);

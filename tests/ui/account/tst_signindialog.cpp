@@ -58,7 +58,7 @@ private Q_SLOTS:
         const QVariantList expected{QStringLiteral("http://localhost:1"), QStringLiteral("ann"),
                                     QStringLiteral(" secret "), false};
         QCOMPARE(requests.first(), expected);
-        QVERIFY(!button(dialog)->isEnabled()); // once is enough
+        QVERIFY(!button(dialog)->isEnabled()); // Prevents a duplicate request.
     }
 
     void signsUp()
@@ -89,7 +89,7 @@ private Q_SLOTS:
             submit(dialog);
             QCOMPARE(dialog.focusWidget(), field(dialog, name));
             messages << error(dialog)->text();
-            field(dialog, name)->setText(QStringLiteral("localhost")); // valid in all three fields
+            field(dialog, name)->setText(QStringLiteral("localhost")); // Valid in all three fields.
         }
         QVERIFY(areDistinct(messages));
         QCOMPARE(requests.size(), 0);
@@ -137,7 +137,7 @@ private Q_SLOTS:
             VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
             childNamed<QPushButton>(dialog, isReplaced ? "keptWorkButton" : "cannotSignInButton")->click();
             QVERIFY(isCommandVisible());
-            QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // it leads nowhere
+            QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // The form is not prefilled.
         }
         QVERIFY(areDistinct(buttonTexts));
     }
@@ -158,7 +158,7 @@ private Q_SLOTS:
         Account bob = ana;
         bob.username = QStringLiteral("bob");
         QCOMPARE(prefilled(ana, bob), QStringLiteral("ana@https://one.example"));
-        ana.signedIn = true; // somebody else is to sign in
+        ana.signedIn = true; // The user wants to add a different account.
         QCOMPARE(prefilled({}, ana), QStringLiteral("@https://one.example"));
     }
 
@@ -167,13 +167,13 @@ private Q_SLOTS:
         QTest::addColumn<QString>("password");
         QTest::addColumn<bool>("signUp");
         QTest::addColumn<bool>("sent");
-        QTest::newRow("short, new") << QStringLiteral("1234567") << true << false;
-        QTest::newRow("short, old") << QStringLiteral("1234567") << false << true;
+        QTest::newRow("too short for sign-up") << QStringLiteral("1234567") << true << false;
+        QTest::newRow("short password at sign-in") << QStringLiteral("1234567") << false << true;
         QTest::newRow("shortest") << QStringLiteral("12345678") << true << true;
-        QTest::newRow("four pairs") << QStringLiteral("😀").repeated(4) << true << false;
+        QTest::newRow("four surrogate pairs") << QStringLiteral("😀").repeated(4) << true << false;
         QTest::newRow("longest") << QStringLiteral("😀").repeated(256) << true << true;
-        QTest::newRow("too long") << QString(257, u'x') << true << false;
-        QTest::newRow("too long, old") << QString(257, u'x') << false << false;
+        QTest::newRow("too long for sign-up") << QString(257, u'x') << true << false;
+        QTest::newRow("too long for sign-in") << QString(257, u'x') << false << false;
     }
 
     void validatesPasswordLength()
@@ -235,7 +235,7 @@ private Q_SLOTS:
         dialog.show();
         QVERIFY(QTest::qWaitForWindowExposed(&dialog));
         const auto labelsFit = [&dialog] {
-            QCoreApplication::processEvents(); // what was changed is laid out then
+            QCoreApplication::processEvents(); // Applies the pending layout.
             const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
             return std::all_of(labels.begin(), labels.end(), [](const QLabel *label) {
                 return !label->isVisible() || label->height() >= label->heightForWidth(label->width());

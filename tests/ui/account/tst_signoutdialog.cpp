@@ -44,7 +44,7 @@ private Q_SLOTS:
 
     void showsCountsByState()
     {
-        // Total, unsent, unanswered, rejected, in conflict.
+        // Total, unsent, unacknowledged, rejected, in conflict.
         QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("6 3 1 1 1"));
         m_state.queue.permanentFailed = 2;
         m_state.queue.conflict = 4;
@@ -53,7 +53,8 @@ private Q_SLOTS:
         QVERIFY(!visibleText(*m_dialog, "connectionHintLabel").isEmpty());
     }
 
-    /// What was on its way when it opened may turn out to be without an answer.
+    /// A request that is in flight when the dialog opens can become unacknowledged, which lengthens the
+    /// hints.
     void growsForLongerHints()
     {
         m_state.unacknowledgedCount = 0;
@@ -77,10 +78,10 @@ private Q_SLOTS:
                                                              << "AABBCC";
         QTest::newRow("sync: whether all can be sent") << "syncRadioButton"
                                                        << "AABBBB";
-        QTest::newRow("export: whether any are unanswered") << "exportRadioButton"
-                                                            << "ABAAAB";
-        QTest::newRow("discard: whether any are unanswered") << "discardRadioButton"
-                                                             << "ABAAAB";
+        QTest::newRow("export: whether any are unacknowledged") << "exportRadioButton"
+                                                                << "ABAAAB";
+        QTest::newRow("discard: whether any are unacknowledged") << "discardRadioButton"
+                                                                 << "ABAAAB";
     }
 
     void hintsDependOnQueueState()
@@ -98,7 +99,7 @@ private Q_SLOTS:
         QStringList hints;
         QString variants;
         for (const Queue &queue : queues) {
-            init(); // a queue without pending operations ends the dialog's initial sync
+            init(); // A queue without pending operations ends the dialog's initial sync.
             m_state.queue = {};
             m_state.queue.pending = queue.pending;
             m_state.queue.permanentFailed = queue.rejected;
@@ -145,7 +146,7 @@ private Q_SLOTS:
         m_dialog->setViewState(m_state);
         QCOMPARE(progress()->value(), 2);
         QCOMPARE(progress()->maximum(), 4);
-        m_dialog->reject(); // gives up waiting, not signing out
+        m_dialog->reject(); // Cancels the wait, but not the dialog.
         QVERIFY(m_dialog->isVisible());
         QVERIFY(button("signOutButton")->isEnabled());
         submit();
@@ -159,7 +160,6 @@ private Q_SLOTS:
         QCOMPARE(m_signOuts->size(), 1);
     }
 
-    /// The server says nothing for ever.
     void signsOutWithoutConnection()
     {
         m_state.connection = ViewState::Connection::ServerNotResponding;
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(m_discards->size(), 0);
         Q_EMIT fileDialog->fileSelected(QStringLiteral("/somewhere/left.csv"));
         QCOMPARE(m_discards->first().first().toString(), QStringLiteral("/somewhere/left.csv"));
-        m_state.queue = {}; // what is removed is not unsynced any more, but the file may not be written yet
+        m_state.queue = {}; // The queue is empty now, but the file may not be written yet.
         m_dialog->setViewState(m_state);
         QCOMPARE(m_signOuts->size(), 0);
         m_dialog->showError(QStringLiteral("The disk is full."));

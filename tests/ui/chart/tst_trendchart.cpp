@@ -32,13 +32,13 @@ private Q_SLOTS:
             QTest::newRow(name) << lowest << highest << maxTicks << QString::fromLatin1(ticks);
         };
         row("weight", 70'200, 74'900, 6, "70 71 72 73 74 75");
-        row("fewer", 70'200, 74'900, 5, "70 72 74");
+        row("fewer ticks", 70'200, 74'900, 5, "70 72 74");
         row("decimals", 1, 9, 6, "0.002 0.004 0.006 0.008");
         row("across zero", -3000, 12'000, 5, "0 5 10");
         row("below zero", -12'000, -3000, 5, "-12 -10 -8 -6 -4");
         row("one value", 72'400, 72'400, 5, "70 72 74 76");
         row("zero", 0, 0, 3, "-0.001 0 0.001");
-        row("everything", -Decimal::maximumThousandths, Decimal::maximumThousandths, 5,
+        row("full range", -Decimal::maximumThousandths, Decimal::maximumThousandths, 5,
             "-500000000000 0 500000000000");
     }
 
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("maxGapDays");
         QTest::newRow("nothing") << QList<int>{} << 0;
         QTest::newRow("two") << QList<int>{0, 40} << 120;
-        QTest::newRow("daily, then a holiday") << QList<int>{0, 1, 2, 3, 4, 5, 20, 21} << 3;
+        QTest::newRow("daily with a long gap") << QList<int>{0, 1, 2, 3, 4, 5, 20, 21} << 3;
         QTest::newRow("without times of day") << QList<int>{0, 0, 0, 1, 1, 1, 2, 2, 2} << 3;
         QTest::newRow("weekdays") << QList<int>{0, 1, 2, 3, 4, 7, 8, 9, 10, 11, 14} << 3;
         QTest::newRow("a few days each month") << QList<int>{0, 1, 2, 3, 4, 30, 31, 32, 33, 34} << 3;
@@ -148,12 +148,13 @@ private Q_SLOTS:
             QTest::keyClick(&chart, Qt::Key_Return);
             return activated.last().first().value<EntryKey>().position;
         };
-        QCOMPARE(activateAfter({Qt::Key_Left}), 3); // from the newest on
+        QCOMPARE(activateAfter({Qt::Key_Left}), 3); // Starts at the newest point.
         QCOMPARE(activateAfter({Qt::Key_Left, Qt::Key_Left}), 1);
         QCOMPARE(activateAfter({Qt::Key_Home, Qt::Key_Left}), 0);
         QCOMPARE(activateAfter({Qt::Key_Right}), 1);
         QCOMPARE(activateAfter({Qt::Key_End, Qt::Key_Right}), 3);
-        chart.setTrend({}, {3, {point(0, 1), point(3, 4), point(5, 4)}}); // others came and went
+        // The current entry survives an update.
+        chart.setTrend({}, {3, {point(0, 1), point(3, 4), point(5, 4)}});
         QCOMPARE(activateAfter({}), 3);
     }
 
@@ -165,7 +166,7 @@ private Q_SLOTS:
         QSignalSpy activated(&chart, &TrendChart::entryActivated);
         QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(300, 20));
         QCOMPARE(activated.size(), 0);
-        // The newest is the highest: at the top, a little before the end of its day.
+        // The newest point has the highest value, so it is near the top right corner.
         for (int x = 599; x > 0 && activated.isEmpty(); x -= 5)
             QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(x, chart.fontMetrics().height()));
         QCOMPARE(activated.size(), 1);
@@ -197,12 +198,12 @@ private Q_SLOTS:
         QCOMPARE(settings.last(), (QVariantList{false, QVariant::fromValue(TrendSpan::Year)}));
     }
 
-    /// Also far down in a list that is not known so far.
+    /// Includes rows that the model has not loaded yet.
     void activatingPointSelectsEntry_data()
     {
         QTest::addColumn<int>("row");
-        QTest::newRow("in sight") << 3;
-        QTest::newRow("far down") << 10'000;
+        QTest::newRow("visible row") << 3;
+        QTest::newRow("unloaded row") << 10'000;
         QTest::newRow("last") << 19'999;
     }
 
@@ -220,7 +221,7 @@ private Q_SLOTS:
     void activatingFilteredEntryClearsFilter()
     {
         auto listed = std::make_unique<ListEntrySource>();
-        constexpr int count = 300; // more than are read at once
+        constexpr int count = 300; // More than one page.
         for (int number = 0; number < count; ++number)
             listed->put(SyntheticEntrySource::entry(number));
         open(std::move(listed));
@@ -229,7 +230,7 @@ private Q_SLOTS:
         WAIT_COMPARE(m_fixture->model.rowCount(), 1);
         Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(77)));
         WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
-        QCOMPARE(m_fixture->model.rowCount(), 1); // it was there
+        QCOMPARE(m_fixture->model.rowCount(), 1); // The entry matches the filter, so the filter stays.
         Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(212)));
         WAIT_COMPARE(m_fixture->model.rowCount(), count);
         const auto selected = [this] {

@@ -15,7 +15,6 @@
 
 namespace daybook::tst_conflictdialog {
 
-/// A conflict goes in, a decision comes out.
 class TestConflictDialog : public QObject
 {
     Q_OBJECT
@@ -29,12 +28,11 @@ private Q_SLOTS:
         open(editConflict());
         QCOMPARE(optionTexts(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
                                              QStringLiteral("tired"), QStringLiteral("–")}));
-        QVERIFY(labels().contains(QStringLiteral("72"))); // before
+        QVERIFY(labels().contains(QStringLiteral("72"))); // The merge base.
         QVERIFY(labels().contains(fieldName(EntryField::Value)));
         QVERIFY(!labels().contains(fieldName(EntryField::Category)));
     }
 
-    /// What only one side changed goes without saying, everything else is the person's.
     void preselectsOneSidedChanges()
     {
         open(editConflict());
@@ -67,8 +65,8 @@ private Q_SLOTS:
     void resolvesDeleteConflict_data()
     {
         QTest::addColumn<bool>("isDeletedLocally");
-        QTest::newRow("deleted there") << false;
-        QTest::newRow("deleted here") << true;
+        QTest::newRow("deleted on the server") << false;
+        QTest::newRow("deleted locally") << true;
     }
 
     void resolvesDeleteConflict()
@@ -84,7 +82,7 @@ private Q_SLOTS:
                  entryText(isDeletedLocally ? *conflict.remote : *conflict.local, QLocale()));
         QVERIFY(areDistinct(optionTexts()));
         QCOMPARE(numbersIn(optionTexts()[isDeletedLocally ? 0 : 1]),
-                 QString()); // the deleted side has no value
+                 QString()); // The deleted side has no value.
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         QCOMPARE(save().fields, conflict.local);
         QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
@@ -136,11 +134,11 @@ private Q_SLOTS:
         QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
         m_dialog->setConflict({});
         QVERIFY(!button("saveButton")->isEnabled());
-        QVERIFY(m_dialog->isVisible()); // nobody's click is to hit what is behind it
+        QVERIFY(m_dialog->isVisible()); // Closing could send a click to the window behind the dialog.
         QVERIFY(!m_dialog->findChild<InlineMessage *>()->text().isEmpty());
     }
 
-    /// While much is imported the list loses sight of the entry for a moment, and may show another one.
+    /// During a large import, the list can briefly drop the entry or select another entry.
     void resumesWhenConflictReappears()
     {
         open(editConflict());
@@ -183,7 +181,6 @@ private Q_SLOTS:
         }
     }
 
-    /// However much was written.
     void fitsSmallScreen()
     {
         EntryConflict conflict = editConflict();
@@ -202,7 +199,7 @@ private:
                 QStringLiteral("Weight (kg)"), QString::fromLatin1(note)};
     }
 
-    /// The value was changed by both, the note only here.
+    /// Returns a conflict in which both sides changed the value and only the local side changed the note.
     static EntryConflict editConflict()
     {
         return {SyntheticEntrySource::entry(1).id, fields(72'000, ""), fields(72'400, "tired"),
@@ -252,7 +249,7 @@ private:
         for (WrappingRadioButton *option : visibleOptions())
             if (option->plainText() == QString::fromUtf8(text))
                 return option;
-        qFatal("no choice %s", text);
+        qFatal("no option with the text %s", text);
     }
     QStringList labels() const
     {

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(displayedNote(QStringLiteral("one\ntwo")), format.arg(QStringLiteral("one\ntwo")));
         QCOMPARE(displayedNote(QStringLiteral("1\n2\n3\n4\n5\n6\n7\n8")),
                  format.arg(QStringLiteral("1\n2\n3\n4\n5\n6…")));
-        QCOMPARE(displayedNote(u'x' + QStringLiteral("😀").repeated(999)), // never half a character
+        QCOMPARE(displayedNote(u'x' + QStringLiteral("😀").repeated(999)), // Never splits a surrogate pair.
                  format.arg(u'x' + QStringLiteral("😀").repeated(149) + QStringLiteral("…")));
     }
 
@@ -129,16 +129,16 @@ private Q_SLOTS:
         QTest::newRow("will retry") << State::RetryWaiting << Results{AttemptResult::Deferred}
                                     << SyncStatus{SyncState::RetryWaiting, {}, later}
                                     << QStringList{retry, discard};
-        QTest::newRow("no answer") << State::RetryWaiting << Results{AttemptResult::Unknown}
-                                   << SyncStatus{SyncState::AwaitingReply, {}, later}
-                                   << QStringList{retry, discard};
-        QTest::newRow("no answer, then not reachable")
+        QTest::newRow("no response") << State::RetryWaiting << Results{AttemptResult::Unknown}
+                                     << SyncStatus{SyncState::AwaitingReply, {}, later}
+                                     << QStringList{retry, discard};
+        QTest::newRow("no response, then not reachable")
             << State::Pending << Results{AttemptResult::Unknown, AttemptResult::NotReachable}
             << SyncStatus{SyncState::AwaitingReply, {}, {}} << QStringList{retry, discard};
-        QTest::newRow("refused") << State::PermanentFailed << Results{AttemptResult::Rejected}
-                                 << SyncStatus{SyncState::NeedsAttention, code, {}}
-                                 << QStringList{retry, resend[0], resend[1], discard};
-        QTest::newRow("refused after no answer")
+        QTest::newRow("rejected") << State::PermanentFailed << Results{AttemptResult::Rejected}
+                                  << SyncStatus{SyncState::NeedsAttention, code, {}}
+                                  << QStringList{retry, resend[0], resend[1], discard};
+        QTest::newRow("rejected after no response")
             << State::PermanentFailed << Results{AttemptResult::Unknown, AttemptResult::Rejected}
             << SyncStatus{SyncState::NeedsAttention, code, {}}
             << QStringList{retry, resend[0], resend[1], discard};
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QTreeView *revisionView = treeView("revisionView");
         QTest::keyClick(revisionView, Qt::Key_Down);
         QVERIFY(text(revisionView->currentIndex()).contains(QStringLiteral("as it was")));
-        // While it grows, what is selected stays so; what is shown anyway cannot be put back.
+        // A new revision keeps the selection. It equals the current fields, so it cannot be restored.
         m_details.revisions.prepend({RevisionReason::Edited, m_clock->now(), {}, entry.fields});
         m_panel->setDetails(m_details);
         QCOMPARE(revisionView->currentIndex().row(), 1);
@@ -263,7 +263,8 @@ private Q_SLOTS:
         WAIT_COMPARE(labelText("syncStateLabel"),
                      badgeText(m_details.entry.sync, m_clock->now()).description);
         QVERIFY(!countdownTimer()->isActive());
-        QVERIFY(visibleButtons().contains(QStringLiteral("retryButton"))); // it stays under the pointer
+        // The button stays when the countdown ends.
+        QVERIFY(visibleButtons().contains(QStringLiteral("retryButton")));
     }
 
     void showsBlockerWithCountdown()
@@ -317,12 +318,12 @@ private Q_SLOTS:
             addAttempt(AttemptResult::Aborted);
         m_details.entry.sync = {SyncState::AwaitingReply, QStringLiteral("ABORTED"), {}};
         m_panel->setDetails(m_details);
-        QCoreApplication::processEvents(); // which is when it would become wider
+        QCoreApplication::processEvents(); // Lets the layout resize the panel.
         QCOMPARE(m_panel->width(), 260);
         QVERIFY(m_panel->minimumSizeHint().width() <= 260);
         QCOMPARE(tree()->horizontalScrollBar()->maximum(), 0);
         const int narrowRowHeight = tree()->visualRect(index(0, 0)).height();
-        QVERIFY(narrowRowHeight >= 3 * tree()->fontMetrics().height()); // wrapped
+        QVERIFY(narrowRowHeight >= 3 * tree()->fontMetrics().height()); // The text wraps.
         m_panel->resize(600, 480);
         WAIT_VERIFY(tree()->visualRect(index(0, 0)).height() < narrowRowHeight);
     }
@@ -343,7 +344,7 @@ private Q_SLOTS:
         const int top = tree()->visualRect(current).top();
         QVERIFY(tree()->verticalScrollBar()->value() > 0);
 
-        addAttempt(AttemptResult::Unknown); // of the second operation
+        addAttempt(AttemptResult::Unknown); // Belongs to the second operation.
         addOperation(OperationState::Pending);
         m_panel->setDetails(m_details);
         QVERIFY(tree()->hasFocus());

@@ -75,7 +75,7 @@ private Q_SLOTS:
         metricsTree()->setCurrentItem(selected);
         metricsTree()->verticalScrollBar()->setValue(9);
         QList<DiagnosticMetric> updated = sampleMetrics(1);
-        updated.removeAt(25); // below the selected one, in its group
+        updated.removeAt(25); // Below the selected row, in the same group.
         m_dialog->setMetrics(updated);
         QCOMPARE(metricsTree()->selectedItems(), QList{selected});
         QCOMPARE(selected->text(1), QStringLiteral("25"));
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(!busy->isVisible());
         const QString idleText = visibleText(*m_dialog, "outcomeLabel");
         click("verifyButton");
-        click("verifyButton"); // nothing: it runs
+        click("verifyButton"); // Ignored while verification is running.
         QCOMPARE(verify.size(), 1);
         QVERIFY(busy->isVisible());
         QVERIFY(areDistinct({idleText, visibleText(*m_dialog, "outcomeLabel")}));
@@ -184,7 +184,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// Three groups of ten figures.
+    /// Returns three groups of ten metrics.
     static QList<DiagnosticMetric> sampleMetrics(int offset)
     {
         QList<DiagnosticMetric> metrics;

@@ -62,10 +62,10 @@ private Q_SLOTS:
     void editingNoteKeepsTimestamp_data()
     {
         QTest::addColumn<QByteArray>("recordedAt");
-        QTest::newRow("summer, here") << QByteArray("2026-06-15T09:00:30.250+01:00");
-        QTest::newRow("winter, here") << QByteArray("2026-01-15T09:00:00Z");
-        QTest::newRow("elsewhere") << QByteArray("2026-01-15T09:00:00.001+09:00");
-        QTest::newRow("before calendars agreed") << QByteArray("1600-02-29T12:00:00Z");
+        QTest::newRow("local summer time") << QByteArray("2026-06-15T09:00:30.250+01:00");
+        QTest::newRow("local winter time") << QByteArray("2026-01-15T09:00:00Z");
+        QTest::newRow("other time zone") << QByteArray("2026-01-15T09:00:00.001+09:00");
+        QTest::newRow("year 1600") << QByteArray("1600-02-29T12:00:00Z");
         QTest::newRow("first year") << QByteArray("0001-01-01T00:00:00Z");
     }
 
@@ -100,8 +100,8 @@ private Q_SLOTS:
     void rejectsTimeInDstGap()
     {
         setTime(QDate(2026, 3, 29), QTime(1, 30));
-        QVERIFY(
-            m_editor->findChild<TimestampEdit *>()->findChild<QLabel *>()->isVisible()); // before it is saved
+        // The warning appears before saving.
+        QVERIFY(m_editor->findChild<TimestampEdit *>()->findChild<QLabel *>()->isVisible());
         save();
         QCOMPARE(m_saved->size(), 0);
         const auto expected =
@@ -117,7 +117,7 @@ private Q_SLOTS:
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:00+01:00"));
         QTest::keyClick(occurrenceCombo(), Qt::Key_Down);
-        setTime(QDate(2026, 10, 25), QTime(1, 45)); // and stays so
+        setTime(QDate(2026, 10, 25), QTime(1, 45)); // The selected occurrence is kept.
         save();
         QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:45:00Z"));
         setTime(QDate(2026, 10, 25), QTime(2, 0));

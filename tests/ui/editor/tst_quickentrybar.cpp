@@ -51,7 +51,7 @@ private Q_SLOTS:
     {
         QTest::keyClicks(value(), QStringLiteral("72.5"));
         press(Qt::Key_Tab);
-        QTest::keyClicks(focused(), QStringLiteral("Mood ")); // which would look like "Mood" everywhere
+        QTest::keyClicks(focused(), QStringLiteral("Mood ")); // The trailing space must be trimmed.
         press(Qt::Key_Tab);
         QVERIFY(m_bar->findChild<QDateTimeEdit *>()->hasFocus());
         note()->setFocus();
@@ -101,10 +101,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("focusedField");
         QTest::addColumn<QStringList>("parts");
         const QString one = QStringLiteral("1");
-        QTest::newRow("nothing") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
-                                 << QStringList{};
-        QTest::newRow("no number") << QStringLiteral("abc") << QString() << QString()
-                                   << QStringLiteral("quickEntryValue") << QStringList{QStringLiteral("abc")};
+        QTest::newRow("empty") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
+                               << QStringList{};
+        QTest::newRow("not a number")
+            << QStringLiteral("abc") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringList{QStringLiteral("abc")};
         QTest::newRow("four decimals")
             << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("quickEntryValue")
             << QStringList{QStringLiteral("1.2345"), QStringLiteral("3")};
@@ -135,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(!error()->text().isEmpty());
         for (const QString &part : parts)
             VERIFY_CONTAINS(error()->text(), part);
-        if (typedValue.isEmpty()) // no limit was exceeded
+        if (typedValue.isEmpty()) // No limit was exceeded.
             QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
         QCOMPARE(category()->text(), typedCategory);
@@ -170,7 +171,7 @@ private Q_SLOTS:
         QTest::keyClicks(category(), QStringLiteral("weig"));
         QWidget *popup = category()->completer()->popup();
         WAIT_VERIFY(popup->isVisible());
-        QTest::keyClick(popup, Qt::Key_Return); // as it is
+        QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
         WAIT_COMPARE(m_saved->size(), 1);
         QCOMPARE(saved().category, QStringLiteral("weig"));
 
@@ -178,7 +179,7 @@ private Q_SLOTS:
         QTest::keyClicks(category(), QStringLiteral("weig"));
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Down);
-        QTest::keyClick(popup, Qt::Key_Return); // takes the offer
+        QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
         QCOMPARE(category()->text(), QStringLiteral("Weight (kg)"));
         QCOMPARE(m_saved->size(), 1);
         QTest::keyClick(category(), Qt::Key_Return);
@@ -211,7 +212,7 @@ private Q_SLOTS:
         TimestampEdit edited(m_clock);
         TimestampEdit untouched(m_clock);
         edited.followClock();
-        untouched.followClock(); // its clock strikes after that of the other
+        untouched.followClock(); // This widget's timer fires after the first widget's timer.
         auto *field = edited.findChild<QLineEdit *>();
         QTest::keyClick(field, Qt::Key_End);
         QTest::keyClick(field, Qt::Key_Backspace);
@@ -223,7 +224,7 @@ private Q_SLOTS:
         QCOMPARE(text(edited), partial);
     }
 
-    void acceptsMaximumTimeInAnyZone() // and the field wide enough for each time of a day
+    void acceptsMaximumTimeInAnyZone() // The maximum also determines the field's width.
     {
         qputenv("TZ", "Asia/Seoul");
         const TimestampEdit time(m_clock);
@@ -248,7 +249,7 @@ private Q_SLOTS:
         m_bar->setLocale(QLocale(QLocale::German, QLocale::Germany));
         QTest::keyClicks(value(), QStringLiteral("1.234"));
         press(Qt::Key_Return);
-        press(Qt::Key_Return); // in a hurry
+        press(Qt::Key_Return); // A second Enter must not pick a suggestion.
         QCOMPARE(m_saved->size(), 0);
         VERIFY_CONTAINS(error()->text(), "1.234", "1234", "1,234");
         QCOMPARE(suggestions(), (QStringList{QStringLiteral("1234"), QStringLiteral("1,234")}));
@@ -278,7 +279,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("suggestion");
-        QTest::newRow("behind") << QStringLiteral("72.4 kg") << QStringLiteral("72.4");
+        QTest::newRow("trailing unit") << QStringLiteral("72.4 kg") << QStringLiteral("72.4");
         QTest::newRow("currency") << QStringLiteral("€ -12.30") << QStringLiteral("-12.3");
         QTest::newRow("sign before the currency") << QStringLiteral("-$5") << QString();
         QTest::newRow("two numbers") << QStringLiteral("5 ft 11") << QString();

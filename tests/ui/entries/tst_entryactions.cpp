@@ -10,7 +10,6 @@
 
 namespace daybook::tst_entryactions {
 
-/// What can be done with an entry, from wherever it is asked for.
 class TestEntryActions : public QObject
 {
     Q_OBJECT
@@ -41,7 +40,7 @@ private Q_SLOTS:
         };
         QTest::newRow("Enter") << press(Qt::Key_Return);
         QTest::newRow("F2") << press(Qt::Key_F2);
-        QTest::newRow("its own keys") << press(Qt::Key_J, Qt::ControlModifier);
+        QTest::newRow("shortcut") << press(Qt::Key_J, Qt::ControlModifier);
         QTest::newRow("menu") << Trigger(
             [](WindowFixture &fixture) { fixture.action("decideAction").trigger(); });
         QTest::newRow("badge") << Trigger([](WindowFixture &fixture) {
@@ -49,7 +48,7 @@ private Q_SLOTS:
             QTest::mouseClick(fixture.table().viewport(), Qt::LeftButton, {},
                               fixture.table().visualRect(badge).center());
         });
-        QTest::newRow("Why? panel") << Trigger([](WindowFixture &fixture) {
+        QTest::newRow("details panel") << Trigger([](WindowFixture &fixture) {
             childNamed<QAbstractButton>(*fixture.window.findChild<SyncDetailsPanel *>(), "resolveButton")
                 ->click();
         });
@@ -80,7 +79,7 @@ private Q_SLOTS:
         auto *message = dialog->findChild<InlineMessage *>();
         QVERIFY(message->isVisible());
         QStringList texts{message->text()};
-        // What others do meanwhile is shown at once.
+        // The open dialog follows changes from other devices.
         Entry entry = SyntheticEntrySource::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         entry.server = ServerState{QStringLiteral("s"), 5, entry.fields, false};

@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(rowCount(), 1);
         QVERIFY(window().findChild<FailureSummary *>()->isVisible());
         searchEdit()->setFocus();
-        QTest::keyClick(searchEdit(), Qt::Key_Tab); // leads where the eye goes
+        QTest::keyClick(searchEdit(), Qt::Key_Tab); // The failure summary follows in the tab order.
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("showCauseButton"));
         QVERIFY(m_fixture->action("needsAttentionFilterAction").isChecked());
         childNamed<Chip>(window(), "conflictsChip")->click();
@@ -88,7 +88,7 @@ private Q_SLOTS:
         };
         const EntryTableView &table = m_fixture->table();
         save(entry(-1));
-        QCOMPARE(table.selectedCount(), 0); // it stands on top
+        QCOMPARE(table.selectedCount(), 0); // The new row is already visible.
         save(entry(30));
         WAIT_COMPARE(table.selectedCount(), 1);
         QCOMPARE(table.selectedEntries().first().id, entry(30).id);
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(rowCount(), 1);
     }
 
-    /// For another filter all rows are new, and where too many came unheard as well.
+    /// The model replaces all rows when the filter changes and after a large external change.
     void keepsSelectionAcrossModelResets()
     {
         createWindow({1000, 640}, 400);
@@ -156,7 +156,7 @@ private Q_SLOTS:
     {
         createWindow({960, 640});
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        m_fixture->select(0); // refused: nothing has more to say, and to offer
+        m_fixture->select(0); // Any row of this filter is rejected, which shows the most text and buttons.
         const auto *panel = window().findChild<SyncDetailsPanel *>();
         const auto *operations = panel->findChild<QStackedWidget *>();
         WAIT_VERIFY(operations->isVisible());
@@ -173,7 +173,7 @@ private Q_SLOTS:
     {
         createWindow({640, 700});
         QTest::keyClick(&window(), Qt::Key_F4);
-        m_fixture->select(1); // refused
+        m_fixture->select(1); // The rejected entry.
         const auto *panel = window().findChild<SyncDetailsPanel *>();
         WAIT_VERIFY(panel->findChild<QStackedWidget *>()->isVisible());
         const QList<QPushButton *> buttons = panel->findChildren<QPushButton *>();
@@ -212,10 +212,10 @@ private Q_SLOTS:
         using Sync = EntryFilter::Sync;
         row("first start", Sync::All, "", false);
         row("all synced", Sync::NotSynced, "", true);
-        row("nothing to decide", Sync::NeedsAttention, "", true);
+        row("needs attention", Sync::NeedsAttention, "", true);
         row("no conflicts", Sync::Conflicts, "", true);
         row("search", Sync::All, "zzz", true);
-        row("search among few", Sync::NotSynced, "zzz", true);
+        row("search in unsynced entries", Sync::NotSynced, "zzz", true);
     }
 
     void showsPlaceholderWhenEmpty()
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(lastRequestedId() == entry(4).id);
         const auto before = detailsSpy.size();
         m_fixture->putEntry(entrySource(), entry(4));
-        QCOMPARE(detailsSpy.size(), before); // whoever answers tells of changes by himself
+        QCOMPARE(detailsSpy.size(), before); // The application sends updates without a new request.
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         QVERIFY(!lastRequestedId());
     }
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QCOMPARE(retrySpy.size(), 1);
         QVERIFY(retrySpy.value(0).value(0).value<ClientEntryId>() == entry(1).id);
         QVERIFY(sendAsNewSpy.value(0).value(0).value<ClientEntryId>() == entry(1).id);
-        QCOMPARE(discardSpy.size(), 0); // asked first
+        QCOMPARE(discardSpy.size(), 0); // The confirmation is still open.
         const QString removalWarning = m_fixture->messageBox()->text();
         QVERIFY(removalWarning.contains(entry(1).fields.category));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
@@ -363,7 +363,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!window().findChild<SyncDetailsPanel *>()->isVisible());
         QTest::keyClick(&window(), Qt::Key_F4);
         QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
-        window().resize(640, 480); // what the person chose stays
+        window().resize(640, 480); // The user's choice overrides the width rule.
         QCoreApplication::processEvents();
         QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
         const auto *splitter = window().findChild<QSplitter *>();
@@ -443,7 +443,7 @@ private:
         m_fixture = std::make_unique<WindowFixture>(std::move(source), size);
     }
 
-    /// The first three are waiting, refused and in conflict.
+    /// Entries 0, 1 and 2 are pending, rejected and in conflict. All other entries are synced.
     static Entry entry(int number)
     {
         Entry result = SyntheticEntrySource::entry(number);

@@ -61,9 +61,9 @@ private Q_SLOTS:
         QCOMPARE(header->visualIndex(Columns::Badge), 5);
     }
 
-    /// Ten entries a day.
     void showsDayOnlyInFirstRowOfDay()
     {
+        // The fixture has ten entries per day.
         for (int row = 0; row < 21; ++row)
             QCOMPARE(isBlank(cell(row, Columns::Day)), row % 10 != 0);
     }
@@ -109,7 +109,7 @@ private Q_SLOTS:
 
     void drawsLineBetweenDays()
     {
-        m_table->clearFocus(); // which has lines of its own
+        m_table->clearFocus(); // The focus indicator also draws lines.
         const QImage image = m_table->viewport()->grab().toImage();
         const auto topEdgeColor = [&](int row) {
             const QRect note = cell(row, Columns::Note);
@@ -149,7 +149,7 @@ private Q_SLOTS:
         putEntry(pending);
         WAIT_VERIFY(timer->isActive());
         QSignalSpy timeoutSpy(timer, &QTimer::timeout);
-        WAIT_COMPARE(timeoutSpy.size(), 2); // painting one starts the next
+        WAIT_COMPARE(timeoutSpy.size(), 2); // Each repaint restarts the timer.
         QVERIFY(timer->isActive());
         m_table->scrollToBottom();
         WAIT_VERIFY(!timer->isActive());
@@ -177,8 +177,8 @@ private Q_SLOTS:
 
     void badgeLabelsAreNotElided()
     {
-        m_table->resize(640, 400);                                     // what is left beside the Why? panel
-        const int margins = m_table->fontMetrics().averageCharWidth(); // what the delegate leaves there
+        m_table->resize(640, 400); // The width next to the Sync Details panel.
+        const int margins = m_table->fontMetrics().averageCharWidth(); // The delegate's cell margins.
         for (const SyncState state :
              {SyncState::AwaitingReply, SyncState::NeedsAttention, SyncState::LocalOnly}) {
             Entry changed = entry(1);
@@ -275,7 +275,7 @@ private Q_SLOTS:
                  qPrintable(QToolTip::text()));
     }
 
-    /// So that its last sign stands at its end. The marks around say the same explicitly.
+    /// Trailing punctuation must be drawn on the left, as it is between explicit right-to-left marks.
     void rendersRightToLeftNote()
     {
         const auto renderNote = [this](const QString &note) {
@@ -303,7 +303,7 @@ private:
         QVERIFY(QTest::qWaitForWindowExposed(m_table.get()));
     }
 
-    /// Ten a day, newest first, all synced.
+    /// Returns a synced entry. There are ten entries per day, newest first.
     Entry entry(int number) const
     {
         Entry result = SyntheticEntrySource::entry(number);
@@ -323,7 +323,7 @@ private:
         return m_table->visualRect(m_proxyModel->index(row, column));
     }
 
-    /// Nothing is painted within the cell, as seen now.
+    /// Returns true if the inside of \p rect is painted in a single color.
     bool isBlank(const QRect &rect) const
     {
         const QImage image = m_table->viewport()->grab(rect.adjusted(2, 2, -2, -2)).toImage();

@@ -27,7 +27,7 @@ class TestFailureSummary : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_window = std::make_unique<QWidget>(); // since the view has no height of its own while it is empty
+        m_window = std::make_unique<QWidget>(); // An empty view has no height, so it needs a container.
         m_view = new FailureSummary;
         auto *layout = new QVBoxLayout(m_window.get());
         layout->addWidget(m_view);
@@ -50,7 +50,7 @@ private Q_SLOTS:
         // Operations from a newer version have no error code. The advice for unknown codes does not apply.
         QVERIFY(!texts()[2].contains(problemText({}).advice));
         QCOMPARE(buttons("showCauseButton").size(), 3);
-        QCOMPARE(buttons("retryCauseButton").size(), 2); // nobody refused the last one
+        QCOMPARE(buttons("retryCauseButton").size(), 2); // The quarantined cause cannot be retried.
     }
 
     void selectsAtMostOneCause()
@@ -144,7 +144,7 @@ private Q_SLOTS:
                            {{}, 1}});
         QVERIFY(m_view->height() <= threeRowHeight * 3 / 2);
         WAIT_VERIFY(m_view->verticalScrollBar()->maximum() > 0);
-        // Reached by keyboard it comes into view.
+        // Tabbing to a button scrolls it into view.
         QAbstractButton *last = buttons("showCauseButton").last();
         m_window->activateWindow();
         buttons("showCauseButton").first()->setFocus();
@@ -166,7 +166,7 @@ private Q_SLOTS:
             QVERIFY(interface && !interface->text(QAccessible::Name).isEmpty());
             names << interface->text(QAccessible::Name);
         }
-        QCOMPARE(names.size(), 4); // told apart without looking
+        QCOMPARE(names.size(), 4); // The names are distinct.
     }
 
 private:
@@ -180,7 +180,7 @@ private:
 
     QList<QAbstractButton *> buttons(const char *name) const
     {
-        QCoreApplication::processEvents(); // new rows are shown by an event
+        QCoreApplication::processEvents(); // New rows are shown by a posted event.
         return visibleChildren<QAbstractButton>(*m_view, name);
     }
 

@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(m_filterSpy->size(), 1);
         QVERIFY(m_bar->filter().sync == EntryFilter::Sync::NotSynced);
         QVERIFY(chip("notSyncedChip")->isChecked() && !chip("allChip")->isChecked());
-        QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton); // one is always chosen
+        QTest::mouseClick(chip("notSyncedChip"), Qt::LeftButton); // The checked chip cannot be unchecked.
         QVERIFY(chip("notSyncedChip")->isChecked());
         QCOMPARE(m_filterSpy->size(), 1);
     }
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(chip("conflictsChip")->x(), position);
     }
 
-    /// The last syllable of a Korean word is composed until the next one begins.
+    /// A Korean input method keeps the last syllable as preedit text until the next syllable starts.
     void searchIncludesPreeditText()
     {
         m_bar->focusSearch();
@@ -91,13 +91,14 @@ private Q_SLOTS:
     {
         m_bar->focusSearch();
         QTest::keyClicks(searchEdit(), QStringLiteral("wei"));
-        QCOMPARE(m_filterSpy->size(), 0); // no key waits for the list
+        QCOMPARE(m_filterSpy->size(), 0); // The search has not run yet.
         const auto *debounce = m_bar->findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
         QVERIFY(debounce && debounce->isActive() && debounce->interval() < 1000);
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("wei"));
         QCOMPARE(m_filterSpy->size(), 1);
         QTest::keyClick(searchEdit(), Qt::Key_Space);
-        QTest::keyClick(searchEdit(), Qt::Key_Return); // at once; a space is nothing to search for
+        // Enter applies the search, but trailing spaces do not change it.
+        QTest::keyClick(searchEdit(), Qt::Key_Return);
         QCOMPARE(m_filterSpy->size(), 1);
         QTest::keyClick(searchEdit(), Qt::Key_A);
         QTest::keyClick(searchEdit(), Qt::Key_Return);
@@ -123,11 +124,11 @@ private Q_SLOTS:
         QCOMPARE(m_bar->filter().category, std::optional(QStringLiteral("Steps")));
         m_bar->setCategories({QStringLiteral("Glucose"), QStringLiteral("Steps"), QStringLiteral("Weight")});
         QCOMPARE(categoryCombo()->currentText(), QStringLiteral("Steps"));
-        m_bar->setCategories({QStringLiteral("Glucose")}); // it may be back with the next undo
+        m_bar->setCategories({QStringLiteral("Glucose")}); // Undo may bring the selected category back.
         QCOMPARE(categoryCombo()->currentText(), QStringLiteral("Steps"));
         QCOMPARE(m_filterSpy->size(), 1);
         categoryCombo()->showPopup();
-        m_bar->setCategories({QStringLiteral("Weight")}); // nothing moves while somebody chooses
+        m_bar->setCategories({QStringLiteral("Weight")}); // Ignored while the popup is open.
         QVERIFY(categoryCombo()->findText(QStringLiteral("Glucose")) > 0);
         categoryCombo()->hidePopup();
         categoryCombo()->setCurrentIndex(0);
@@ -179,12 +180,12 @@ private Q_SLOTS:
 
     void wrapsWhenChipsAppearOrGrow()
     {
-        m_bar->layout()->setSizeConstraint(QLayout::SetNoConstraint); // as inside a window
+        m_bar->layout()->setSizeConstraint(QLayout::SetNoConstraint); // As if the bar were inside a window.
         m_bar->setMinimumSize(0, 0);
         const int oneRowWidth = m_bar->layout()->minimumSize().width();
         m_bar->setSyncFiltersVisible(false);
         m_bar->resize(oneRowWidth - 1, 200);
-        m_bar->setSyncFiltersVisible(true); // somebody signed in; the window stays as wide as it was
+        m_bar->setSyncFiltersVisible(true); // Signing in shows the chips without a resize.
         WAIT_VERIFY(hasTwoRows());
         QVERIFY(chip("conflictsChip")->geometry().right() <= m_bar->width());
         m_bar->resize(oneRowWidth, 200);

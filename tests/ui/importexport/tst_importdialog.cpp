@@ -29,7 +29,7 @@
 
 namespace daybook::tst_importdialog {
 
-/// The dialog as somebody uses it who types and clicks, and those around it.
+/// Tests ImportDialog, ImportExportController and the save file dialog.
 class TestImportDialog : public QObject
 {
     Q_OBJECT
@@ -63,9 +63,9 @@ private Q_SLOTS:
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
         QTest::mouseClick(button("import"), Qt::LeftButton);
         QVERIFY(m_requests.last().writeEntries);
-        QCOMPARE(m_requests.last().format, report(0, 0).format); // just as it was shown
+        QCOMPARE(m_requests.last().format, report(0, 0).format); // The previewed format.
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
-        m_dialog->setReport(report(7, 0)); // of the last look, which was on its way
+        m_dialog->setReport(report(7, 0)); // A late preview result is ignored.
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
         m_dialog->setProgress(400, 0.5);
         QCOMPARE(numbersIn(summary()), QStringLiteral("400"));
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(!button("import")->isVisible());
         QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Return);
         QVERIFY(!m_dialog->isVisible());
-        QCOMPARE(m_stops->size(), 0); // an export may be under way by now
+        QCOMPARE(m_stops->size(), 0); // A stop request could cancel an unrelated export.
     }
 
     void keepsFormatOverrides()
@@ -86,7 +86,7 @@ private Q_SLOTS:
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
-        QVERIFY(!m_requests.last().format.decimalPoint); // is for the file to tell
+        QVERIFY(!m_requests.last().format.decimalPoint); // Still detected from the file.
         selectItem("noteColumnCombo", 0);
         QCOMPARE(m_requests.last().format.columnIndex(ColumnRole::Note), 0);
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
@@ -94,12 +94,12 @@ private Q_SLOTS:
         QCOMPARE(m_requests.last().format.category, QStringLiteral("Rent"));
         button("skipKnownCheckBox")->click();
         QVERIFY(!m_requests.last().skipDuplicates);
-        selectItem("separatorCombo", QChar(u'\t')); // then all columns are others
+        selectItem("separatorCombo", QChar(u'\t')); // A new separator resets the column overrides.
         QCOMPARE(m_requests.last().format.separator, QLatin1Char('\t'));
         QVERIFY(!m_requests.last().format.column(ColumnRole::Note));
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
-        QTest::mouseClick(button("import"), Qt::LeftButton); // before the answer is there
+        QTest::mouseClick(button("import"), Qt::LeftButton); // The preview is still pending.
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(m_requests.last().writeEntries);
     }
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QVERIFY2(m_dialog->width() <= 620, qPrintable(QString::number(m_dialog->width())));
     }
 
-    /// Desktops that ask by themselves do so about the name as it was typed.
+    /// Native dialogs confirm before the suffix is appended, so Daybook shows its own prompt.
     void overwriteRequiresConfirmation()
     {
         QTemporaryDir folder;
@@ -229,7 +229,7 @@ private Q_SLOTS:
         preview();
         QCOMPARE(requests.size(), 1);
         controller.importFile(QStringLiteral("/tmp/b.csv"));
-        QCOMPARE(requests.size(), 1); // the first one waits for an answer
+        QCOMPARE(requests.size(), 1); // The first import is not finished.
         controller.chooseImportFile();
         QVERIFY(!window.findChild<QFileDialog *>());
         window.findChild<QPushButton *>(QStringLiteral("import"))->click();
@@ -264,7 +264,7 @@ private:
     }
     QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }
     QComboBox *comboBox(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
-    /// By keys, as somebody does without a mouse.
+    /// Selects the item with \p data by keyboard.
     void selectItem(const char *name, const QVariant &data) const
     {
         QComboBox *box = comboBox(name);

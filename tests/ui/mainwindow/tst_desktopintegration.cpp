@@ -18,8 +18,7 @@ namespace daybook::tst_desktopintegration {
 
 using Columns = EntryTableModel::Column;
 
-/// The window as one program among others: how it comes back, what it tells from afar, what it gives to
-/// others and takes from them.
+/// Tests saved window state, notifications, the tray icon and the clipboard.
 class TestDesktopIntegration : public QObject
 {
     Q_OBJECT
@@ -44,7 +43,7 @@ private Q_SLOTS:
         createWindow();
         QVERIFY(m_fixture->action("whyAction").isChecked());
         window().restoreUiState(state);
-        window().setEntryModel(nullptr); // another account, with columns of its own
+        window().setEntryModel(nullptr); // Simulate an account switch, which recreates the header sections.
         window().setEntryModel(&m_fixture->model);
         header = table().horizontalHeader();
         QCOMPARE(window().size(), QSize(770, 500));
@@ -100,10 +99,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QVariant>("columns");
         QTest::newRow("text") << QVariant(QStringLiteral("?"));
-        QTest::newRow("too few") << QVariant(QStringList{QStringLiteral("1 0 0")});
-        QTest::newRow("one twice") << QVariant(QStringList(6, QStringLiteral("1 0 0")));
-        QTest::newRow("none such") << QVariant(QStringList(6, QStringLiteral("77 0 0")));
-        QTest::newRow("no numbers") << QVariant(QStringList(6, QString()));
+        QTest::newRow("too few columns") << QVariant(QStringList{QStringLiteral("1 0 0")});
+        QTest::newRow("duplicate column") << QVariant(QStringList(6, QStringLiteral("1 0 0")));
+        QTest::newRow("unknown column") << QVariant(QStringList(6, QStringLiteral("77 0 0")));
+        QTest::newRow("empty strings") << QVariant(QStringList(6, QString()));
     }
 
     void ignoresInvalidSavedState()
@@ -122,12 +121,12 @@ private Q_SLOTS:
         QSignalSpy notificationSpy(&window(), &MainWindow::notificationChanged);
         ViewState viewState = WindowFixture::signedInState();
         viewState.queue.permanentFailed = 1;
-        window().setViewState(viewState); // is seen
+        window().setViewState(viewState); // The window is active.
         QCOMPARE(notificationSpy.size(), 0);
         hideAllWindows();
         for (const int conflicts : {1, 2, 3}) {
             viewState.queue.conflict = conflicts;
-            viewState.queue.pending = conflicts; // ordinary syncing
+            viewState.queue.pending = conflicts; // Pending changes cause no notification.
             window().setViewState(viewState);
         }
         QCOMPARE(notificationSpy.size(), 1);
@@ -141,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::Conflict &&
                 notificationSpy.last()[1] == QString());
 
-        window().diagnostics().show(); // whoever looks needs no notice
+        window().diagnostics().show(); // Activating any window withdraws the notifications.
         window().diagnostics().activateWindow();
         WAIT_COMPARE(notificationSpy.size(), 4);
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::SignInAgain &&
@@ -179,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(expired.first() != synced.first() && expired.last().contains(u'1'));
     }
 
-    /// There is no tray here: keeping on in it would leave no way back.
+    /// The test platform has no tray, so a hidden window could not be reopened.
     void closeQuitsWithoutTray()
     {
         QSignalSpy closedSpy(&window(), &MainWindow::closed);

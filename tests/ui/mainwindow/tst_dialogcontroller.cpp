@@ -23,7 +23,7 @@ namespace daybook::tst_dialogcontroller {
 
 using OpenDialog = std::function<void(MainWindow &)>;
 
-/// As the window opens and closes them.
+/// Tests how the main window opens and closes its dialogs.
 class TestDialogController : public QObject
 {
     Q_OBJECT
@@ -55,7 +55,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!dialog);
     }
 
-    /// Nobody is to think that signing in lost them.
+    /// Signing in hides the local entries, so the dialog must say that they are not lost.
     void signInDialogMentionsLocalEntries()
     {
         const auto showsHint = [this] {
@@ -94,21 +94,20 @@ private Q_SLOTS:
         window().setViewState(viewState);
         m_fixture->action("signOutAction").trigger();
         QVERIFY(window().isSigningOut());
-        QCOMPARE(syncSpy.size(), 1); // what can be sent is, meanwhile
+        QCOMPARE(syncSpy.size(), 1); // The dialog starts a sync.
         signOutDialog()->reject();
         WAIT_VERIFY(!window().isSigningOut());
         QCOMPARE(signOutSpy.size(), 0);
 
         m_fixture->action("signOutAction").trigger();
-        window().setViewState(WindowFixture::signedInState()); // all was sent
+        window().setViewState(WindowFixture::signedInState()); // The queue is now empty.
         QCOMPARE(signOutSpy.size(), 1);
         window().setEntryModel(nullptr);
-        m_fixture->action("signOutAction").trigger(); // nothing to ask
+        m_fixture->action("signOutAction").trigger(); // No confirmation is needed.
         QCOMPARE(signOutSpy.size(), 2);
         QVERIFY(!window().isSigningOut());
     }
 
-    /// It would end with the account's time in the window.
     void warnsAboutPendingWorkBeforeLeavingAccount()
     {
         QSignalSpy signOutSpy(&window(), &MainWindow::signOutRequested);
@@ -127,8 +126,8 @@ private Q_SLOTS:
         ViewState sessionExpired = WindowFixture::signedInState();
         sessionExpired.connection = ViewState::Connection::SignInAgain;
         window().setViewState(sessionExpired);
-        QTest::keyClicks(&m_fixture->valueEdit(),
-                         QStringLiteral("12")); // it may be somebody else who signs in
+        // The user may sign in to another account.
+        QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("12"));
         m_fixture->action("signInAction").trigger();
         QVERIFY(m_fixture->messageBox());
         QVERIFY(confirmationDetails() != bulkChangeWarning);
@@ -145,8 +144,8 @@ private Q_SLOTS:
         QCOMPARE(signOutSpy.size(), 1);
     }
 
-    /// The application answers a confirmed sign-out at once, while the dialog that confirmed it is still in
-    /// its signal.
+    /// The application handles a confirmed sign-out synchronously, while the dialog is still emitting its
+    /// signal.
     void dismissesSignOutDialogDuringItsSignal()
     {
         connect(&window(), &MainWindow::signOutRequested, &window(),
@@ -161,7 +160,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!dialog);
     }
 
-    /// Else a screen reader has the program look at what is gone.
+    /// A stale cache entry would let a screen reader access a deleted widget.
     void dismissedDialogsLeaveAccessibilityCache()
     {
         QList<QAccessible::Id> ids;
@@ -195,7 +194,8 @@ private Q_SLOTS:
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(keepSpy.size(), 1);
         m_fixture->action("adoptEntriesAction").trigger();
-        QTest::keyClick(m_fixture->messageBox(), Qt::Key_Return); // it was asked for
+        // Moving is the default when the user opened the box.
+        QTest::keyClick(m_fixture->messageBox(), Qt::Key_Return);
         QCOMPARE(moveSpy.size(), 2);
     }
 
@@ -205,9 +205,9 @@ private Q_SLOTS:
         const auto row = [](const char *name, const OpenDialog &openDialog) {
             QTest::newRow(name) << openDialog;
         };
-        row("earlier entries", [](MainWindow &window) { window.askAboutLocalEntries(12); });
+        row("local entries", [](MainWindow &window) { window.askAboutLocalEntries(12); });
         row("certificate", [](MainWindow &window) { window.askAboutCertificate({}); });
-        row("damaged data file", [](MainWindow &window) {
+        row("corrupt database", [](MainWindow &window) {
             auto *dialog =
                 new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &window);
             dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -217,7 +217,7 @@ private Q_SLOTS:
         });
     }
 
-    /// What comes up unasked.
+    /// These dialogs open without user action, possibly while the user is typing.
     void unpromptedDialogsIgnoreTyping()
     {
         QFETCH(const OpenDialog, openDialog);
@@ -239,7 +239,7 @@ private Q_SLOTS:
         window().networkLab().show();
         window().setViewState(WindowFixture::signedInState());
         QVERIFY(window().networkLab().isVisible());
-        window().setViewState({}); // nobody is signed in: there is no network to break
+        window().setViewState({}); // Network Lab requires an account.
         QVERIFY(!window().networkLab().isVisible());
     }
 
@@ -280,7 +280,7 @@ private Q_SLOTS:
     {
         m_fixture->action("aboutAction").trigger();
         QVERIFY(m_fixture->messageBox()->text().contains(
-            QRegularExpression(QStringLiteral("\\d+\\.\\d+")))); // the version
+            QRegularExpression(QStringLiteral("\\d+\\.\\d+")))); // The version number.
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
     }
 

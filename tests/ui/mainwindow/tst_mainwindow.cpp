@@ -109,7 +109,6 @@ private Q_SLOTS:
         QVERIFY(ids == (QList{SyntheticEntrySource::idAt(1), SyntheticEntrySource::idAt(2)}));
     }
 
-    /// So that the next key has an entry.
     void selectsNextEntryAfterDeletion()
     {
         auto &source = static_cast<SyntheticEntrySource &>(*m_fixture->source);
@@ -197,7 +196,8 @@ private Q_SLOTS:
         QCOMPARE(undoSpy.size(), 0);
         QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
         window().entryAdded(ClientEntryId(QUuid::createUuid()));
-        QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier); // of what was saved, not of the field
+        QTest::keyClick(&valueEdit(), Qt::Key_Z,
+                        Qt::ControlModifier); // Undoes the saved entry, not the typing.
         QCOMPARE(valueEdit().text(), QString());
         QCOMPARE(undoSpy.size(), 1);
     }
@@ -248,7 +248,7 @@ private Q_SLOTS:
         banner->findChild<QToolButton *>()->click();
         QCOMPARE(faultsSpy.size(), 1);
         QCOMPARE(faultsSpy.first().first().toStringList(), QStringList());
-        QVERIFY(banner->isVisible()); // until it is so
+        QVERIFY(banner->isVisible()); // The banner stays until the view state changes.
         window().setViewState(WindowFixture::signedInState());
         QVERIFY(!banner->isVisible());
     }
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(themeSpy.value(0).value(0).value<Theme>(), Theme::Dark);
         window().setTheme(Theme::Light);
         QVERIFY(m_fixture->action("lightThemeAction").isChecked());
-        QCOMPARE(themeSpy.size(), 1); // being told is not asking
+        QCOMPARE(themeSpy.size(), 1); // The setter does not emit the signal.
     }
 
     void languageChangeShowsRestartNotice()
@@ -320,11 +320,9 @@ private Q_SLOTS:
         QCOMPARE(table().model()->rowCount(), 0);
     }
 
-    /// What is typed goes to the account it was typed for, or, before the first sign-in, along with the
-    /// person.
     void accountSwitchClearsInputUnlessLocalOnly()
     {
-        window().setViewState({}); // nobody is signed in
+        window().setViewState({}); // No account.
         valueEdit().setText(QStringLiteral("72"));
         window().setEntryModel(&m_fixture->model);
         QCOMPARE(valueEdit().text(), QStringLiteral("72"));
@@ -339,7 +337,7 @@ private Q_SLOTS:
         QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
         window().setViewState({});
         QTest::keyClick(&window(), Qt::Key_F5);
-        QCOMPARE(syncSpy.size(), 0); // no account, nothing to sync with
+        QCOMPARE(syncSpy.size(), 0); // There is no account to sync.
         window().setViewState(WindowFixture::signedInState());
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 1);
@@ -348,12 +346,13 @@ private Q_SLOTS:
         ViewState viewState = WindowFixture::signedInState();
         viewState.connection = ViewState::Connection::WorkingOffline;
         window().setViewState(viewState);
-        QCOMPARE(offlineSpy.size(), 1); // being told is not asking
+        QCOMPARE(offlineSpy.size(), 1); // The setter does not emit the signal.
         viewState.connection = ViewState::Connection::SignInAgain;
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 1);
-        const QPointer<SignInDialog> dialog = window().findChild<SignInDialog *>(); // what is missing for it
+        // Sync Now asks to sign in.
+        const QPointer<SignInDialog> dialog = window().findChild<SignInDialog *>();
         QVERIFY(dialog);
         dialog->reject();
         WAIT_VERIFY(!dialog);
@@ -371,7 +370,7 @@ private Q_SLOTS:
         window().requestFailed({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
         QVERIFY(!QApplication::activeModalWidget());
-        m_fixture->action("whyAction").trigger(); // it was about what was done last
+        m_fixture->action("whyAction").trigger(); // Any action clears the message.
         QVERIFY(!message()->isVisible());
         window().syncFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(message()->text(), serviceErrorText({ErrorKind::DiskFull, {}}));
@@ -380,11 +379,11 @@ private Q_SLOTS:
         window().setViewState(viewState);
         m_fixture->action("whyAction").trigger();
         QVERIFY(message()->isVisible());
-        window().setViewState(WindowFixture::signedInState()); // it goes on
+        window().setViewState(WindowFixture::signedInState()); // Syncing resumes.
         QVERIFY(!message()->isVisible());
     }
 
-    /// As after *Retry now* where only what needs attention is listed.
+    /// This happens when Retry Now removes the entry from the Needs Attention filter.
     void focusReturnsToTableWhenDetailsAreCleared()
     {
         m_fixture->select(4);

@@ -8,7 +8,8 @@
 
 namespace daybook::tst_mainwindowusability {
 
-/// What the main window owes people besides what tst_accessibility finds out: its keys, and its room.
+/// Tests the keyboard access and minimum size of the main window. See tst_accessibility for the rules that
+/// apply to all windows.
 class TestMainWindowUsability : public QObject
 {
     Q_OBJECT

@@ -61,14 +61,14 @@ private Q_SLOTS:
         QVERIFY(!texts.contains(QString()));
     }
 
-    /// Whoever just signed in has been connected, though nothing had to be sent yet.
+    /// The state is unknown right after sign-in, before the first sync request.
     void hidesUnknownConnectionState()
     {
         m_viewState.connection = ViewState::Connection::Unknown;
         QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
     }
 
-    /// Screen readers are told of the first one, and then how many there are once all are through.
+    /// The first failure is announced immediately, and the total when syncing ends.
     void throttlesAnnouncementsWhileBusy()
     {
         const auto lastAnnouncement = [this] {
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(applyState().value(2), QStringLiteral("nextAttemptLabel"));
         QCOMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("08:02"));
         m_clock.advance(80s);
-        WAIT_COMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("40")); // by its own timer
+        WAIT_COMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("40")); // Updated by the timer.
         m_clock.advance(41s);
         WAIT_COMPARE(visibleLabelNames().size(), 2);
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
@@ -212,7 +212,6 @@ private Q_SLOTS:
         }
     }
 
-    /// Once, and nothing else.
     void announcesProblemsOnce()
     {
         m_bar->show();
@@ -251,7 +250,7 @@ private:
             names << statusLabel->objectName();
         return names;
     }
-    /// Since the last time, by a notification that was shown.
+    /// Returns and clears the text that was last announced to screen readers.
     QString takeAnnouncement() const
     {
         auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("voice"));

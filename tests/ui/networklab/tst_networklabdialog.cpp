@@ -125,7 +125,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, fault);
         m_lab->setFaults({QStringLiteral("html,percent=5,seed=1")});
-        click(qPrintable(fault)); // a preset's object name is its fault
+        click(qPrintable(fault)); // A preset's object name is its fault.
         QCOMPARE(takeRequestedFaults(), (QStringList{fault, QStringLiteral("html,percent=5,seed=1")}));
         QVERIFY(Fault::fromText(fault));
     }
@@ -373,7 +373,7 @@ private Q_SLOTS:
         QVERIFY(stops >= 14);
     }
 
-    /// With a time to come back at it would mean something else than is chosen.
+    /// With Retry-After, 409 would mean "in progress" instead of the selected "key reused".
     void status409DefaultsToNoRetryAfter()
     {
         const auto choose = [this](const char *fault) {
@@ -409,7 +409,7 @@ private:
     void click(const char *name) const { QTest::mouseClick(button(name), Qt::LeftButton); }
     QComboBox *combo(const char *name) const { return childNamed<QComboBox>(*m_lab, name); }
     QSpinBox *spin(const char *name) const { return childNamed<QSpinBox>(*m_lab, name); }
-    /// By keys alone, and not by letters: they search for what was typed shortly before, too.
+    /// Uses the arrow keys, because keyboard search would combine letters from consecutive calls.
     void choose(const char *name, int index) const
     {
         QComboBox *box = combo(name);

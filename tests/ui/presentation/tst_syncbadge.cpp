@@ -27,7 +27,7 @@ constexpr std::array allStates = {
     SyncState::RetryWaiting, SyncState::NeedsAttention, SyncState::Conflict, SyncState::LocalOnly,
 };
 
-/// The shape alone: what is painted and what is not.
+/// Returns the outline of the badge icon, ignoring its color.
 QByteArray alphaMask(SyncState state)
 {
     const QImage image = badgeIcon(state).pixmap(32).toImage().convertToFormat(QImage::Format_ARGB32);
@@ -47,7 +47,7 @@ double luminance(const QColor &color)
     return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF()) + 0.0722 * linear(color.blueF());
 }
 
-/// As WCAG 2 defines it; 3 is asked for of shapes.
+/// Returns the WCAG 2 contrast ratio. Graphics require at least 3.
 double contrast(const QColor &a, const QColor &b)
 {
     const auto [darker, lighter] = std::minmax(luminance(a), luminance(b));
@@ -142,7 +142,7 @@ private Q_SLOTS:
         VERIFY_CONTAINS(badgeToolTip(status, m_clock.now()), rejectionText(), description.reason,
                         description.advice);
         QCOMPARE(badgeText(status, m_clock.now()).advice, description.advice);
-        status.errorCode.clear(); // no server ever saw it
+        status.errorCode.clear(); // A quarantined change was never sent.
         QVERIFY(!badgeToolTip(status, m_clock.now()).contains(rejectionText()));
         for (const SyncState state :
              {SyncState::Pending, SyncState::AwaitingReply, SyncState::RetryWaiting, SyncState::Sending}) {
@@ -155,7 +155,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<ViewState>("viewState");
         QTest::addColumn<bool>("isBlocked");
-        QTest::addColumn<QString>("cause"); // the error code whose text and advice are shown
+        QTest::addColumn<QString>("cause"); // The error code whose text and advice are shown.
         QTest::addColumn<QString>("seconds");
         const Instant now = m_clock.now();
         using Connection = ViewState::Connection;
@@ -174,13 +174,14 @@ private Q_SLOTS:
         row("local only", Connection::NoAccount, {}, {}, "", false, "", "");
         row("working offline", Connection::WorkingOffline, {}, now + 4s, "", true, "", "");
         row("signed out", Connection::SignInAgain, {}, {}, "TOKEN_EXPIRED", true, "", "");
-        row("another account", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
-        row("data file", Connection::Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
-        row("data file, with requests under way", Connection::Paused, {}, {}, "", true, "STORE_FAILED", "");
+        row("account mismatch", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
+        row("database error", Connection::Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
+        row("database error with requests in flight", Connection::Paused, {}, {}, "", true, "STORE_FAILED",
+            "");
         row("blocked", Connection::Online, {}, now + 40s, "RATE_LIMITED", true, "", "40");
         row("unreachable", Connection::Offline, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
         row("probing", Connection::Offline, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
-        row("no answers", Connection::ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
+        row("no response", Connection::ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
         row("captive portal", Connection::ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true,
             "UNEXPECTED_REPLY", "2");
     }
@@ -251,7 +252,7 @@ private Q_SLOTS:
                  badgeToolTip({SyncState::Pending, {}, {}}, m_clock.now(), syncBlockerFor(viewState)));
     }
 
-    /// No state with any code leaves a placeholder, a dangling colon or a second full stop.
+    /// Checks for leftover placeholders, dangling colons and double periods.
     void everyToolTipIsWellFormed()
     {
         ViewState viewState;
@@ -292,7 +293,7 @@ private Q_SLOTS:
 
     void permanentErrorsHaveAdvice()
     {
-        // Those that are waited out, or that no operation on an entry meets.
+        // These errors are transient or do not occur for entry operations.
         const QSet<QString> exemptCodes{
             QStringLiteral("INVALID_CURSOR"),    QStringLiteral("UNAUTHENTICATED"),
             QStringLiteral("TOKEN_EXPIRED"),     QStringLiteral("OPERATION_UNKNOWN"),
@@ -342,7 +343,7 @@ private Q_SLOTS:
         QFETCH(ErrorKind, kind);
         QFETCH(QString, code);
         const QString text = errorText({kind, QStringLiteral("No. /password: too short"), code});
-        QCOMPARE(text, errorText({kind, {}, code})); // the server's detail is not shown
+        QCOMPARE(text, errorText({kind, {}, code})); // The server's detail is not shown.
         QVERIFY(areDistinct({text, errorText({kind, {}})}));
         QTEST(containsAll(text, {problemText(code).reason, problemText(code).advice}), "usesProblemText");
     }

@@ -16,7 +16,7 @@ namespace daybook::tst_theme {
 
 namespace {
 
-/// As WCAG 2 defines them.
+/// Returns the WCAG 2 relative luminance.
 double luminance(const QColor &color)
 {
     const auto linear = [](double part) {
@@ -32,9 +32,9 @@ double contrast(const QColor &first, const QColor &second)
 }
 
 constexpr double minTextContrast = 4.5;
-constexpr double minGraphicsContrast = 3; ///< of what is no text
+constexpr double minGraphicsContrast = 3;
 
-/// Of the pixel that stands out most.
+/// Returns the highest contrast between an opaque pixel of \p image and \p background.
 double maxContrast(const QImage &image, const QColor &background)
 {
     double best = 0;
@@ -85,7 +85,6 @@ private Q_SLOTS:
         }
     }
 
-    /// What cannot be chosen now may still say something.
     void disabledTextIsDimmedButVisible_data() { addPaletteRows(); }
 
     void disabledTextIsDimmedButVisible()
@@ -118,7 +117,7 @@ private Q_SLOTS:
         }
     }
 
-    /// On a selected row the shape alone speaks, in the colour of the text there.
+    /// On a selected row, icons use the highlighted text color instead of their severity color.
     void selectedIconsAreLegible_data() { addPaletteRows(); }
 
     void selectedIconsAreLegible()
@@ -159,7 +158,7 @@ private Q_SLOTS:
                  {QStyle::SP_LineEditClearButton, QStyle::SP_ToolBarHorizontalExtensionButton}) {
                 const QImage image = QApplication::style()->standardIcon(icon).pixmap(32).toImage();
                 const double ratio = maxContrast(image, QApplication::palette().color(QPalette::Window));
-                QVERIFY2(ratio >= minGraphicsContrast, qPrintable(QStringLiteral("picture %1 in theme %2: %3")
+                QVERIFY2(ratio >= minGraphicsContrast, qPrintable(QStringLiteral("icon %1 in theme %2: %3")
                                                                       .arg(icon)
                                                                       .arg(static_cast<int>(theme))
                                                                       .arg(ratio)));
@@ -177,11 +176,10 @@ private Q_SLOTS:
         applyTheme(Theme::Light);
         WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
         applyTheme(Theme::Dark);
-        applyTheme(Theme::System); // which is light where nobody chose otherwise
+        applyTheme(Theme::System); // The test platform's palette is light.
         WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
     }
 
-    /// Pictures of another decade would stand beside the program's own.
     void messageBoxesUseThemedIcons()
     {
         applyTheme(Theme::Light);

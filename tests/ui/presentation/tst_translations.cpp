@@ -52,7 +52,7 @@ Message firstMessageIn(const char *context)
     qFatal("The translation context %s has no messages", context);
 }
 
-/// Sorted: another language has another order.
+/// Returns the matches in sorted order, because a translation may reorder them.
 QStringList sortedMatches(const QString &pattern, const QString &text)
 {
     QStringList result;
@@ -91,7 +91,7 @@ private Q_SLOTS:
                      qPrintable(message.source));
     }
 
-    /// Those of the code are told apart where they meet, so these are, too.
+    /// The source mnemonics are tested for uniqueness, so equal mnemonics are unique too.
     void mnemonicsMatchSource()
     {
         for (const Message &message : koreanMessages())
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(QLocale().dayName(1), QStringLiteral("Monday"));
     }
 
-    /// Somebody chooses another language because this one says little to them.
+    /// The user may not be able to read the current language.
     void restartNoticeUsesNewLanguage()
     {
         const Message message = firstMessageIn("Language");

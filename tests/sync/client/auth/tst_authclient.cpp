@@ -20,7 +20,7 @@ TransportReply sessionReply()
                                            QStringLiteral("refresh-1"), kim}));
 }
 
-/// A sign-in over a fake network, and what it said.
+/// An AuthClient on a fake transport. Records the client's signals.
 struct AuthFixture
 {
     explicit AuthFixture(std::unique_ptr<FakeTransport> transport = std::make_unique<FakeTransport>())
@@ -71,7 +71,8 @@ void TestAuthClient::signsUp()
     QCOMPARE(fixture.accounts[0].displayName, kim.displayName);
 
     fixture.client.signUp(server, username, password, kim.displayName);
-    fixture.network.respondToLast(serverReply(200, encodeAccount(kim))); // the first reply was lost
+    fixture.network.respondToLast(
+        serverReply(200, encodeAccount(kim))); // A retry after a lost response returns 200.
     QCOMPARE(fixture.accounts.size(), 2);
     QVERIFY(fixture.errors.isEmpty());
 }
@@ -120,7 +121,7 @@ void TestAuthClient::signOutReportsResult()
 
 void TestAuthClient::normalizesServerOrigin_data()
 {
-    QTest::addColumn<QString>("origin"); // empty: refused
+    QTest::addColumn<QString>("origin"); // Empty if the input is invalid.
     const auto row = [](const char *input, const char *origin) {
         QTest::newRow(input) << QString::fromLatin1(origin);
     };
@@ -142,7 +143,7 @@ void TestAuthClient::normalizesServerOrigin()
     QFETCH(const QString, origin);
     AuthFixture fixture;
     fixture.client.signIn(QString::fromLatin1(QTest::currentDataTag()), username, password);
-    QVERIFY(fixture.errors.isEmpty()); // an answer never comes from inside the call
+    QVERIFY(fixture.errors.isEmpty()); // Errors are reported asynchronously.
     if (!origin.isEmpty()) {
         fixture.network.respondToLast(sessionReply());
         QCOMPARE(fixture.results.at(0).account.serverOrigin, origin);
@@ -165,8 +166,8 @@ void TestAuthClient::reportsFailures_data()
         QTest::newRow(name) << reply << kind << QString::fromLatin1(code);
     };
     row("no connection", notConnected, ErrorKind::Network, "NOT_REACHABLE");
-    row("sign-in page", foreignReply(200, "<html>"), ErrorKind::Network, "UNEXPECTED_REPLY");
-    row("session of a stranger", foreignReply(201, sessionReply().body), ErrorKind::Network,
+    row("captive portal", foreignReply(200, "<html>"), ErrorKind::Network, "UNEXPECTED_REPLY");
+    row("session without the protocol header", foreignReply(201, sessionReply().body), ErrorKind::Network,
         "UNEXPECTED_REPLY");
     row("other JSON", serverReply(201, "{}"), ErrorKind::Network, "UNEXPECTED_REPLY");
     row("503", problemReply(503, "STORAGE_UNAVAILABLE"), ErrorKind::Network, "STORAGE_UNAVAILABLE");
@@ -198,7 +199,7 @@ void TestAuthClient::reportsFailures()
 void TestAuthClient::cancelAbortsRequest()
 {
     AuthFixture fixture;
-    fixture.client.cancel(); // nothing is under way
+    fixture.client.cancel(); // No request is in flight.
     fixture.client.signIn(server, username, password);
     fixture.client.cancel();
     QVERIFY(!fixture.network.isInFlight(0));
@@ -210,7 +211,7 @@ void TestAuthClient::cancelAbortsRequest()
 
 void TestAuthClient::destructorAbortsRequest()
 {
-    // The fake must outlive the sign-in to be asked, so it is reached through a decorator.
+    // AuthClient owns its transport. The wrapper lets the fake outlive the client.
     class BorrowedTransport final : public Transport
     {
     public:

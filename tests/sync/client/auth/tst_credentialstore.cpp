@@ -154,7 +154,7 @@ void TestCredentialStore::reusesExistingTokenFile()
 {
     CredentialStore store(scope("a", true));
     QVERIFY(save(store, firstTokens));
-    CredentialStore refreshing(scope("a", false)); // the agreement is remembered by the file
+    CredentialStore refreshing(scope("a", false)); // An existing file implies the user's consent.
     QVERIFY(save(refreshing, secondTokens));
     QVERIFY(refreshing.isPersistent());
     CredentialStore later(scope("a", false));
@@ -172,7 +172,7 @@ void TestCredentialStore::isolatesAccounts()
     QVERIFY(a.refreshLockPath() != b.refreshLockPath());
 }
 
-/// Wherever it was copied to.
+/// Copies one account's token file over that of another account.
 void TestCredentialStore::ignoresTokensOfOtherAccount()
 {
     CredentialStore a(scope("a", true));
@@ -249,7 +249,7 @@ void TestCredentialStore::clearIgnoresLockedKeychainThatWasNeverUsed()
 
 void TestCredentialStore::reportsUnwritableTokenFile()
 {
-    QFile blocked(m_home->filePath(QStringLiteral("daybook"))); // a file where the folder has to be
+    QFile blocked(m_home->filePath(QStringLiteral("daybook"))); // A file blocks the path of the folder.
     QVERIFY(blocked.open(QIODevice::WriteOnly));
     CredentialStore store(scope("a", true));
     const auto stored = save(store, firstTokens);

@@ -41,7 +41,7 @@ TransportReply incompleteReply(TransportReply::Completion completion)
     return reply;
 }
 
-/// A session with all it needs, and the answers it gave.
+/// Provides the dependencies of a TokenProvider and records its results.
 struct TokenFixture
 {
     explicit TokenFixture(std::optional<TokenPair> stored = oldPair) { storage->tokens = std::move(stored); }
@@ -57,7 +57,7 @@ struct TokenFixture
     {
         return [this](const TokenResult &result) { results.append(result); };
     }
-    /// Asks and lets the event loop come round once.
+    /// Requests a token and fires the timer that delivers the result.
     void requestToken(TokenProvider &provider)
     {
         provider.requestToken(handler());
@@ -148,7 +148,7 @@ void TestTokenProvider::coalescesConcurrentRefreshes()
     fixture.requestToken(*provider);
     for (int i = 0; i < 6; ++i)
         fixture.rejectToken(*provider, oldPair.accessToken);
-    provider->requestToken(fixture.handler()); // somebody new meanwhile
+    provider->requestToken(fixture.handler()); // Another caller joins the pending refresh.
     QCOMPARE(fixture.transport.requestCount(), 1U);
     QCOMPARE(fixture.transport.lastRequest().method, QByteArray("POST"));
     QCOMPARE(fixture.transport.lastRequest().url, QUrl(QStringLiteral("http://server/v1/sessions/refresh")));
@@ -225,7 +225,7 @@ void TestTokenProvider::refreshesAcceptedTokenAgain()
     QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(newPair.refreshToken));
 }
 
-/// The computer fell asleep before the first answer to it.
+/// The system was suspended before the server accepted the new token.
 void TestTokenProvider::refreshesTokenThatExpiredUnused()
 {
     TokenFixture fixture;
@@ -248,10 +248,10 @@ void TestTokenProvider::failedRefreshCanBeRetried_data()
     QTest::newRow("no connection") << incompleteReply(Completion::NotConnected) << Kind::NotReachable << 0;
     QTest::newRow("proxy") << foreignReply(407, {}) << Kind::NotReachable << 0;
     QTest::newRow("no reply") << incompleteReply(Completion::NoReply) << Kind::Unavailable << 0;
-    QTest::newRow("sign-in page") << foreignReply(200, "<html>") << Kind::Unavailable << 0;
-    QTest::newRow("renewal of a stranger")
+    QTest::newRow("captive portal") << foreignReply(200, "<html>") << Kind::Unavailable << 0;
+    QTest::newRow("tokens without the protocol header")
         << foreignReply(200, refreshReply(newPair).body) << Kind::Unavailable << 0;
-    QTest::newRow("foreign 401") << foreignReply(401, "<html>") << Kind::Unavailable << 0;
+    QTest::newRow("proxy 401") << foreignReply(401, "<html>") << Kind::Unavailable << 0;
     QTest::newRow("500") << problemReply(500, "INTERNAL_ERROR") << Kind::Unavailable << 0;
     QTest::newRow("429") << problemReply(429, "RATE_LIMITED", {{"Retry-After", "7"}}) << Kind::Unavailable
                          << 7;
@@ -272,7 +272,7 @@ void TestTokenProvider::failedRefreshCanBeRetried()
     QCOMPARE(fixture.results.last().retryAfter.value_or(Milliseconds(0)), std::chrono::seconds(retryAfter));
     QCOMPARE(fixture.storage->tokens, oldPair);
 
-    // Nothing is lost: asked again later, it tries again with the same refresh token.
+    // The next request retries with the same refresh token.
     fixture.requestToken(*provider);
     QCOMPARE(fixture.transport.requestCount(), 2U);
     QCOMPARE(fixture.transport.lastRequest().body, encodeRefresh(oldPair.refreshToken));
@@ -331,7 +331,7 @@ void TestTokenProvider::reportsTokenStoreFailure()
     fixture.rejectToken(*provider, oldPair.accessToken);
     fixture.storage->error = locked;
     fixture.transport.respondToLast(refreshReply(newPair));
-    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed); // kept nowhere, so never used
+    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed); // Tokens that are not stored are not used.
 
     fixture.storage->error.reset();
     fixture.requestToken(*provider);

@@ -19,7 +19,7 @@ inline TransportRequest requestTo(const QString &path)
     return request;
 }
 
-/// A fake network behind faults, and what came back through them.
+/// A FaultInjectingTransport around a fake transport. Records the replies and the fault hits.
 struct FaultFixture
 {
     explicit FaultFixture(const QList<Fault> &faults)

@@ -5,7 +5,7 @@
 
 namespace daybook::tst_fault {
 
-/// How faults are spoken of.
+/// Tests the text form of faults.
 class TestFault : public QObject
 {
     Q_OBJECT
@@ -80,7 +80,7 @@ void TestFault::roundTripsThroughText()
 
 void TestFault::rejectsInvalidFault_data()
 {
-    QTest::addColumn<QString>("expectedInError"); // what the error must name
+    QTest::addColumn<QString>("expectedInError"); // Text that the error message must contain.
     const auto row = [](const char *text, const char *expectedInError) {
         QTest::newRow(text) << QString::fromLatin1(expectedInError);
     };

@@ -5,7 +5,7 @@
 
 namespace daybook::tst_faulthits {
 
-/// Which requests faults hit, and who is told.
+/// Tests which requests a fault affects and how hits are reported.
 class TestFaultHits : public QObject
 {
     Q_OBJECT
@@ -69,9 +69,9 @@ void TestFaultHits::replacesFaults()
 void TestFaultHits::sameSeedHitsSameRequests_data()
 {
     QTest::addColumn<QString>("faults");
-    QTest::newRow("per cent") << QStringLiteral("lose-request,percent=40,seed=5");
+    QTest::newRow("percent") << QStringLiteral("lose-request,percent=40,seed=5");
     QTest::newRow("mix") << QStringLiteral("mix,seed=5");
-    QTest::newRow("mix, per cent, times") << QStringLiteral("mix,percent=40,seed=5,times=20");
+    QTest::newRow("mix, percent, times") << QStringLiteral("mix,percent=40,seed=5,times=20");
 }
 
 void TestFaultHits::sameSeedHitsSameRequests()
@@ -128,7 +128,7 @@ void TestFaultHits::reportsEveryHit()
     lost.fault = QStringLiteral("lose-reply");
     QCOMPARE(fixture.hits, QList({delayed, lost}));
     const QList<Fault> remaining = {parseFault("latency=5"), parseFault("status=403,times=2")};
-    QCOMPARE(fixture.remaining, remaining); // what is used up is gone
+    QCOMPARE(fixture.remaining, remaining); // The exhausted fault is removed.
 
     fixture.hits.clear();
     fixture.send(QStringLiteral("/v1/entries/x"));
@@ -141,7 +141,7 @@ void TestFaultHits::reportsEveryHit()
     QVERIFY(fixture.hits.isEmpty());
 }
 
-/// The merged operation that follows would meet it again, without end.
+/// Otherwise, the merged follow-up operation would be rejected again, forever.
 void TestFaultHits::corruptsIfMatchOncePerEntry()
 {
     FaultFixture fixture({parseFault("status=412,times=3")});

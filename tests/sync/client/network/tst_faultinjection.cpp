@@ -10,7 +10,7 @@ namespace daybook::tst_faultinjection {
 using Completion = TransportReply::Completion;
 using Kind = ClassifiedResponse::Kind;
 
-/// What faults do to a request, and what the client makes of it.
+/// Tests the effect of each fault on a request and the classification of the result.
 class TestFaultInjection : public QObject
 {
     Q_OBJECT
@@ -53,7 +53,7 @@ void TestFaultInjection::losesReplies()
 
     fixture.send();
     TransportReply notConnected;
-    notConnected.completion = Completion::NotConnected; // nothing to lose
+    notConnected.completion = Completion::NotConnected; // There is no response to lose.
     fixture.network.respondToLast(notConnected);
     WAIT_COMPARE(fixture.replies.size(), 2);
     QCOMPARE(fixture.lastResponseKind(), Kind::NotReachable);
@@ -63,7 +63,7 @@ void TestFaultInjection::truncatesReplies()
 {
     FaultFixture fixture({parseFault("cut-reply")});
     fixture.send();
-    QCOMPARE(fixture.network.requestCount(), 1U); // the server acts
+    QCOMPARE(fixture.network.requestCount(), 1U); // The request reaches the server.
     fixture.network.respondToLast(serverReply(201, "{}", {{"ETag", "\"1\""}}));
     WAIT_COMPARE(fixture.replies.size(), 1);
     QCOMPARE(fixture.lastResponseKind(), Kind::Unexpected);
@@ -71,7 +71,7 @@ void TestFaultInjection::truncatesReplies()
 
 void TestFaultInjection::truncatedReplyMatchesRealNetwork_data()
 {
-    QTest::addColumn<QByteArray>("truncated"); // what came before the connection broke
+    QTest::addColumn<QByteArray>("truncated"); // The bytes sent before the connection closes.
     QTest::addColumn<TransportReply>("complete");
     const QByteArray head = "HTTP/1.1 201 Created\r\nDaybook-Protocol: 1\r\nContent-Length: 100\r\n\r\n";
     QTest::newRow("in the body") << head + "{\"entry"
@@ -109,17 +109,17 @@ void TestFaultInjection::truncatedReplyMatchesRealNetwork()
 void TestFaultInjection::endlessReplyTimesOut()
 {
     FaultFixture fixture({parseFault("endless-reply")});
-    fixture.send(QStringLiteral("/v1/entries"), std::chrono::hours(1)); // stays pending throughout the test
+    fixture.send(QStringLiteral("/v1/entries"), std::chrono::hours(1)); // Stays pending throughout the test.
     fixture.network.respondToLast(serverReply(201, "{}"));
     fixture.send(QStringLiteral("/v1/entries"), Milliseconds(100));
-    QCOMPARE(fixture.network.requestCount(), 2U); // the server acts
+    QCOMPARE(fixture.network.requestCount(), 2U); // The request reaches the server.
     fixture.network.respondToLast(serverReply(201, "{}"));
     WAIT_COMPARE(fixture.replies.size(), 1);
     QCOMPARE(fixture.lastResponseKind(), Kind::Unknown);
 
     fixture.send();
     TransportReply notConnected;
-    notConnected.completion = Completion::NotConnected; // there is no reply that could go on for ever
+    notConnected.completion = Completion::NotConnected; // There is no response to delay.
     fixture.network.respondToLast(notConnected);
     WAIT_COMPARE(fixture.replies.size(), 2);
     QCOMPARE(fixture.lastResponseKind(), Kind::NotReachable);
@@ -154,7 +154,7 @@ void TestFaultInjection::timeoutMatchesRealNetwork()
 void TestFaultInjection::corruptsIfMatch()
 {
     FaultFixture fixture({parseFault("status=412")});
-    fixture.send(); // a create has no version to be wrong about
+    fixture.send(); // A create has no If-Match header.
     QVERIFY(fixture.hits.isEmpty());
     TransportRequest update = requestTo(QStringLiteral("/v1/entries/x"));
     update.headers = {{"If-Match", "\"3\""}, {"Idempotency-Key", "k"}};
@@ -162,7 +162,7 @@ void TestFaultInjection::corruptsIfMatch()
     QCOMPARE(fixture.hits.size(), 1);
     const QList<std::pair<QByteArray, QByteArray>> sent = {{"If-Match", "\"0\""}, {"Idempotency-Key", "k"}};
     QCOMPARE(fixture.network.lastRequest().headers, sent);
-    fixture.network.respondToLast(problemReply(412, "VERSION_CONFLICT")); // the server's own word
+    fixture.network.respondToLast(problemReply(412, "VERSION_CONFLICT")); // The server sends the 412 itself.
     WAIT_COMPARE(fixture.replies.size(), 1);
     QCOMPARE(fixture.replies[0].status, 412);
 }
@@ -216,7 +216,7 @@ void TestFaultInjection::delaysReplies()
     QTimer::singleShot(90, Qt::PreciseTimer, &context, [&] { earlyReplies = fixture.replies.size(); });
     fixture.send();
     WAIT_COMPARE(fixture.replies.size(), 1);
-    QCOMPARE(earlyReplies, 0); // timers fire in the order of their deadlines
+    QCOMPARE(earlyReplies, 0); // Timers fire in the order of their deadlines.
     QCOMPARE(fixture.lastResponseKind(), Kind::Rejected);
 
     fixture.send();
@@ -239,15 +239,15 @@ void TestFaultInjection::destroyingCallCancelsDelivery()
 {
     FaultFixture fixture(
         {parseFault("lose-request,times=1"), parseFault("html,times=1"), parseFault("latency=1,times=1")});
-    fixture.send(); // latency and lose-request
-    fixture.send(); // html
-    fixture.send(); // to the network
+    fixture.send(); // Receives latency and lose-request.
+    fixture.send(); // Receives html.
+    fixture.send(); // Reaches the network.
     fixture.calls.clear();
     QVERIFY(!fixture.network.isInFlight(0));
     FaultFixture later({parseFault("latency=20")});
     later.send();
     later.network.respondToLast(problemReply(403, "FORBIDDEN"));
-    WAIT_COMPARE(later.replies.size(), 1); // later than anything of the first would have come
+    WAIT_COMPARE(later.replies.size(), 1); // The canceled replies would have arrived earlier.
     QVERIFY(fixture.replies.isEmpty());
 }
 

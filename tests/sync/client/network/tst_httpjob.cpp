@@ -22,11 +22,11 @@ TransportRequest requestTo(const QUrl &url, const QByteArray &method = "POST")
     request.headers = {{"Idempotency-Key", "k"}, {"Content-Type", "application/json"}};
     if (method == "POST" || method == "PUT")
         request.body = "{\"value\":1}";
-    request.timeout = std::chrono::hours(1); // never reached
+    request.timeout = std::chrono::hours(1); // Never reached.
     return request;
 }
 
-/// One exchange from its start to its end.
+/// Sends a request and records its reply.
 struct SentRequest
 {
     SentRequest(Transport &transport, const TransportRequest &request)
@@ -87,7 +87,7 @@ void TestHttpJob::reportsCompletion_data()
     QTest::newRow("201") << response(201, "{}") << false << Completion::Complete << 201 << qsizetype(2);
     QTest::newRow("204") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5\"\r\n\r\n") << false
                          << Completion::Complete << 204 << qsizetype(0);
-    QTest::newRow("closes behind the reply")
+    QTest::newRow("closes after the response")
         << response(201, "{}") << true << Completion::Complete << 201 << qsizetype(2);
     QTest::newRow("empty 200") << response(200, "") << false << Completion::Complete << 200 << qsizetype(0);
     QTest::newRow("HTML") << response(200, "<html>", "Content-Type: text/html\r\n") << false
@@ -97,21 +97,20 @@ void TestHttpJob::reportsCompletion_data()
                                              << Completion::Complete << status << qsizetype(0);
     }
     for (const int status : {400, 401, 403, 404, 409, 410, 412, 413, 422, 429, 500, 502, 503, 504}) {
-        QTest::addRow("refusal %d", status) << response(status, "{}", "WWW-Authenticate: Bearer\r\n") << false
-                                            << Completion::Complete << status << qsizetype(2);
+        QTest::addRow("error %d", status) << response(status, "{}", "WWW-Authenticate: Bearer\r\n") << false
+                                          << Completion::Complete << status << qsizetype(2);
     }
-    QTest::newRow("refusal 407") << response(407, "{}") << false << Completion::Complete << 407
-                                 << qsizetype(2);
-    QTest::newRow("refusal 407 with a challenge")
+    QTest::newRow("error 407") << response(407, "{}") << false << Completion::Complete << 407 << qsizetype(2);
+    QTest::newRow("error 407 with a challenge")
         << response(407, "{}", "Proxy-Authenticate: Basic realm=\"proxy\"\r\n") << false
         << Completion::Complete << 407 << qsizetype(2);
-    QTest::newRow("closes before the reply")
+    QTest::newRow("closes before the response")
         << QByteArray() << true << Completion::NoReply << 0 << qsizetype(0);
-    QTest::newRow("status line cut") << QByteArray("HTTP/1.1 20") << true << Completion::NoReply << 0
-                                     << qsizetype(0);
-    QTest::newRow("headers cut") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5") << true
-                                 << Completion::NoReply << 0 << qsizetype(0);
-    QTest::newRow("body cut") << truncated << true << Completion::NoReply << 201 << qsizetype(0);
+    QTest::newRow("truncated status line")
+        << QByteArray("HTTP/1.1 20") << true << Completion::NoReply << 0 << qsizetype(0);
+    QTest::newRow("truncated headers") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5") << true
+                                       << Completion::NoReply << 0 << qsizetype(0);
+    QTest::newRow("truncated body") << truncated << true << Completion::NoReply << 201 << qsizetype(0);
     QTest::newRow("not HTTP") << QByteArray("SSH-2.0-server\r\n\r\n") << true << Completion::NoReply << 0
                               << qsizetype(0);
     QTest::newRow("1 MiB") << response(200, big) << false << Completion::Complete << 200 << big.size();
@@ -142,8 +141,8 @@ void TestHttpJob::truncatedChunkIsNotValidResponse()
     NetworkTransport transport;
     SentRequest sentRequest(transport, requestTo(server.url()));
     WAIT_COMPARE(sentRequest.completionCount, 1);
-    // Where the connection has ended before Qt 6.4 looks at the chunk, it calls the reply finished. What came
-    // is no JSON then, and is never taken for the server's answer.
+    // Qt 6.4 reports success if the connection closes before it reads the chunk. The partial body is not
+    // valid JSON, so the client cannot mistake it for a response.
     if (sentRequest.reply.completion == Completion::Complete)
         QVERIFY(!QJsonDocument::fromJson(sentRequest.reply.body).isObject());
     else
@@ -199,11 +198,11 @@ void TestHttpJob::refusedPortIsNotConnected()
     QVERIFY(!sentRequest.reply.errorText.isEmpty());
 }
 
-/// As with the network switched off and an origin that needs no name to be looked up.
+/// Simulates a disabled network and an origin that needs no DNS lookup.
 void TestHttpJob::unreachableNetworkIsNotConnected()
 {
     NetworkTransport transport;
-    // Nobody can connect to the broadcast address: the system itself says so.
+    // The kernel rejects TCP connections to the broadcast address.
     SentRequest sentRequest(transport,
                             requestTo(QUrl(QStringLiteral("http://255.255.255.255:9/v1/entries"))));
     WAIT_COMPARE(sentRequest.completionCount, 1);
@@ -228,7 +227,7 @@ void TestHttpJob::failedHandshakeIsNotConnected()
 void TestHttpJob::refusedConnectionAfterSendingIsNoReply()
 {
     for (const QByteArray method : {"POST", "DELETE", "GET"}) {
-        // The manager repeats the request by itself and is refused then: still, it had left before.
+        // Qt resends the request and that connection is refused, but the first copy was already sent.
         ScriptedServer server({Step{.closeConnection = true, .closeListener = true}});
         NetworkTransport transport;
         SentRequest sentRequest(transport, requestTo(server.url(), method));
@@ -253,12 +252,12 @@ void TestHttpJob::timesOutOnSilentServer()
     connect(&beforeTimeout, &QTimer::timeout, this,
             [&] { earlyCompletionCount = sentRequest.completionCount; });
     WAIT_COMPARE(sentRequest.completionCount, 1);
-    QCOMPARE(earlyCompletionCount, 0); // timers fire in the order of their deadlines
+    QCOMPARE(earlyCompletionCount, 0); // Timers fire in the order of their deadlines.
     QCOMPARE(sentRequest.reply.completion, Completion::NoReply);
     WAIT_COMPARE(server.connectionCount(), 0);
 }
 
-/// The connection stands, but the handshake before the first byte of the request never ends.
+/// The TCP connection succeeds, but the TLS handshake never finishes.
 void TestHttpJob::timeoutBeforeSendingIsNotConnected()
 {
     ScriptedServer server({Step{.respondEarly = true}});
@@ -269,7 +268,7 @@ void TestHttpJob::timeoutBeforeSendingIsNotConnected()
     request.timeout = Milliseconds(2000);
     SentRequest sentRequest(transport, request);
     WAIT_COMPARE(sentRequest.completionCount, 1);
-    QCOMPARE(server.requests().size(), 1); // the greeting of the handshake
+    QCOMPARE(server.requests().size(), 1); // The TLS ClientHello.
     QCOMPARE(sentRequest.reply.completion, Completion::NotConnected);
 }
 
@@ -335,18 +334,18 @@ void TestHttpJob::doesNotStoreCookies()
     }
 }
 
-/// Why one attempt may be several transmissions, and why nothing may be read into a connection that was
-/// closed.
+/// Documents that QNetworkAccessManager can transmit one attempt several times. A closed connection therefore
+/// does not prove that the server did not receive the request.
 void TestHttpJob::networkManagerResendsAfterDisconnect_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<qsizetype>(
-        "mostTransmissions"); // two at least; how many more depends on when Qt hears of the close
+        "mostTransmissions"); // The exact count depends on when Qt notices the disconnect.
     for (const char *method : {"POST", "PUT", "DELETE", "GET"}) {
-        QTest::addRow("%s, closed before the reply", method)
+        QTest::addRow("%s, closed before the response", method)
             << QByteArray(method) << QByteArray() << qsizetype(2);
-        QTest::addRow("%s, status line cut", method)
+        QTest::addRow("%s, truncated status line", method)
             << QByteArray(method) << QByteArray("HTTP/1.1 20") << qsizetype(4);
     }
 }

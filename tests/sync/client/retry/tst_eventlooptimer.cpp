@@ -26,7 +26,7 @@ void TestEventLoopTimer::firesOnce()
     QTimer::singleShot(25, Qt::PreciseTimer, &context, [&] { earlyFireCount = fireCount; });
     timer.start(Milliseconds(30));
     WAIT_COMPARE(fireCount, 1);
-    QCOMPARE(earlyFireCount, 0); // timers fire in the order of their deadlines
+    QCOMPARE(earlyFireCount, 0); // Timers fire in the order of their deadlines.
 }
 
 void TestEventLoopTimer::startReplacesPendingTimeout()

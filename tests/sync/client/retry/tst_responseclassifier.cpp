@@ -63,7 +63,7 @@ TransportReply incompleteReply(TransportReply::Completion completion, int status
     return reply;
 }
 
-/// What a Daybook server says, as somebody else's answer.
+/// Removes the Daybook-Protocol header, so that the response appears to come from a proxy.
 TransportReply withoutProtocol(TransportReply reply)
 {
     reply.headers.removeIf([](const auto &line) { return line.first == "Daybook-Protocol"; });
@@ -77,7 +77,7 @@ struct Expected
     QString code = {};
     bool countsTowardBackoff = true;
     std::optional<Milliseconds> retryAfter = {};
-    qint64 version = 0; ///< of the server's state; 0 where there is none
+    qint64 version = 0; ///< 0 if no server state is expected
     bool deleted = false;
     bool replayed = false;
 };
@@ -214,7 +214,7 @@ void TestResponseClassifier::addUnexpectedResponseRows()
     addRow("201 without ETag", create, serverReply(201, entry), unexpected);
     addRow("201 with two ETags", create, entryReply(201, 1, "\"1\"", {{"ETag", "\"1\""}}), unexpected);
     addRow("201 empty", create, serverReply(201), unexpected);
-    addRow("201 cut", create, serverReply(201, entry.chopped(5), {{"ETag", "\"1\""}}), unexpected);
+    addRow("201 truncated", create, serverReply(201, entry.chopped(5), {{"ETag", "\"1\""}}), unexpected);
     addRow("201 with other JSON", create, serverReply(201, "{\"ok\":true}", {{"ETag", "\"1\""}}), unexpected);
     addRow("200 HTML", create, foreignReply(200, page), unexpected);
     addRow("200 HTML with the protocol header", create, serverReply(200, page), unexpected);
@@ -223,15 +223,15 @@ void TestResponseClassifier::addUnexpectedResponseRows()
         addRow(qPrintable(QStringLiteral("redirect %1").arg(status)), create,
                foreignReply(status, {}, {{"Location", "http://elsewhere/"}}), unexpected);
     }
-    // No other status is believed without the header and a code of the protocol, whatever it says.
+    // Without the protocol header and a valid problem body, no other status is trusted.
     for (const int status :
          {400, 401, 403, 404, 409, 410, 412, 413, 422, 424, 451, 500, 501, 505, 507, 511}) {
-        addRow(qPrintable(QStringLiteral("foreign %1").arg(status)), update, foreignReply(status, page),
+        addRow(qPrintable(QStringLiteral("proxy %1").arg(status)), update, foreignReply(status, page),
                unexpected);
-        addRow(qPrintable(QStringLiteral("foreign %1 with Retry-After").arg(status)), update,
+        addRow(qPrintable(QStringLiteral("proxy %1 with Retry-After").arg(status)), update,
                foreignReply(status, page, {{"Retry-After", "9"}}), unexpected);
     }
-    addRow("refusal without the protocol header", update, withoutProtocol(problemReply(403, "FORBIDDEN")),
+    addRow("rejection without the protocol header", update, withoutProtocol(problemReply(403, "FORBIDDEN")),
            unexpected);
     addRow("401 without the protocol header", update, withoutProtocol(problemReply(401, "TOKEN_EXPIRED")),
            unexpected);
@@ -240,15 +240,16 @@ void TestResponseClassifier::addUnexpectedResponseRows()
     addRow("unknown code", update, problemReply(403, "SOMETHING_ELSE"),
            {Kind::Rejected, AttemptResult::Rejected, QStringLiteral("SOMETHING_ELSE")});
     addRow("code of another status", update, problemReply(404, "FORBIDDEN"), unexpected);
-    addRow("refusal cut", update, serverReply(403, "{\"type\":\"urn:daybook:problem:FORBID"), unexpected);
+    addRow("truncated rejection", update, serverReply(403, "{\"type\":\"urn:daybook:problem:FORBID"),
+           unexpected);
 
     using Completion = TransportReply::Completion;
     addRow("no connection", create, incompleteReply(Completion::NotConnected), notReachable);
     Expected proxy = notReachable;
-    addRow("proxy wants a sign-in", create, foreignReply(407, page), proxy);
+    addRow("proxy requires authentication", create, foreignReply(407, page), proxy);
     addRow("no reply", create, incompleteReply(Completion::NoReply),
            {Kind::Unknown, AttemptResult::Unknown, code(clientcode::noReply)});
-    addRow("cut or oversized reply", create, incompleteReply(Completion::NoReply, 201), unexpected);
+    addRow("truncated or oversized response", create, incompleteReply(Completion::NoReply, 201), unexpected);
     addRow("aborted", create, incompleteReply(Completion::Aborted),
            {Kind::Aborted, AttemptResult::Aborted, code(clientcode::aborted), false});
 }
@@ -259,9 +260,9 @@ void TestResponseClassifier::addThrottlingRows()
     const QString unexpectedCode = code(clientcode::unexpectedReply);
     for (const int status : {408, 425, 429, 502, 503, 504}) {
         const QString text = QString::number(status);
-        addRow(qPrintable(text + QStringLiteral(" of a gateway")), create, foreignReply(status, "<html>"),
+        addRow(qPrintable(text + QStringLiteral(" from a gateway")), create, foreignReply(status, "<html>"),
                throttled(unexpectedCode));
-        addRow(qPrintable(text + QStringLiteral(" of a gateway with Retry-After")), create,
+        addRow(qPrintable(text + QStringLiteral(" from a gateway with Retry-After")), create,
                foreignReply(status, "<html>", {{"Retry-After", "7"}}), throttled(unexpectedCode, seconds(7)));
     }
     addRow("429", create, problemReply(429, "RATE_LIMITED", {{"Retry-After", "2"}}),
@@ -275,7 +276,7 @@ void TestResponseClassifier::addThrottlingRows()
         headers.emplaceBack("Retry-After", retryAfter);
         return problemReply(503, "STORAGE_UNAVAILABLE", headers);
     };
-    const Headers date{{"Date", "Mon, 12 Jan 2026 10:00:00 GMT"}}; // a server whose clock is a day behind
+    const Headers date{{"Date", "Mon, 12 Jan 2026 10:00:00 GMT"}}; // The server's clock is a day behind.
     addRow("Retry-After date", create, storage("Mon, 12 Jan 2026 10:01:30 GMT", date),
            throttled(unavailable, seconds(90)));
     addRow("Retry-After date, no Date", create, storage("Tue, 13 Jan 2026 08:00:20 GMT"),
@@ -292,7 +293,7 @@ void TestResponseClassifier::addThrottlingRows()
                storage(invalid), throttled(unavailable));
     addRow("Retry-After twice", create, storage("5", {{"Retry-After", "6"}}), throttled(unavailable));
 
-    // On any other refusal of this server it means: the same operation, again, then.
+    // Retry-After turns any other rejection by the server into a temporary failure.
     const Headers retryAfterHeader{{"Retry-After", "5"}};
     addRow("400 with Retry-After", create, problemReply(400, "MALFORMED_REQUEST", retryAfterHeader),
            throttled(code(ProblemCode::MalformedRequest), seconds(5)));
@@ -304,7 +305,7 @@ void TestResponseClassifier::addThrottlingRows()
            throttled(code(ProblemCode::EntryNotFound), seconds(5)));
     addRow("500 with Retry-After", create, problemReply(500, "INTERNAL_ERROR", retryAfterHeader),
            throttled(code(ProblemCode::InternalError), seconds(5)));
-    addRow("422 with nonsense in Retry-After", create,
+    addRow("422 with invalid Retry-After", create,
            problemReply(422, "VALIDATION_FAILED", {{"Retry-After", "-1"}}),
            rejected(ProblemCode::ValidationFailed));
     addRow("201 with Retry-After", create, entryReply(201, 1, "\"1\"", retryAfterHeader), acknowledged(1));
@@ -391,7 +392,7 @@ void TestResponseClassifier::classifiesOperationResponse()
     QCOMPARE(response.outcome.httpStatus, reply.status);
 }
 
-/// The server keeps nothing of a deleted entry, and its stored replies to what came before no values.
+/// After an entry is deleted, the server clears the entry's values in its stored responses.
 void TestResponseClassifier::blankedReplayKeepsSentFields()
 {
     EntryFields sent;
@@ -417,20 +418,20 @@ void TestResponseClassifier::classifiesReceipt_data()
     const Expected notExecuted{Kind::Rejected, AttemptResult::NotExecuted};
     addRow("executed", update, receiptReply(200, update), acknowledged(4));
     addRow("executed", deletion, receiptReply(204, deletion), acknowledged(4, true));
-    addRow("judged and refused", update, receiptReply(412, update), notExecuted);
-    addRow("of another entry", update, receiptReply(200, update, otherId), unexpected);
-    addRow("of another type", update, receiptReply(200, deletion), unexpected);
+    addRow("executed and rejected", update, receiptReply(412, update), notExecuted);
+    addRow("other entry", update, receiptReply(200, update, otherId), unexpected);
+    addRow("other operation type", update, receiptReply(200, deletion), unexpected);
     addRow("unknown", update, problemReply(404, "OPERATION_UNKNOWN"),
            {Kind::Rejected, AttemptResult::NotExecuted, code(ProblemCode::OperationUnknown)});
-    addRow("foreign 404", update, foreignReply(404, "<html>"), unexpected);
-    addRow("the question is refused", update, problemReply(403, "FORBIDDEN"),
+    addRow("proxy 404", update, foreignReply(404, "<html>"), unexpected);
+    addRow("receipt request rejected", update, problemReply(403, "FORBIDDEN"),
            {Kind::ServerError, AttemptResult::Rejected, code(ProblemCode::Forbidden)});
     addRow("401", update, problemReply(401, "TOKEN_EXPIRED"), sessionExpired(ProblemCode::TokenExpired));
     addRow("503", update, problemReply(503, "STORAGE_UNAVAILABLE"),
            throttled(code(ProblemCode::StorageUnavailable)));
 }
 
-/// What was given up is asked for instead of being sent.
+/// The response to a canceled operation is its receipt.
 void TestResponseClassifier::classifiesReceipt()
 {
     QFETCH(const OperationType, type);

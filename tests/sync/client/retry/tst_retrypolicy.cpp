@@ -9,7 +9,7 @@ namespace daybook::tst_retrypolicy {
 
 namespace {
 
-/// Random bits that are all the same: the ends of a range.
+/// Returns constant bits, to test the bounds of a random range.
 class FixedRandom final : public Random
 {
 public:
@@ -45,7 +45,7 @@ void TestRetryPolicy::operationBackoffDoublesUpToOneHour_data()
     const QList<qint64> seconds = {1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048, 3600, 3600};
     for (int i = 0; i < seconds.size(); ++i)
         QTest::addRow("attempt %d", i + 1) << i + 1 << seconds[i] * 1000;
-    QTest::newRow("none yet") << 0 << qint64(1000);
+    QTest::newRow("no attempts") << 0 << qint64(1000);
     QTest::newRow("a million") << 1'000'000 << qint64(3'600'000);
 }
 
@@ -107,9 +107,9 @@ void TestRetryPolicy::jitterIsUniform()
 void TestRetryPolicy::parsesHttpDates_data()
 {
     QTest::addColumn<QByteArray>("text");
-    QTest::addColumn<QString>("iso"); // empty: no date
+    QTest::addColumn<QString>("iso"); // Empty if the text is invalid.
     const QString sunday = QStringLiteral("1994-11-06T08:49:37Z");
-    QTest::newRow("current form") << QByteArray("Sun, 06 Nov 1994 08:49:37 GMT") << sunday;
+    QTest::newRow("IMF-fixdate") << QByteArray("Sun, 06 Nov 1994 08:49:37 GMT") << sunday;
     QTest::newRow("RFC 850") << QByteArray("Sunday, 06-Nov-94 08:49:37 GMT") << sunday;
     QTest::newRow("asctime") << QByteArray("Sun Nov  6 08:49:37 1994") << sunday;
     QTest::newRow("RFC 850, ahead") << QByteArray("Monday, 06-Nov-75 08:49:37 GMT")
@@ -143,14 +143,14 @@ void TestRetryPolicy::estimatesClockOffset()
             reply.headers = {{"Date", date}};
         return clockOffset(reply, sentAt, sentAt + Milliseconds(receivedAfter));
     };
-    // The middle of the second told, seen from the middle of the exchange.
+    // The estimate compares the middle of the Date second with the middle of the request.
     QCOMPARE(offset("Tue, 13 Jan 2026 08:00:00 GMT", 0), std::optional(Milliseconds(500)));
     QCOMPARE(offset("Tue, 13 Jan 2026 08:00:00 GMT", 1000), std::optional(Milliseconds(0)));
     QCOMPARE(offset("Tue, 13 Jan 2026 09:00:00 GMT", 1000), std::optional(Milliseconds(3'600'000)));
     QCOMPARE(offset("Mon, 12 Jan 2026 08:00:00 GMT", 1000), std::optional(Milliseconds(-86'400'000)));
     QCOMPARE(offset("soon", 1000), std::nullopt);
     QCOMPARE(offset({}, 1000), std::nullopt);
-    QCOMPARE(offset("Tue, 13 Jan 2026 08:00:00 GMT", -5000), std::nullopt); // set back meanwhile
+    QCOMPARE(offset("Tue, 13 Jan 2026 08:00:00 GMT", -5000), std::nullopt); // The clock was set back.
 }
 
 DAYBOOK_TEST(TestRetryPolicy)

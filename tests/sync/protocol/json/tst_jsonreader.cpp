@@ -44,20 +44,20 @@ void TestJsonReader::rejectsInvalidJson_data()
 {
     QTest::addColumn<QByteArray>("text");
     const auto row = [](const char *name, const QByteArray &text) { QTest::newRow(name) << text; };
-    row("nothing", "");
+    row("empty", "");
     row("only white space", " \r\n\t");
     row("byte order mark", "\xEF\xBB\xBF{}");
     row("UTF-16", QByteArray("\xFF\xFE{\0}\0", 6));
-    row("text behind", "{} x");
-    row("second value behind", "{}{}");
-    row("comma behind", "{},");
-    row("NUL behind", QByteArray("{}\0", 3));
+    row("trailing text", "{} x");
+    row("second value", "{}{}");
+    row("trailing comma", "{},");
+    row("trailing NUL", QByteArray("{}\0", 3));
     row("form feed as white space", "\f{}");
     row("no-break space as white space", "\xC2\xA0{}");
-    row("cut object", R"({"a":1)");
-    row("cut name", R"({"a)");
-    row("cut number", "-");
-    row("cut literal", "tru");
+    row("truncated object", R"({"a":1)");
+    row("truncated name", R"({"a)");
+    row("truncated number", "-");
+    row("truncated literal", "tru");
     row("wrong bracket", "[}");
     row("no colon", R"({"a" 1})");
     row("no comma", "[1 2]");
@@ -79,23 +79,23 @@ void TestJsonReader::rejectsInvalidJson_data()
     row("negative leading zero", "-01");
     row("plus", "+1");
     row("no digit before the point", ".5");
-    row("no digit behind the point", "1.");
+    row("no digit after the point", "1.");
     row("no digit between point and e", "1.e1");
     row("no exponent digits", "1e");
     row("sign without exponent digits", "1e+");
     row("hexadecimal", "0x10");
     row("group separators", "1,000");
     row("digits of another script", "\xD9\xA1");
-    row("raw line break in a text", "\"a\nb\"");
-    row("raw tab in a text", "\"a\tb\"");
-    row("raw NUL in a text", QByteArray("\"a\0b\"", 5));
+    row("raw line break in a string", "\"a\nb\"");
+    row("raw tab in a string", "\"a\tb\"");
+    row("raw NUL in a string", QByteArray("\"a\0b\"", 5));
     row("unknown escape", R"("\x41")");
-    row("cut escape", R"("\u12")");
-    row("escape that is no hex", R"("\u12G4")");
+    row("truncated escape", R"("\u12")");
+    row("non-hexadecimal escape", R"("\u12G4")");
     row("lone high surrogate", R"("\uD800")");
-    row("lone high surrogate with text behind", R"("\uD800 and much more")");
+    row("lone high surrogate before text", R"("\uD800 and much more")");
     row("lone low surrogate", R"("\uDC00")");
-    row("lone low surrogate with text behind", R"("\uDC00 and much more")");
+    row("lone low surrogate before text", R"("\uDC00 and much more")");
     row("high surrogate twice", R"("\uD83D\uD83D\uDE00")");
     row("surrogates in the wrong order", R"("\uDE00\uD83D")");
     row("high surrogate before another escape", R"("\uD800\n and much more")");
@@ -105,15 +105,15 @@ void TestJsonReader::rejectsInvalidJson_data()
     row("overlong NUL", "\"\xC0\x80\"");
     row("beyond Unicode", "\"\xF4\x90\x80\x80\"");
     row("stray continuation byte", "\"\x80\"");
-    row("cut UTF-8", "\"\xE6\x97\"");
+    row("truncated UTF-8", "\"\xE6\x97\"");
     row("Latin-1", "\"Gr\xF6\xDF"
                    "e\"");
     row("invalid UTF-8 in a name", "{\"\xFF\":1}");
-    row("member twice", R"({"a":1,"a":2})");
-    row("member twice with the same value", R"({"a":1,"b":0,"a":1})");
-    row("member twice, once escaped", R"({"a":1,"\u0061":2})");
-    row("member twice deep inside", R"({"a":[{"b":{"c":1,"c":2}}]})");
-    row("empty name twice", R"({"":1,"":2})");
+    row("duplicate member", R"({"a":1,"a":2})");
+    row("duplicate member with the same value", R"({"a":1,"b":0,"a":1})");
+    row("duplicate member, escaped", R"({"a":1,"\u0061":2})");
+    row("nested duplicate member", R"({"a":[{"b":{"c":1,"c":2}}]})");
+    row("duplicate empty name", R"({"":1,"":2})");
     row("too many values", '[' + QByteArray("[],").repeated(maximumJsonValues) + "[]]");
     row("too many members", wide(maximumJsonMembers + 1));
     row("too deep", nested(maximumJsonDepth + 1));
@@ -184,7 +184,7 @@ void TestJsonReader::preservesNumberDigits_data()
 void TestJsonReader::preservesNumberDigits()
 {
     QFETCH(QByteArray, number);
-    // At the end of the text, behind a member and amid others the parser takes different paths.
+    // The parser has different code paths for a number at the end of input, in an object and in an array.
     for (const QByteArray &text :
          {number, R"({"a":)" + number + '}', '[' + number + " , 1, 2, 3, 4, 5, 6, 7, 8, 9]"}) {
         const auto result = readJson(text);
@@ -206,7 +206,7 @@ void TestJsonReader::decodesStrings_data()
     QTest::newRow("escapes") << QByteArray(R"("\"\\\/\b\f\n\r\t\u00e9")") << u"\"\\/\b\f\n\r\té"_s;
     QTest::newRow("escaped NUL") << QByteArray(R"("a\u0000b")") << QString(u"a\0b"_s);
     QTest::newRow("escaped pair") << QByteArray(R"("\uD83D\uDE00")") << u"😀"_s;
-    QTest::newRow("escaped pair, text behind") << QByteArray(R"("\ud83d\ude00 and more")") << u"😀 and more"_s;
+    QTest::newRow("escaped pair before text") << QByteArray(R"("\ud83d\ude00 and more")") << u"😀 and more"_s;
     QTest::newRow("plain") << QByteArray("\"日本語😀\"") << u"日本語😀"_s;
     QTest::newRow("last code point") << QByteArray("\"\xF4\x8F\xBF\xBF\"")
                                      << QString::fromUcs4(U"\U0010FFFF", 1);
@@ -263,7 +263,7 @@ void TestJsonReader::reportsPointerOfExponentOverflow()
 
 void TestJsonReader::readsLongStringsAndKeys()
 {
-    // Longer than the parser's own buffer, with escapes spread over it.
+    // Longer than the parser's buffer, with escapes throughout.
     const QString expected = u"é\n日"_s.repeated(20'000);
     const QByteArray escaped = QByteArray(R"(\u00e9\n日)").repeated(20'000);
     const auto result = readJson("{\"" + escaped + "\":\"" + escaped + "\"}");

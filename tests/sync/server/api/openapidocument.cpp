@@ -86,10 +86,10 @@ QString OpenApiDocument::validateResponse(const QString &name, const ServerRespo
 {
     const QString status = QString::number(response.status);
     const QString code =
-        QJsonDocument::fromJson(response.body).object()["code"_L1].toString(); // only problems have one
+        QJsonDocument::fromJson(response.body).object()["code"_L1].toString(); // empty unless it is a problem
     const QString label = (name + u' ' + status + u' ' + code).trimmed();
     if (!responses().contains(label) && !commonCodes().contains(code))
-        return label + u" is not described"_s;
+        return label + u" is not documented"_s;
     const QJsonObject responses = operation(name)["responses"_L1].toObject();
     const QJsonObject definition =
         resolved(responses[responses.contains(status) ? status : u"default"_s].toObject());
@@ -115,7 +115,7 @@ QString OpenApiDocument::validateWebhook(const QString &name,
         described.insert(parameter["name"_L1].toString(),
                          QRegularExpression(parameter["schema"_L1]["pattern"_L1].toString()));
     if (headers.size() != described.size())
-        return u"it has other headers"_s;
+        return u"the headers differ from the documented ones"_s;
     for (const auto &[header, value] : headers)
         if (!described.value(QString::fromLatin1(header), QRegularExpression(u"$^"_s))
                  .match(QString::fromLatin1(value))
@@ -132,9 +132,9 @@ QString OpenApiDocument::validateValue(const QJsonObject &reference, const QJson
     if (schema.contains("type"_L1) && !isOfType(schema["type"_L1], value))
         return u"is of type "_s + jsonTypeName(value);
     if (schema.contains("enum"_L1) && !schema["enum"_L1].toArray().contains(value))
-        return u"is none of the known ones"_s;
+        return u"is not in the enum"_s;
     if (schema.contains("const"_L1) && schema["const"_L1] != value)
-        return u"is not the only one there is"_s;
+        return u"differs from the constant"_s;
     if (value.isObject() && schema.contains("properties"_L1))
         return validateObject(schema, value.toObject());
     for (const QJsonValue &item : value.toArray())
@@ -152,7 +152,7 @@ QString OpenApiDocument::validateObject(const QJsonObject &schema, const QJsonOb
     const QJsonObject properties = schema["properties"_L1].toObject();
     for (const QString &name : value.keys()) {
         if (!properties.contains(name))
-            return name + u" is not described"_s;
+            return name + u" is not documented"_s;
         if (const QString violation = validateValue(properties[name].toObject(), value[name]);
             !violation.isEmpty())
             return name + u' ' + violation;

@@ -7,28 +7,29 @@
 
 namespace daybook::server {
 
-/// openapi.json, to be held against what the server does.
+/// Validates requests and responses against openapi.json.
 class OpenApiDocument
 {
 public:
     explicit OpenApiDocument(const QByteArray &json);
 
-    /// `GET /livez`, and so on.
+    /// Returns the documented operations, such as `GET /livez`.
     QStringList operations() const;
-    /// `POST /v1/accounts 409 USERNAME_TAKEN`, and so on; those that any request may get are left out.
+    /// Returns the documented responses, such as `POST /v1/accounts 409 USERNAME_TAKEN`, except
+    /// commonCodes().
     QStringList responses() const;
-    /// The codes that any request may get.
+    /// Returns the problem codes that any operation can return.
     QStringList commonCodes() const;
 
     QJsonObject schema(const QString &name) const;
-    /// What of \p reply, which came to \p operation, is not as described; empty where all is.
+    /// Returns how \p response to \p operation violates the document, or an empty string.
     QString validateResponse(const QString &operation, const ServerResponse &response) const;
-    /// The same of a request that the server sends.
+    /// Returns how a webhook request violates the document, or an empty string.
     QString validateWebhook(const QString &name, const QList<std::pair<QByteArray, QByteArray>> &headers,
                             const QByteArray &body) const;
-    /// What of \p value is not as \p schema says; a member that it does not name is a fault too.
+    /// Returns how \p value violates \p schema, or an empty string. Undocumented members are violations.
     QString validateValue(const QJsonObject &schema, const QJsonValue &value) const;
-    /// The references that lead nowhere.
+    /// Returns the `$ref` targets that do not exist.
     QStringList brokenReferences() const;
 
 private:
@@ -40,7 +41,7 @@ private:
     QJsonObject m_document;
 };
 
-/// The problem codes that a description names.
+/// Returns the problem codes mentioned in \p text.
 QStringList problemCodesIn(const QString &text);
 
 } // namespace daybook::server

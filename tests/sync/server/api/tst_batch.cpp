@@ -3,7 +3,7 @@
 
 namespace daybook::server::tst_batch {
 
-/// Many operations in one request: the same answers as if each had come alone.
+/// Tests that operations in a batch get the same responses as standalone requests.
 class TestBatch : public TwoUserServiceTest
 {
     Q_OBJECT
@@ -46,36 +46,36 @@ void TestBatch::executesOperations_data()
     const Step otherEntry = create("k9", "9", entryTwo).expect(201, "\"1\"", executed);
     const Step dependent = update("k3", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED");
 
-    row("nothing", {}, {}, "", 0);
-    row("one", {}, {created}, "ann 1 1500", 1);
-    row("in the order given", {},
+    row("empty batch", {}, {}, "", 0);
+    row("single operation", {}, {created}, "ann 1 1500", 1);
+    row("runs in order", {},
         {created, otherEntry, changed, remove("k3", "\"2\"").expect(204, "\"3\"", executed)},
         "ann 3 0 deleted; ann 1 9000", 4);
-    row("a refusal holds its own entry only", {created}, {conflicting, otherEntry, dependent},
+    row("rejection blocks only the same entry", {created}, {conflicting, otherEntry, dependent},
         "ann 1 1500; ann 1 9000", 3);
-    row("all behind a refusal", {created},
+    row("rejection blocks all later operations", {created},
         {conflicting, dependent, remove("k4", "\"1\"").expect(424, "DEPENDENCY_FAILED")}, "ann 1 1500", 2);
-    row("what is not valid behind a refusal hears so", {created},
+    row("invalid operation after rejection keeps its own error", {created},
         {conflicting, update("k3", "", "4").expect(428, "PRECONDITION_REQUIRED")}, "ann 1 1500", 2);
-    row("a refusal that is not stored counts too", {created},
+    row("unrecorded rejection blocks", {created},
         {update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"), dependent}, "ann 1 1500", 1);
-    row("a create that is not valid holds what comes behind it", {},
-        {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"), dependent}, "", 0);
-    row("what is no operation counts too", {created},
+    row("invalid create blocks", {}, {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"), dependent}, "",
+        0);
+    row("unsupported method blocks", {created},
         {Step{.method = "PATCH", .target = "/v1/entries/" + entryOne, .key = "k2"}.expect(
              405, "METHOD_NOT_ALLOWED"),
          dependent},
         "ann 1 1500", 1);
-    row("a replayed refusal counts as one", {created, conflicting},
+    row("replayed rejection blocks", {created, conflicting},
         {update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", replayed), dependent}, "ann 1 1500", 2);
-    row("a replay behind a refusal is a replay", {created, changed},
+    row("replay after rejection is not blocked", {created, changed},
         {update("k4", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executed),
          update("k2", "\"1\"", "3").expect(200, "\"2\"", replayed),
          update("k5", "\"2\"", "4").expect(424, "DEPENDENCY_FAILED")},
         "ann 2 3000", 3);
-    row("the same twice", {}, {created, create("k1", "1.5").expect(201, "\"1\"", replayed), changed},
-        "ann 2 3000", 2);
-    row("a reused key", {},
+    row("duplicate in the same batch", {},
+        {created, create("k1", "1.5").expect(201, "\"1\"", replayed), changed}, "ann 2 3000", 2);
+    row("reused key", {},
         {created, create("k1", "2", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")},
         "ann 1 1500", 1);
 }
@@ -120,25 +120,23 @@ void TestBatch::rejectsInvalidElementIndividually_data()
     };
     const QByteArray post = R"("method":"POST","path":"/v1/entries","body":)";
     const QByteArray body = createJson(entryOne, "1");
-    row("no object", "7", "null", "VALIDATION_FAILED");
-    row("nothing in it", "{}", "null", "VALIDATION_FAILED");
-    row("no id", "{" + post + body + "}", "null", "IDEMPOTENCY_KEY_MISSING");
-    row("an id that is none", R"({"operationId":"a b",)" + post + body + "}", "\"a b\"",
-        "IDEMPOTENCY_KEY_INVALID");
-    row("an id that is a number", R"({"operationId":7,)" + post + body + "}", "null", "VALIDATION_FAILED");
-    row("a member that is not known", R"({"operationId":"k","x":1,)" + post + body + "}", "\"k\"",
-        "VALIDATION_FAILED");
-    row("no body", R"({"operationId":"k","method":"POST","path":"/v1/entries"})", "\"k\"", "MALFORMED_JSON");
-    row("a body that is no object", R"({"operationId":"k",)" + post + "[]}", "\"k\"", "VALIDATION_FAILED");
-    row("a long body", R"({"operationId":"k",)" + post + '"' + QByteArray(64 * 1024, 'x') + "\"}", "\"k\"",
+    row("not an object", "7", "null", "VALIDATION_FAILED");
+    row("empty object", "{}", "null", "VALIDATION_FAILED");
+    row("missing ID", "{" + post + body + "}", "null", "IDEMPOTENCY_KEY_MISSING");
+    row("invalid ID", R"({"operationId":"a b",)" + post + body + "}", "\"a b\"", "IDEMPOTENCY_KEY_INVALID");
+    row("numeric ID", R"({"operationId":7,)" + post + body + "}", "null", "VALIDATION_FAILED");
+    row("unknown member", R"({"operationId":"k","x":1,)" + post + body + "}", "\"k\"", "VALIDATION_FAILED");
+    row("missing body", R"({"operationId":"k","method":"POST","path":"/v1/entries"})", "\"k\"",
+        "MALFORMED_JSON");
+    row("body is not an object", R"({"operationId":"k",)" + post + "[]}", "\"k\"", "VALIDATION_FAILED");
+    row("oversized body", R"({"operationId":"k",)" + post + '"' + QByteArray(64 * 1024, 'x') + "\"}", "\"k\"",
         "PAYLOAD_TOO_LARGE");
-    row("a path that is none", R"({"operationId":"k","method":"POST","path":"/v1/nowhere"})", "\"k\"",
-        "NOT_FOUND");
-    row("a method that is none", R"({"operationId":"k","method":"PATCH","path":"/v1/entries"})", "\"k\"",
+    row("unknown path", R"({"operationId":"k","method":"POST","path":"/v1/nowhere"})", "\"k\"", "NOT_FOUND");
+    row("unsupported method", R"({"operationId":"k","method":"PATCH","path":"/v1/entries"})", "\"k\"",
         "METHOD_NOT_ALLOWED");
-    row("no operation on an entry", R"({"operationId":"k","method":"GET","path":"/livez"})", "\"k\"",
+    row("not an entry operation", R"({"operationId":"k","method":"GET","path":"/livez"})", "\"k\"",
         "VALIDATION_FAILED");
-    row("a batch", R"({"operationId":"k","method":"POST","path":"/v1/batch","body":{"operations":[]}})",
+    row("nested batch", R"({"operationId":"k","method":"POST","path":"/v1/batch","body":{"operations":[]}})",
         "\"k\"", "VALIDATION_FAILED");
 }
 
@@ -185,13 +183,13 @@ void TestBatch::rejectsInvalidEnvelope_data()
     const auto row = [](const char *name, const QByteArray &body, int status, const char *code) {
         QTest::newRow(name) << body << status << QString::fromLatin1(code);
     };
-    row("too many", envelope(101), 422, "VALIDATION_FAILED");
-    row("too long", envelope(1) + QByteArray(1024 * 1024, ' '), 413, "PAYLOAD_TOO_LARGE");
-    row("cut off", envelope(1).chopped(1), 400, "MALFORMED_JSON");
-    row("not JSON in the second", envelope(2).replace(",{", ",{x"), 400, "MALFORMED_JSON");
-    row("no object", "[]", 422, "VALIDATION_FAILED");
-    row("no operations", "{}", 422, "VALIDATION_FAILED");
-    row("something else in it", envelope(1).chopped(1) + ",\"x\":1}", 422, "VALIDATION_FAILED");
+    row("too many operations", envelope(101), 422, "VALIDATION_FAILED");
+    row("too large", envelope(1) + QByteArray(1024 * 1024, ' '), 413, "PAYLOAD_TOO_LARGE");
+    row("truncated", envelope(1).chopped(1), 400, "MALFORMED_JSON");
+    row("malformed second element", envelope(2).replace(",{", ",{x"), 400, "MALFORMED_JSON");
+    row("not an object", "[]", 422, "VALIDATION_FAILED");
+    row("missing operations", "{}", 422, "VALIDATION_FAILED");
+    row("unknown member", envelope(1).chopped(1) + ",\"x\":1}", 422, "VALIDATION_FAILED");
 }
 
 void TestBatch::rejectsInvalidEnvelope()

@@ -6,7 +6,7 @@ namespace daybook::server::tst_changefeed {
 
 using namespace std::chrono_literals;
 
-/// Reading what has changed, page by page, and waiting for the next change.
+/// Tests paging, cursors and long polling of the change feed.
 class TestChangeFeed : public TwoUserServiceTest
 {
     Q_OBJECT
@@ -40,7 +40,8 @@ private:
             m_service->send(changesRequest(QStringLiteral("cursor=%1&limit=%2").arg(cursor).arg(limit)));
         return decodeChangePage(response.body).value();
     }
-    /// `number version` of each, with `deleted` for a tombstone.
+    /// Returns the first digit of the ID and the version of each change, followed by `deleted` for a
+    /// tombstone.
     static QStringList summarize(const ChangePage &page)
     {
         QStringList lines;
@@ -99,7 +100,7 @@ void TestChangeFeed::pagingReturnsEveryChange()
     QCOMPARE(all, expected);
 }
 
-/// Clients take no reply of more than 1 MiB.
+/// Clients reject responses larger than 1 MiB.
 void TestChangeFeed::limitsPageSizeInBytes()
 {
     QList<Step> steps;
@@ -122,8 +123,8 @@ void TestChangeFeed::limitsPageSizeInBytes()
 
 void TestChangeFeed::validatesQuery_data()
 {
-    QTest::addColumn<QString>("query"); // %1 is a good cursor
-    QTest::addColumn<QString>("code");  // empty: accepted
+    QTest::addColumn<QString>("query"); // %1 is a valid cursor
+    QTest::addColumn<QString>("code");  // empty if accepted
     const auto row = [](const char *query, const char *code) {
         QTest::newRow(query) << QString::fromLatin1(query) << QString::fromLatin1(code);
     };
@@ -166,7 +167,7 @@ void TestChangeFeed::restoreExpiresCursors()
     QVERIFY(fetchPage({}).nextCursor != cursor);
 }
 
-/// Whoever saw the lost version 2 must not write over another one.
+/// A client that saw the lost version 2 must not be able to overwrite a different version 2.
 void TestChangeFeed::restoreNeverReusesVersions()
 {
     m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false")});
@@ -177,13 +178,13 @@ void TestChangeFeed::restoreNeverReusesVersions()
                          update("k4", "\"1768291200\"", "4").expect(200, "\"1768291201\"", "false"),
                          create("k5", "5", entryTwo).expect(201, "\"1768291200\"", "false")});
 
-    m_service = std::make_unique<TwoUserService>(m_seed); // the same backup once more
+    m_service = std::make_unique<TwoUserService>(m_seed); // Restore the same backup again.
     m_service->clock.advance(60s);
     QVERIFY(m_service->service().beginEpoch());
     m_service->runSteps({create("k6", "6").expect(201, "\"1768291260\"", "false")});
 }
 
-/// Nobody said `restored`, and others wrote so much since that the numbers of the lost changes are in use.
+/// The operator did not run `restored`, and new writes have reused the lost change numbers.
 void TestChangeFeed::detectsUnannouncedRestore()
 {
     const ChangePage before = fetchPage({});
@@ -192,10 +193,10 @@ void TestChangeFeed::detectsUnannouncedRestore()
     m_service->runSteps({update("k2", "\"1\"", "2").expect(200, "\"2\"", "false")});
     const QString laptopCursor = fetchPage({}).nextCursor;
 
-    m_service = std::make_unique<TwoUserService>(m_seed); // the backup, from before all that
+    m_service = std::make_unique<TwoUserService>(m_seed); // Restore the initial backup.
     m_service->runSteps({create("k3", "3", entryTwo).expect(201, "\"1\"", "false"),
                          create("k4", "4").expect(201, "\"1\"", "false")});
-    QCOMPARE(summarize(fetchPage(before.nextCursor)).size(), 2); // saw nothing that is lost
+    QCOMPARE(summarize(fetchPage(before.nextCursor)).size(), 2); // This cursor predates the lost changes.
     for (const QString &cursor : {desktopCursor, laptopCursor, before.nextCursor})
         QCOMPARE(problemCode(m_service->send(changesRequest(QStringLiteral("cursor=") + cursor))),
                  QStringLiteral("CURSOR_EXPIRED"));
@@ -208,7 +209,7 @@ void TestChangeFeed::detectsUnannouncedRestore()
 void TestChangeFeed::longPollReturnsOnChange_data()
 {
     QTest::addColumn<bool>("inBatch");
-    QTest::newRow("alone") << false;
+    QTest::newRow("standalone") << false;
     QTest::newRow("in a batch") << true;
 }
 
@@ -232,7 +233,7 @@ void TestChangeFeed::longPollReturnsOnChange()
     QCOMPARE(bob.get().status, 200);
 }
 
-/// Though the time is not over for which it would have waited: others come at once.
+/// The timer must not keep a completed request in memory until its deadline.
 void TestChangeFeed::completedLongPollReleasesRequest()
 {
     ServerRequest request = changesRequest(QStringLiteral("wait=30"));
@@ -242,7 +243,7 @@ void TestChangeFeed::completedLongPollReleasesRequest()
     m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false")});
     QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     const auto isReleased = [&] {
-        fetchPage({}); // a thread of the storage keeps its last work until the next
+        fetchPage({}); // An executor thread keeps its last task until it runs another.
         return request.body.isDetached();
     };
     QVERIFY(QTest::qWaitFor(isReleased, beforeExpiryTimeoutMs));
@@ -270,7 +271,7 @@ void TestChangeFeed::longPollReturnsOnShutdown()
     QCOMPARE(later.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
 }
 
-/// Each operation makes all who wait look again, also one that changes nothing.
+/// Every successful operation, even a replay, wakes all long polls of the account.
 void TestChangeFeed::manyLongPollsDoNotBlockOtherAccounts()
 {
     const Step step = create("k1", "1").expect(201, "\"1\"", "false");
@@ -291,8 +292,8 @@ void TestChangeFeed::manyLongPollsDoNotBlockOtherAccounts()
     QCOMPARE(problemCode(rejection), QStringLiteral("RATE_LIMITED"));
     QCOMPARE(headerValue(rejection, "Retry-After"), QByteArray("5"));
 
-    // On PostgreSQL each repeat waits for the claim of others, and on a busy computer the last of many would
-    // be told "in progress".
+    // On PostgreSQL, duplicates wait for each other's claim. On a busy machine, the last of many would time
+    // out as "in progress".
     const size_t concurrency = qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? 25 : 1000;
     for (size_t sent = 0; sent < 1000; sent += concurrency) {
         std::vector<std::future<ServerResponse>> duplicates(concurrency);

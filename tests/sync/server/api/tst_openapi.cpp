@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Whether the server's reader takes a body.
+/// Returns whether the server's decoder accepts a body.
 using Accepts = std::function<bool(const QByteArray &)>;
 
 template<typename T>
@@ -41,7 +41,7 @@ bool acceptsOperation(const QByteArray &element)
 
 QByteArray json(const QJsonObject &object) { return QJsonDocument(object).toJson(QJsonDocument::Compact); }
 
-/// \p request with that header line instead of its own; without it where \p value is null.
+/// Returns \p request with the header \p name set to \p value, or removed if \p value is null.
 ServerRequest withHeader(ServerRequest request, const char *name, const QByteArray &value)
 {
     request.headers.removeIf([name](const auto &line) { return line.first == name; });
@@ -56,7 +56,7 @@ ServerRequest withBody(ServerRequest request, const QByteArray &body)
     return request;
 }
 
-/// What is wrong with a request independently of what it asks for.
+/// Returns copies of \p request, each with one invalid header or an invalid body.
 QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAccount &expired)
 {
     QList<ServerRequest> variants;
@@ -82,7 +82,7 @@ QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAcc
 
 } // namespace
 
-/// The description is held against the server, so that neither changes without the other.
+/// Tests that openapi.json matches the behavior of the server.
 class TestOpenApi : public QObject
 {
     Q_OBJECT
@@ -123,7 +123,7 @@ private Q_SLOTS:
 
     void requestSchemasMatchDecoders_data()
     {
-        QTest::addColumn<QByteArray>("encoded"); // by the client, with all it can say
+        QTest::addColumn<QByteArray>("encoded"); // with every optional member
         QTest::addColumn<Accepts>("isAccepted");
 
         const EntryFields fields{*Decimal::fromJsonNumber("1.5"),
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QStringList unobserved;
         for (const QString &response : m_api->responses())
             if (!m_observed.contains(response) &&
-                !response.endsWith("OPERATION_IN_PROGRESS"_L1)) // see tst_idempotency
+                !response.endsWith("OPERATION_IN_PROGRESS"_L1)) // covered by tst_service
                 unobserved.append(response);
         QVERIFY2(unobserved.isEmpty(), qPrintable(unobserved.join(u"; "_s)));
     }
@@ -228,7 +228,7 @@ private:
     }
     void sendAndValidate(const Step &step) { sendAndValidate(makeRequest(step, m_ann)); }
 
-    /// Each operation once, in an order in which all succeed.
+    /// Returns one request per operation, in an order in which all succeed.
     QList<ServerRequest> validRequests() const
     {
         const auto requestAsAnn = [this](const QByteArray &method, const QByteArray &target,
@@ -251,7 +251,7 @@ private:
         return requests;
     }
 
-    /// What the state of the entries forbids; entry one is deleted, entry two is there.
+    /// Expects that entry one is deleted and entry two exists.
     void sendRejectedEntryRequests()
     {
         const QByteArray unknownId = "33333333-3333-4333-8333-333333333333";
@@ -282,7 +282,7 @@ private:
         sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrong), m_ann));
     }
 
-    /// After the stored responses have expired, and where nobody can make an account any more.
+    /// Provokes the errors for expired responses and closed registration, then signs out.
     void retryAfterExpiry()
     {
         for (const Step &step : {update("k16", "\"1\"", "3", entryTwo), remove("k17", "\"2\"", entryTwo),

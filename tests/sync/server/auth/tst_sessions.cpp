@@ -30,7 +30,7 @@ ServerRequest signInRequest(const QString &username, const QString &password)
 
 } // namespace
 
-/// Accounts, sessions and the rotation of their tokens.
+/// Tests accounts, sessions and token rotation.
 class TestSessions : public QObject
 {
     Q_OBJECT
@@ -87,7 +87,7 @@ void TestSessions::init()
 
 void TestSessions::cleanup() { m_fixture.reset(); }
 
-/// 404 where the token is accepted, 401 where not.
+/// Returns 404 if \p accessToken is accepted and 401 if it is not.
 int TestSessions::statusWith(const QByteArray &accessToken)
 {
     ServerRequest request{"GET", "/v1/entries/11111111-1111-4111-8111-111111111111", {}, {}, {}};
@@ -100,25 +100,26 @@ TestAccount TestSessions::refreshed(const QByteArray &token)
     return accountFromSession(m_fixture->send(refreshRequest(token)));
 }
 
-/// Each step is a letter and the number of a pair (1 is the one of the sign-in, each success of a refresh
-/// makes the next): `r1` refreshes with it, `u1` uses its access token; `!` behind it expects a refusal. `+N`
-/// lets N seconds pass.
+/// Each step is a letter and a pair number. Pair 1 comes from the sign-in, and each successful refresh adds
+/// the next. `r1` refreshes with pair 1, `u1` uses its access token, and a trailing `!` expects a 401. `+N`
+/// advances the clock by N seconds.
 void TestSessions::rotatesTokens_data()
 {
     QTest::addColumn<QString>("steps");
 
-    QTest::newRow("refresh, and both access tokens are good") << QStringLiteral("u1 r1 u2 u1");
-    QTest::newRow("again and again") << QStringLiteral("r1 r2 u3 r3 u4");
-    QTest::newRow("lost reply: another pair, the lost one is void") << QStringLiteral("u1 r1 r1 u2! u3");
-    QTest::newRow("two lost replies") << QStringLiteral("r1 r1 r1 u2! u3! u4 r4 u5");
-    QTest::newRow("lost reply, much later") << QStringLiteral("r1 +3000 r1 u2! u3");
-    QTest::newRow("a voided refresh token has no consequences")
+    QTest::newRow("both access tokens are valid after refresh") << QStringLiteral("u1 r1 u2 u1");
+    QTest::newRow("repeated refresh") << QStringLiteral("r1 r2 u3 r3 u4");
+    QTest::newRow("lost response: unused pair is replaced") << QStringLiteral("u1 r1 r1 u2! u3");
+    QTest::newRow("two lost responses") << QStringLiteral("r1 r1 r1 u2! u3! u4 r4 u5");
+    QTest::newRow("lost response, late retry") << QStringLiteral("r1 +3000 r1 u2! u3");
+    QTest::newRow("replaced refresh token does not revoke session")
         << QStringLiteral("r1 r1 r2! u3 r2! +120 r2! u3");
     QTest::newRow("race: the new pair is in use") << QStringLiteral("r1 u2 r1! +59 r1! u2 r2 u3");
-    QTest::newRow("race after a lost reply") << QStringLiteral("r1 r1 u3 r1! u3");
-    QTest::newRow("the previous one long after: all end") << QStringLiteral("r1 u2 +61 r1! u2! r2! u1!");
-    QTest::newRow("an older one: all end") << QStringLiteral("r1 r2 r1! u3! r3! u1! u2!");
-    QTest::newRow("only the first use counts") << QStringLiteral("r1 u2 +50 u2 +11 r1! u2!");
+    QTest::newRow("race after lost response") << QStringLiteral("r1 r1 u3 r1! u3");
+    QTest::newRow("previous token after grace period revokes session")
+        << QStringLiteral("r1 u2 +61 r1! u2! r2! u1!");
+    QTest::newRow("older token revokes session") << QStringLiteral("r1 r2 r1! u3! r3! u1! u2!");
+    QTest::newRow("grace period starts at first use") << QStringLiteral("r1 u2 +50 u2 +11 r1! u2!");
 }
 
 void TestSessions::rotatesTokens()
@@ -148,20 +149,20 @@ void TestSessions::rotatesTokens()
         else
             pairs.append(accountFromSession(response));
     }
-    QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status,
-             200); // not of the family
+    // The other session is unaffected.
+    QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status, 200);
 }
 
 void TestSessions::anyRequestRecordsFirstUse_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("target");
-    QTest::newRow("a read") << QByteArray("GET")
-                            << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
-    QTest::newRow("a receipt") << QByteArray("GET") << QByteArray("/v1/receipts");
-    QTest::newRow("a refused write") << QByteArray("POST") << QByteArray("/v1/entries");
-    QTest::newRow("a write") << QByteArray("DELETE")
-                             << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
+    QTest::newRow("read") << QByteArray("GET")
+                          << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
+    QTest::newRow("receipt") << QByteArray("GET") << QByteArray("/v1/receipts");
+    QTest::newRow("rejected write") << QByteArray("POST") << QByteArray("/v1/entries");
+    QTest::newRow("write") << QByteArray("DELETE")
+                           << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
 }
 
 void TestSessions::anyRequestRecordsFirstUse()
@@ -261,11 +262,11 @@ void TestSessions::rejectsMalformedRequests_data()
     QTest::addColumn<int>("status");
 
     for (const QByteArray target : {"/v1/accounts", "/v1/sessions", "/v1/sessions/refresh"}) {
-        QTest::addRow("%s, no JSON", target.constData()) << target << QByteArray("nonsense") << 400;
-        QTest::addRow("%s, nothing in it", target.constData()) << target << QByteArray("{}") << 422;
-        QTest::addRow("%s, no body and no type", target.constData()) << target << QByteArray() << 415;
+        QTest::addRow("%s, not JSON", target.constData()) << target << QByteArray("nonsense") << 400;
+        QTest::addRow("%s, empty object", target.constData()) << target << QByteArray("{}") << 422;
+        QTest::addRow("%s, no content type", target.constData()) << target << QByteArray() << 415;
     }
-    QTest::newRow("a short password")
+    QTest::newRow("short password")
         << QByteArray("/v1/accounts")
         << QByteArray("{\"username\":\"ann\",\"password\":\"short\",\"displayName\":\"\"}") << 422;
 }
@@ -314,7 +315,7 @@ void TestSessions::passwordResetRevokesAllSessions()
     QCOMPARE(unknown.error().kind, ErrorKind::NotFound);
 }
 
-/// The reply may be lost, so that the same comes again.
+/// The client retries the request if the response is lost.
 void TestSessions::passwordChangeIsIdempotent()
 {
     const QString changed = QStringLiteral("another secret");
@@ -327,7 +328,7 @@ void TestSessions::passwordChangeIsIdempotent()
     QCOMPARE(statusWith(m_ann.accessToken), 404);
     QCOMPARE(statusWith(m_annSecondSession.accessToken), 401);
     QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status, 401);
-    QCOMPARE(statusWith(later.accessToken), 404); // the repeat ended nothing
+    QCOMPARE(statusWith(later.accessToken), 404); // The retry revoked nothing.
     QCOMPARE(statusWith(bob.accessToken), 404);
 }
 
@@ -343,7 +344,7 @@ void TestSessions::passwordChangeRequiresCredentials()
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
 }
 
-/// Whichever request tells whether a password is right.
+/// Sign-in, sign-up and password change all reveal whether a password is correct, so they share one limit.
 void TestSessions::rateLimitsPasswordAttempts()
 {
     const QString wrong = QStringLiteral("not the secret");
@@ -365,10 +366,11 @@ void TestSessions::rateLimitsPasswordAttempts()
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("bob"), secret)).status, 401);
     m_fixture->clock.advance(std::chrono::seconds(30));
     QCOMPARE(m_fixture->send(right).status, 201);
-    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401); // counted anew
+    // Success reset the limit.
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401);
 }
 
-/// Many names from one address: neither the name nor the address has tried often enough to wait.
+/// Each attempt uses a different user name, so only the per-address queue limit applies.
 void TestSessions::signInFloodDoesNotBlockOtherAddresses()
 {
     std::vector<std::future<ServerResponse>> flood;

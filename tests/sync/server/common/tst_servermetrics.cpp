@@ -3,7 +3,7 @@
 
 namespace daybook::server::tst_servermetrics {
 
-/// The figures for the operator, after things have happened that they count.
+/// Tests the values that `GET /metrics` reports.
 class TestServerMetrics : public QObject
 {
     Q_OBJECT
@@ -14,7 +14,7 @@ private Q_SLOTS:
     void countsOperationsByOutcome_data()
     {
         QTest::addColumn<bool>("inBatch");
-        QTest::newRow("alone") << false;
+        QTest::newRow("standalone") << false;
         QTest::newRow("in a batch") << true;
     }
 
@@ -30,7 +30,7 @@ private Q_SLOTS:
         else
             for (const Step &step : steps)
                 fixture.send(fixture.request(step));
-        // In a batch nothing new is done to an entry behind the reused key.
+        // In a batch, the reused key blocks the later operations on the entry.
         QCOMPARE(metricValue(fixture, "idempotency_requests_total{outcome=\"executed\"}"), inBatch ? 1 : 3);
         QCOMPARE(metricValue(fixture, "idempotency_requests_total{outcome=\"refused\"}"), inBatch ? 2 : 0);
         QCOMPARE(metricValue(fixture, "idempotency_requests_total{outcome=\"replayed\"}"), 1);
@@ -67,7 +67,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// -1: it is not told.
+    /// Returns -1 if the metric is missing.
     static double metricValue(TwoUserService &fixture, const QByteArray &name)
     {
         const ServerResponse response = fixture.send(jsonRequest("GET", "/metrics", {}));

@@ -13,11 +13,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int socketTimeoutMs = 30'000; // milliseconds; only a failing test waits so long
+constexpr int socketTimeoutMs = 30'000; // reached only by a failing test
 
 } // namespace
 
-/// Replies, deadlines, limits on connections, and the end of the server.
+/// Tests responses, timeouts, connection limits and shutdown.
 class TestHttpServer : public QObject
 {
     Q_OBJECT
@@ -120,9 +120,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<int>("bytes");
         QTest::addColumn<int>("status");
-        QTest::newRow("as much as it may be") << QByteArray("/v1/batch") << 1024 * 1024 << 200;
-        QTest::newRow("a byte more") << QByteArray("/v1/batch") << 1024 * 1024 + 1 << 413;
-        QTest::newRow("another request") << QByteArray("/v1/batches") << 64 * 1024 + 1 << 413;
+        QTest::newRow("at the limit") << QByteArray("/v1/batch") << 1024 * 1024 << 200;
+        QTest::newRow("one byte over") << QByteArray("/v1/batch") << 1024 * 1024 + 1 << 413;
+        QTest::newRow("other path") << QByteArray("/v1/batches") << 64 * 1024 + 1 << 413;
     }
 
     void batchHasLargerBodyLimit()
@@ -190,7 +190,7 @@ private Q_SLOTS:
     {
         HttpLimits limits;
         limits.maxLargeResponses = 1;
-        limits.writeTimeout = limits.idleTimeout = 1h; // no timeout frees the slot
+        limits.writeTimeout = limits.idleTimeout = 1h; // Prevents a timeout from freeing the slot.
         EchoServer server(limits);
         server.setResponse({200, "text/plain", {}, QByteArray(32 * 1024 * 1024, 'a')});
         RawClient first(server.url());
@@ -201,28 +201,28 @@ private Q_SLOTS:
             another.send(get("/"));
             return another.receive().status == 200;
         };
-        QVERIFY(!isServed());                  // it loses the reply
-        QCOMPARE(first.receive().status, 200); // all of it, which makes room
+        QVERIFY(!isServed());                  // The server drops the response.
+        QCOMPARE(first.receive().status, 200); // Reading the whole response frees the slot.
         QVERIFY(QTest::qWaitFor(isServed, testTimeoutMs));
         std::unique_ptr<RawClient> second;
         QVERIFY(QTest::qWaitFor(
-            [&] { // the room of the one before may still be taken
+            [&] { // The previous client may still hold the slot.
                 second = std::make_unique<RawClient>(server.url());
                 second->send(get("/"));
                 return second->waitForInput(socketTimeoutMs);
             },
             testTimeoutMs));
-        second->close(); // in the middle of it
+        second->close(); // Disconnect in the middle of the response.
         QVERIFY(QTest::qWaitFor(isServed, testTimeoutMs));
     }
 
     void incompleteRequestTimesOut_data()
     {
         QTest::addColumn<QByteArray>("sent");
-        QTest::newRow("half a header") << QByteArray("GET / HT");
-        QTest::newRow("half a body") << post("Content-Length: 10\r\n", "abc");
-        QTest::newRow("half a chunk") << post("Transfer-Encoding: chunked\r\n", "a\r\nabc");
-        QTest::newRow("nothing after 100") << post("Expect: 100-continue\r\nContent-Length: 3\r\n");
+        QTest::newRow("incomplete header") << QByteArray("GET / HT");
+        QTest::newRow("incomplete body") << post("Content-Length: 10\r\n", "abc");
+        QTest::newRow("incomplete chunk") << post("Transfer-Encoding: chunked\r\n", "a\r\nabc");
+        QTest::newRow("no body after 100 Continue") << post("Expect: 100-continue\r\nContent-Length: 3\r\n");
     }
 
     void incompleteRequestTimesOut()
@@ -256,7 +256,8 @@ private Q_SLOTS:
         QCOMPARE(response.status, 408);
     }
 
-    /// Parts that come or go all the time: one of them has often just ended when the deadline passes.
+    /// With continuous traffic, the deadline often expires between two reads, when there is nothing to
+    /// cancel.
     void slowBodyDoesNotExtendDeadline()
     {
         HttpLimits limits;
@@ -290,7 +291,7 @@ private Q_SLOTS:
             while (client.waitForReadyRead(socketTimeoutMs)) {
                 const bool wasBelowHalf = received < size / 2;
                 received += client.readAll().size();
-                if (wasBelowHalf && received >= size / 2) // a fast machine is there before the deadline
+                if (wasBelowHalf && received >= size / 2) // A fast machine could finish before the deadline.
                     std::this_thread::sleep_for(limits.writeTimeout);
             }
             QCOMPARE(client.state(), QAbstractSocket::UnconnectedState);
@@ -309,7 +310,7 @@ private Q_SLOTS:
         client.send(get("/"));
         WAIT_COMPARE(server.receivedRequests().size(), 1);
         RawClient later(server.url());
-        QVERIFY(later.isClosedByServer()); // so both deadlines have passed for the first one, too
+        QVERIFY(later.isClosedByServer()); // Both timeouts have now also elapsed for the first client.
         server.release();
         QCOMPARE(client.receive().status, 200);
     }
@@ -332,7 +333,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("between");
         QTest::newRow("one") << QByteArray("\r\n");
         QTest::newRow("many") << QByteArray("\r\n").repeated(3000);
-        QTest::newRow("half of one") << QByteArray("\r");
+        QTest::newRow("carriage return only") << QByteArray("\r");
     }
 
     void ignoresEmptyLinesBetweenRequests()
@@ -344,7 +345,7 @@ private Q_SLOTS:
         RawClient client(server.url());
         client.send(post("Content-Length: 3\r\n", "abc") + between);
         QCOMPARE(client.receive().status, 200);
-        QVERIFY(!client.waitForInput(300)); // no 408 that nobody asked for
+        QVERIFY(!client.waitForInput(300)); // no unsolicited 408
         client.send((between.size() == 1 ? "\n" : "\r\n") + get("/next"));
         QCOMPARE(client.receive().body, "/next");
     }
@@ -355,7 +356,7 @@ private Q_SLOTS:
         limits.writeTimeout = 200ms;
         limits.requestTimeout = limits.idleTimeout = 1h;
         EchoServer server(limits);
-        constexpr int size = 32 * 1024 * 1024; // more than the buffers of both ends
+        constexpr int size = 32 * 1024 * 1024; // larger than the socket buffers
         server.setResponse({200, "text/plain", {}, QByteArray(size, 'a')});
         RawClient client(server.url());
         client.send(get("/"));
@@ -388,7 +389,7 @@ private Q_SLOTS:
             another.send(get("/"));
             return another.receive().status == 200;
         };
-        bool served = false; // kept: the condition is looked at again after it became true
+        bool served = false; // The macro evaluates its condition again after success.
         WAIT_VERIFY(served || (served = isServed()));
     }
 
@@ -461,9 +462,9 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("sent");
         const std::size_t many = 100;
         QTest::newRow("silent") << many << QByteArray();
-        QTest::newRow("half a header") << many << QByteArray("GET / HTTP/1.1\r\nHost: a\r\nX: ");
-        QTest::newRow("half a body") << many << post("Content-Length: 60000\r\n", QByteArray(30000, 'a'));
-        QTest::newRow("asks on and on, and never reads")
+        QTest::newRow("incomplete header") << many << QByteArray("GET / HTTP/1.1\r\nHost: a\r\nX: ");
+        QTest::newRow("incomplete body") << many << post("Content-Length: 60000\r\n", QByteArray(30000, 'a'));
+        QTest::newRow("pipelines without reading")
             << std::size_t(2) << get("/" + QByteArray(1000, 'a')).repeated(2000);
     }
 
@@ -471,7 +472,7 @@ private Q_SLOTS:
     {
         QFETCH(std::size_t, count);
         QFETCH(QByteArray, sent);
-        HttpLimits limits; // none of the bad ones is cut meanwhile
+        HttpLimits limits; // The stalled clients must not time out.
         limits.requestTimeout = limits.idleTimeout = limits.writeTimeout = 1h;
         EchoServer server(limits);
         std::vector<std::unique_ptr<QTcpSocket>> stalledClients(count);
@@ -565,8 +566,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("host");
         QTest::addColumn<QString>("named");
         QTest::newRow("in use") << QStringLiteral("127.0.0.1") << QStringLiteral("in use");
-        QTest::newRow("not of this computer") << QStringLiteral("192.0.2.1") << QStringLiteral("192.0.2.1");
-        QTest::newRow("no address") << QStringLiteral("nowhere") << QStringLiteral("nowhere");
+        QTest::newRow("non-local address") << QStringLiteral("192.0.2.1") << QStringLiteral("192.0.2.1");
+        QTest::newRow("not an address") << QStringLiteral("nowhere") << QStringLiteral("nowhere");
     }
 
     void reportsListenError()

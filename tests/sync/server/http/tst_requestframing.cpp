@@ -5,7 +5,7 @@
 
 namespace daybook::server::tst_requestframing {
 
-/// Where a request ends, and what is refused because others might see that differently.
+/// Tests request parsing, including the rejection of ambiguous framing that allows request smuggling.
 class TestRequestFraming : public QObject
 {
     Q_OBJECT
@@ -17,22 +17,22 @@ private Q_SLOTS:
         QTest::addColumn<QList<QByteArray>>("expected");
 
         QTest::newRow("get") << get("/a?b=c") << QList<QByteArray>{"GET /a?b=c"};
-        QTest::newRow("as for a proxy")
+        QTest::newRow("absolute form")
             << get("http://localhost:80/a?b=/c") << QList<QByteArray>{"GET /a?b=/c"};
-        QTest::newRow("as for a proxy, without a path")
-            << get("HTTPS://localhost") << QList<QByteArray>{"GET /"};
-        QTest::newRow("empty lines before") << "\r\n\r\n" + get("/a") << QList<QByteArray>{"GET /a"};
+        QTest::newRow("absolute form without path") << get("HTTPS://localhost") << QList<QByteArray>{"GET /"};
+        QTest::newRow("leading empty lines") << "\r\n\r\n" + get("/a") << QList<QByteArray>{"GET /a"};
         QTest::newRow("body") << post("Content-Length: 3\r\n", "abc") << QList<QByteArray>{"POST /p abc"};
         QTest::newRow("no body") << post("Content-Length: 0\r\n") << QList<QByteArray>{"POST /p"};
         QTest::newRow("chunked") << post("Transfer-Encoding: chunked\r\n",
                                          "2\r\nab\r\n1;x=y\r\nc\r\n0\r\n\r\n")
                                  << QList<QByteArray>{"POST /p abc"};
-        QTest::newRow("chunked in capitals")
+        QTest::newRow("uppercase chunked")
             << post("transfer-encoding: CHUNKED\r\n", "0\r\n\r\n") << QList<QByteArray>{"POST /p"};
         QTest::newRow("unknown method")
             << QByteArray("BREW /pot HTTP/1.1\r\nHost: a\r\n\r\n") << QList<QByteArray>{"BREW /pot"};
-        QTest::newRow("three at once") << get("/1") + post("Content-Length: 1\r\n", "2") + get("/3")
-                                       << QList<QByteArray>{"GET /1", "POST /p 2", "GET /3"};
+        QTest::newRow("three pipelined requests")
+            << get("/1") + post("Content-Length: 1\r\n", "2") + get("/3")
+            << QList<QByteArray>{"GET /1", "POST /p 2", "GET /3"};
         QTest::newRow("chunked, then another")
             << post("Transfer-Encoding: chunked\r\n", "1\r\na\r\n0\r\n\r\n") + get("/2")
             << QList<QByteArray>{"POST /p a", "GET /2"};
@@ -48,7 +48,7 @@ private Q_SLOTS:
         for (qsizetype i = 0; i < expected.size(); ++i) {
             const RawResponse response = client.receive();
             QCOMPARE(response.status, 200);
-            QCOMPARE(response.body, expected.at(i).split(' ').at(1)); // in their order
+            QCOMPARE(response.body, expected.at(i).split(' ').at(1)); // Responses arrive in request order.
             QVERIFY(response.header("Connection").isEmpty());
         }
         client.send(get("/still-open"));
@@ -110,22 +110,22 @@ private Q_SLOTS:
         malformed("chunked in 1.0",
                   "POST / HTTP/1.0\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n");
         malformed("chunk without a size", post("Transfer-Encoding: chunked\r\n", "\r\n\r\n"));
-        malformed("chunk size that is none", post("Transfer-Encoding: chunked\r\n", "x\r\nab\r\n0\r\n\r\n"));
-        malformed("chunk longer than it says",
+        malformed("invalid chunk size", post("Transfer-Encoding: chunked\r\n", "x\r\nab\r\n0\r\n\r\n"));
+        malformed("chunk longer than its size",
                   post("Transfer-Encoding: chunked\r\n", "1\r\nab\r\n0\r\n\r\n"));
         malformed("chunk size with a bare line feed",
                   post("Transfer-Encoding: chunked\r\n", "1\na\r\n0\r\n\r\n"));
-        malformed("length behind the chunks",
+        malformed("length in trailer",
                   post("Transfer-Encoding: chunked\r\n", "0\r\nContent-Length: 3\r\n\r\n"));
         malformed("endless chunk extension",
                   post("Transfer-Encoding: chunked\r\n", "1;" + QByteArray(20000, 'x')));
-        malformed("endless fields behind the chunks",
+        malformed("endless trailer",
                   post("Transfer-Encoding: chunked\r\n", "0\r\nX-A: " + QByteArray(20000, 'x')));
         malformed("version 2.0", "GET / HTTP/2.0\r\nHost: a\r\n\r\n");
         malformed("version 0.9", "GET /\r\n\r\n");
         malformed("not HTTP", QByteArray("\x16\x03\x01\x02\r\n\r\n", 8));
         malformed("space in the target", "GET /a b HTTP/1.1\r\nHost: a\r\n\r\n");
-        QTest::newRow("announced too large")
+        QTest::newRow("declared length too large")
             << post("Content-Length: 65537\r\n") << 413 << QByteArray("PAYLOAD_TOO_LARGE");
         QTest::newRow("chunked too large") << post("Transfer-Encoding: chunked\r\n", "FFFFFFFF\r\n") << 413
                                            << QByteArray("PAYLOAD_TOO_LARGE");
@@ -226,7 +226,7 @@ private Q_SLOTS:
                                 << QByteArray("abc");
     }
 
-    /// Each number of bytes at a time; what is not used up comes again with the next.
+    /// Tries every fragment size. Unconsumed bytes are passed again with the next fragment.
     void parsesFragmentedBody()
     {
         QFETCH(QByteArray, headers);

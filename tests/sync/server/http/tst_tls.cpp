@@ -7,7 +7,7 @@ namespace daybook::server::tst_tls {
 
 using namespace std::chrono_literals;
 
-/// What TLS changes, and that it changes nothing else.
+/// Tests HttpServer with TLS.
 class TestTls : public QObject
 {
     Q_OBJECT
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("sent");
         QTest::newRow("plain HTTP") << get("/");
         QTest::newRow("nothing") << QByteArray();
-        QTest::newRow("half a greeting") << QByteArray("\x16\x03\x01\x02\x00\x01\x00\x01", 8);
+        QTest::newRow("incomplete ClientHello") << QByteArray("\x16\x03\x01\x02\x00\x01\x00\x01", 8);
     }
 
     void closesConnectionWithoutHandshake()
@@ -91,7 +91,7 @@ private Q_SLOTS:
                                         << QStringLiteral("/does/not/exist");
         QTest::newRow("no key") << m_certificate.certificatePath() << QStringLiteral("/does/not/exist")
                                 << QStringLiteral("/does/not/exist");
-        QTest::newRow("key of another") << m_certificate.certificatePath() << m_otherCertificate.keyPath()
+        QTest::newRow("mismatched key") << m_certificate.certificatePath() << m_otherCertificate.keyPath()
                                         << m_otherCertificate.keyPath();
     }
 

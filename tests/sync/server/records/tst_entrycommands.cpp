@@ -3,7 +3,7 @@
 
 namespace daybook::server::tst_entrycommands {
 
-/// Requests on entries, from the first header to the rows they leave behind.
+/// Tests the responses to entry requests and the rows that they write.
 class TestEntryCommands : public QObject
 {
     Q_OBJECT
@@ -39,24 +39,24 @@ void TestEntryCommands::appliesOperations_data()
     const Step created = create("k1", "1.5").expect(201, "\"1\"", executed);
 
     row("create", {created, read().expect(200, "\"1\"")}, "ann 1 1500", 1);
-    row("create, repeated", {created, create("k1", "1.5").expect(201, "\"1\"", replayed)}, "ann 1 1500", 1);
-    row("create what exists with the same content",
+    row("create, retried", {created, create("k1", "1.5").expect(201, "\"1\"", replayed)}, "ann 1 1500", 1);
+    row("create existing entry with same content",
         {created, create("k2", "1.50").expect(200, "\"1\"", executed)}, "ann 1 1500", 2);
-    row("create what exists with other content",
+    row("create existing entry with different content",
         {created, create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", executed),
          create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", replayed)},
         "ann 1 1500", 2);
-    row("create what was deleted",
+    row("create deleted entry",
         {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
          create("k3", "1.5").expect(410, "ENTRY_DELETED", executed)},
         "ann 2 0 deleted", 3);
-    row("another payload under the key",
+    row("key reused with different payload",
         {created, create("k1", "2").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
          create("k1", "1.5", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
          update("k1", "\"1\"", "1.5").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
          create("k1", "1.5").expect(201, "\"1\"", replayed)},
         "ann 1 1500", 1);
-    row("the same key of another account is another operation",
+    row("key is scoped to account",
         {created, create("k1", "7").by(Bob).expect(201, "\"1\"", executed),
          create("k1", "1.5").expect(201, "\"1\"", replayed)},
         "ann 1 1500; bob 1 7000", 2);
@@ -70,29 +70,29 @@ void TestEntryCommands::appliesOperations_data()
     row("update",
         {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed), read().expect(200, "\"2\"")},
         "ann 2 3000", 2);
-    row("update, repeated after its own success",
+    row("update, retried",
         {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
          update("k2", "\"1\"", "3").expect(200, "\"2\"", replayed),
          update("k2", "", "3").expect(200, "\"2\"", replayed),
          update("k2", "nonsense", "3").expect(200, "\"2\"", replayed)},
         "ann 2 3000", 2);
-    row("update of what has changed",
+    row("update with stale version",
         {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
          update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", executed),
          update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", replayed)},
         "ann 2 3000", 3);
-    row("a stored refusal stays, whatever happens meanwhile",
+    row("stored rejection is replayed after state changes",
         {update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", executed),
          create("k2", "1.5").expect(201, "\"1\"", executed),
          update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", replayed)},
         "ann 1 1500", 2);
-    row("update that knows no version",
+    row("update with version 0",
         {created, update("k2", "\"0\"", "3").expect(412, "VERSION_CONFLICT", executed)}, "ann 1 1500", 2);
     row("update without If-Match",
         {created, update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"),
          update("k2", "\"1\"", "3").expect(200, "\"2\"", executed)},
         "ann 2 3000", 2);
-    row("If-Match that is no version",
+    row("malformed If-Match",
         {created, update("k2", "1", "3").expect(400, "MALFORMED_REQUEST"),
          update("k2", "*", "3").expect(400, "MALFORMED_REQUEST"),
          update("k2", "W/\"1\"", "3").expect(400, "MALFORMED_REQUEST"),
@@ -107,29 +107,29 @@ void TestEntryCommands::appliesOperations_data()
         {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed), read().expect(410, "ENTRY_DELETED"),
          remove("k2", "\"1\"").expect(204, "\"2\"", replayed)},
         "ann 2 0 deleted", 2);
-    row("delete of what has changed",
+    row("delete with stale version",
         {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
          remove("k3", "\"1\"").expect(412, "VERSION_CONFLICT", executed)},
         "ann 2 3000", 3);
-    row("delete of what is deleted",
+    row("delete deleted entry",
         {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
          remove("k3", "\"2\"").expect(410, "ENTRY_DELETED", executed)},
         "ann 2 0 deleted", 3);
     row("delete without If-Match", {created, remove("k2", "").expect(428, "PRECONDITION_REQUIRED")},
         "ann 1 1500", 1);
-    row("update of what is deleted",
+    row("update deleted entry",
         {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
          update("k3", "\"1\"", "3").expect(410, "ENTRY_DELETED", executed)},
         "ann 2 0 deleted", 3);
-    row("update with the tombstone's version brings back",
+    row("update with tombstone version restores entry",
         {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
          update("k3", "\"2\"", "3").expect(200, "\"3\"", executed), read().expect(200, "\"3\"")},
         "ann 3 3000", 3);
-    row("nothing there",
+    row("missing entry",
         {read().expect(404, "ENTRY_NOT_FOUND"),
          remove("k1", "\"1\"").expect(404, "ENTRY_NOT_FOUND", executed)},
         "", 1);
-    row("refusals that are not stored",
+    row("invalid requests are not recorded",
         {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"),
          create("k1", "01").expect(400, "MALFORMED_JSON"),
          create("k1", "1.5").expect(201, "\"1\"", executed)},
@@ -150,7 +150,7 @@ void TestEntryCommands::appliesOperations()
     QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records"
                                                 " WHERE status <> 'completed' OR completed_at IS NULL")),
              QStringLiteral("0"));
-    // The change numbers of an account have no holes before its latest one.
+    // Each account's counter matches its latest change.
     QCOMPARE(
         m_service->querySql(QStringLiteral("SELECT username FROM accounts JOIN entries USING (actor_id)"
                                            " GROUP BY actor_id HAVING max(change_number) <> last_change")),
@@ -175,46 +175,43 @@ void TestEntryCommands::validatesHeadersBeforeBody_data()
         QTest::newRow(name) << headers << body << status << QString::fromLatin1(code);
     };
 
-    row("all is well", {bearer, account, json, key}, validBody, 201, "");
-    row("names in any case",
+    row("valid request", {bearer, account, json, key}, validBody, 201, "");
+    row("case-insensitive header names",
         {"authorization: bearer " + m_seed.accounts[Ann].accessToken, account.toLower(),
          "content-type: Application/JSON; Charset=\"UTF-8\"", "idempotency-key: k1"},
         validBody, 201, "");
     row("no token", {account}, "nonsense", 401, "UNAUTHENTICATED");
-    row("a foreign token", {"Authorization: Bearer AAAA", account, json, key}, validBody, 401,
+    row("unknown token", {"Authorization: Bearer AAAA", account, json, key}, validBody, 401,
         "UNAUTHENTICATED");
-    row("another scheme", {"Authorization: Basic QTpC", account, json, key}, validBody, 401,
-        "UNAUTHENTICATED");
+    row("wrong scheme", {"Authorization: Basic QTpC", account, json, key}, validBody, 401, "UNAUTHENTICATED");
     row("two tokens", {bearer, bearer, account, json, key}, validBody, 401, "UNAUTHENTICATED");
     row("no account", {bearer}, "nonsense", 400, "ACCOUNT_HEADER_MISSING");
-    row("an empty account", {bearer, "Daybook-Account: "}, "nonsense", 400, "ACCOUNT_HEADER_MISSING");
+    row("empty account", {bearer, "Daybook-Account: "}, "nonsense", 400, "ACCOUNT_HEADER_MISSING");
     row("two accounts", {bearer, account, account}, "nonsense", 400, "ACCOUNT_HEADER_MISSING");
-    row("another account", {bearer, otherAccount}, "nonsense", 403, "ACCOUNT_MISMATCH");
+    row("wrong account", {bearer, otherAccount}, "nonsense", 403, "ACCOUNT_MISMATCH");
     row("no key", {bearer, account}, "nonsense", 400, "IDEMPOTENCY_KEY_MISSING");
-    row("an empty key", {bearer, account, "Idempotency-Key: "}, "nonsense", 400, "IDEMPOTENCY_KEY_INVALID");
-    row("an empty quoted key", {bearer, account, "Idempotency-Key: \"\""}, "", 400,
-        "IDEMPOTENCY_KEY_INVALID");
+    row("empty key", {bearer, account, "Idempotency-Key: "}, "nonsense", 400, "IDEMPOTENCY_KEY_INVALID");
+    row("empty quoted key", {bearer, account, "Idempotency-Key: \"\""}, "", 400, "IDEMPOTENCY_KEY_INVALID");
     row("two keys", {bearer, account, key, key}, "nonsense", 400, "IDEMPOTENCY_KEY_INVALID");
-    row("a key with a blank", {bearer, account, "Idempotency-Key: a b"}, "", 400, "IDEMPOTENCY_KEY_INVALID");
-    row("a key with one quote", {bearer, account, "Idempotency-Key: \"a"}, "", 400,
+    row("key with space", {bearer, account, "Idempotency-Key: a b"}, "", 400, "IDEMPOTENCY_KEY_INVALID");
+    row("key with one quote", {bearer, account, "Idempotency-Key: \"a"}, "", 400, "IDEMPOTENCY_KEY_INVALID");
+    row("key with parameters", {bearer, account, "Idempotency-Key: \"a\";b=1"}, "", 400,
         "IDEMPOTENCY_KEY_INVALID");
-    row("a key with parameters", {bearer, account, "Idempotency-Key: \"a\";b=1"}, "", 400,
-        "IDEMPOTENCY_KEY_INVALID");
-    row("a key with a comma", {bearer, account, "Idempotency-Key: a,b"}, "", 400, "IDEMPOTENCY_KEY_INVALID");
-    row("a long key", {bearer, account, json, "Idempotency-Key: " + QByteArray(255, 'a')}, validBody, 201,
+    row("key with comma", {bearer, account, "Idempotency-Key: a,b"}, "", 400, "IDEMPOTENCY_KEY_INVALID");
+    row("longest key", {bearer, account, json, "Idempotency-Key: " + QByteArray(255, 'a')}, validBody, 201,
         "");
-    row("a longer key", {bearer, account, json, "Idempotency-Key: " + QByteArray(256, 'a')}, validBody, 400,
+    row("key too long", {bearer, account, json, "Idempotency-Key: " + QByteArray(256, 'a')}, validBody, 400,
         "IDEMPOTENCY_KEY_INVALID");
     row("every key character", {bearer, account, json, "Idempotency-Key: Az09._~:+/=-"}, validBody, 201, "");
     row("no content type", {bearer, account, key}, validBody, 415, "UNSUPPORTED_MEDIA_TYPE");
-    row("another content type", {bearer, account, key, "Content-Type: text/plain"}, validBody, 415,
+    row("wrong content type", {bearer, account, key, "Content-Type: text/plain"}, validBody, 415,
         "UNSUPPORTED_MEDIA_TYPE");
-    row("another charset", {bearer, account, key, json + "; charset=latin1"}, validBody, 415,
+    row("wrong charset", {bearer, account, key, json + "; charset=latin1"}, validBody, 415,
         "UNSUPPORTED_MEDIA_TYPE");
     row("two content types", {bearer, account, key, json, json}, validBody, 415, "UNSUPPORTED_MEDIA_TYPE");
-    row("no JSON", {bearer, account, json, key}, "nonsense", 400, "MALFORMED_JSON");
-    row("a byte order mark", {bearer, account, json, key}, "\xEF\xBB\xBF" + validBody, 400, "MALFORMED_JSON");
-    row("no object", {bearer, account, json, key}, "[]", 422, "VALIDATION_FAILED");
+    row("not JSON", {bearer, account, json, key}, "nonsense", 400, "MALFORMED_JSON");
+    row("byte order mark", {bearer, account, json, key}, "\xEF\xBB\xBF" + validBody, 400, "MALFORMED_JSON");
+    row("not an object", {bearer, account, json, key}, "[]", 422, "VALIDATION_FAILED");
 }
 
 void TestEntryCommands::validatesHeadersBeforeBody()

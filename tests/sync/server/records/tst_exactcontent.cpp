@@ -3,7 +3,7 @@
 
 namespace daybook::server::tst_exactcontent {
 
-/// What is sent is what is kept and given back, to the digit and the character, or it is refused.
+/// Tests that numbers and text are either stored exactly or rejected.
 class TestExactContent : public TwoUserServiceTest
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ private Q_SLOTS:
 void TestExactContent::r14_preservesExactNumbers_data()
 {
     QTest::addColumn<QByteArray>("sent");
-    QTest::addColumn<QByteArray>("stored"); // empty: refused
+    QTest::addColumn<QByteArray>("stored"); // empty if rejected
     const auto row = [](const char *sent, const char *stored) {
         QTest::newRow(sent) << QByteArray(sent) << QByteArray(stored);
     };
@@ -42,7 +42,7 @@ void TestExactContent::r14_preservesExactNumbers_data()
     row("0e99999999999", "");
 }
 
-/// Sent, read, and saved again as it was read, five times over.
+/// The value must survive five round trips.
 void TestExactContent::r14_preservesExactNumbers()
 {
     QFETCH(const QByteArray, sent);
@@ -67,30 +67,30 @@ void TestExactContent::r14_preservesExactNumbers()
 void TestExactContent::r15_rejectsUnstorableCharacters_data()
 {
     QTest::addColumn<QByteArray>("text"); // between the quotes
-    QTest::addColumn<QByteArray>("code"); // empty: kept
+    QTest::addColumn<QByteArray>("code"); // empty if accepted
     const auto row = [](const char *name, const QByteArray &text, const char *code) {
         QTest::newRow(name) << text << QByteArray(code);
     };
     row("U+0000", "a\\u0000b", "VALIDATION_FAILED");
-    row("a zero byte", QByteArray("a\0b", 3), "MALFORMED_JSON");
-    row("a lone surrogate", "a\\ud800b", "MALFORMED_JSON");
-    row("the other half alone", "a\\udc00b", "MALFORMED_JSON");
-    row("a lone surrogate in UTF-8",
+    row("null byte", QByteArray("a\0b", 3), "MALFORMED_JSON");
+    row("lone high surrogate", "a\\ud800b", "MALFORMED_JSON");
+    row("lone low surrogate", "a\\udc00b", "MALFORMED_JSON");
+    row("lone surrogate in UTF-8",
         "a\xED\xA0\x80"
         "b",
         "MALFORMED_JSON");
-    row("half a character", "a\xC3", "MALFORMED_JSON");
+    row("truncated UTF-8", "a\xC3", "MALFORMED_JSON");
     row("U+FFFF", "a\\uffffb", "VALIDATION_FAILED");
     row("U+0007", "a\\u0007b", "");
-    row("a bell that is not escaped",
+    row("unescaped control character",
         "a\x07"
         "b",
         "MALFORMED_JSON");
-    row("a character beyond 16 bits",
+    row("supplementary character",
         "a\xF0\x9F\x8C\xB1"
         "b",
         "");
-    row("a mark that is no byte order mark",
+    row("leading U+FEFF",
         "\xEF\xBB\xBF"
         "ab",
         "");

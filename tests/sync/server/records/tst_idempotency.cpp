@@ -5,7 +5,7 @@
 
 namespace daybook::server::tst_idempotency {
 
-/// What a repeat gets: at once, late, under another payload, after a restart.
+/// Tests the responses to retries: concurrent, after expiry, with a different payload and after a restart.
 class TestIdempotency : public TwoUserServiceTest
 {
     Q_OBJECT
@@ -126,7 +126,7 @@ void TestIdempotency::retryAfterResponseExpiryIsNotExecuted_data()
     const Step created = create("k1", "1.5").expect(201, "\"1\"", "false");
     QTest::newRow("create, still the last writer")
         << QList<Step>{created} << create("k1", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
-    QTest::newRow("nothing new, and another's ever since")
+    QTest::newRow("no-op create, entry unchanged")
         << QList<Step>{created, create("k2", "1.5").expect(200, "\"1\"", "false")}
         << create("k2", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
     QTest::newRow("create, changed since")
@@ -138,17 +138,17 @@ void TestIdempotency::retryAfterResponseExpiryIsNotExecuted_data()
     QTest::newRow("delete, still the last writer")
         << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false")}
         << remove("k2", "\"1\"").expect(204, "\"2\"") << QStringLiteral("ann 2 0 deleted");
-    QTest::newRow("delete, brought back since")
+    QTest::newRow("delete, restored since")
         << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false"),
                        update("k3", "\"2\"", "3").expect(200, "\"3\"", "false")}
         << remove("k2", "\"1\"").expect(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 3 3000");
-    QTest::newRow("a refusal stays one")
+    QTest::newRow("rejection is repeated")
         << QList<Step>{created, update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", "false")}
         << update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT") << QStringLiteral("ann 1 1500");
-    QTest::newRow("another payload") << QList<Step>{created}
-                                     << create("k1", "9").expect(
-                                            409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")
-                                     << QStringLiteral("ann 1 1500");
+    QTest::newRow("different payload")
+        << QList<Step>{created}
+        << create("k1", "9").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")
+        << QStringLiteral("ann 1 1500");
 }
 
 void TestIdempotency::retryAfterResponseExpiryIsNotExecuted()
@@ -171,7 +171,7 @@ void TestIdempotency::retryAfterResponseExpiryIsNotExecuted()
     QCOMPARE(m_service->entries(), entriesAfter);
 }
 
-/// The purge has let go of the response before its time.
+/// A clock that was ahead made the retention job purge the response early.
 void TestIdempotency::earlyPurgeDoesNotCauseEmptyReplay()
 {
     const ServerRequest request = m_service->request(create("k1", "1.5"));
@@ -187,7 +187,7 @@ void TestIdempotency::earlyPurgeDoesNotCauseEmptyReplay()
     QVERIFY(headerValue(retry, "Idempotency-Expires").isEmpty());
 }
 
-/// Long after the tombstone has gone too, the entry itself knows who wrote it last.
+/// After the record is purged, the entry's last operation ID still identifies the retry.
 void TestIdempotency::retryAfterRecordPurgeIsNotExecuted()
 {
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"),
@@ -198,7 +198,7 @@ void TestIdempotency::retryAfterRecordPurgeIsNotExecuted()
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 3000"));
 }
 
-/// Nor is another request under its key, and the key keeps its meaning.
+/// A different request with a purged key is rejected, and the key remains valid for the original request.
 void TestIdempotency::purgedKeyCannotBeReused()
 {
     const QByteArray reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
@@ -237,7 +237,7 @@ void TestIdempotency::receiptReportsOutcome()
                          receipt("a b").expect(400, "IDEMPOTENCY_KEY_INVALID")});
 }
 
-/// Whoever was told that nothing was done has gone on from there, while a copy may still be on its way.
+/// After a 404, the client assumes that the operation never ran, but a delayed request may still arrive.
 void TestIdempotency::withdrawnOperationIsNeverExecuted()
 {
     const char *reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";

@@ -12,7 +12,7 @@ namespace daybook::server::tst_idempotencyproperties {
 
 namespace {
 
-/// A change of one of two entries, whether it fits what is there or not.
+/// A random operation on one of two entries. It may conflict with the entry's state.
 struct Change
 {
     OperationType type = OperationType::CreateEntry;
@@ -47,7 +47,7 @@ rc::Gen<Change> changes()
         gen::inRange<size_t>(0, 2), gen::inRange<qint64>(1, 4), gen::inRange(0, 3));
 }
 
-/// One operation and what was answered to it so far.
+/// An operation and the responses received for it.
 struct SentOperation
 {
     Change change;
@@ -70,7 +70,7 @@ struct SentOperation
                    headerValue(response, "ETag") == headerValue(first, "ETag");
         });
     }
-    /// Whether it made a version; a create of what is there just so does not.
+    /// Returns whether the operation wrote a new version. Creating an identical entry does not.
     bool createdVersion() const
     {
         const int status = responses.front().status;
@@ -80,7 +80,7 @@ struct SentOperation
 
 } // namespace
 
-/// What a repeat gets, whatever else is asked before it and at the same moment.
+/// Property tests for retries in any order and concurrency, across two service instances.
 class TestIdempotencyProperties : public QObject
 {
     Q_OBJECT
@@ -104,11 +104,11 @@ private Q_SLOTS:
 
 private:
     QByteArray newId() { return ClientEntryId::random(m_random).toString().toLatin1(); }
-    /// All at the same moment, to both services in turn.
+    /// Sends the selected operations concurrently, alternating between the two instances.
     void deliver(const std::vector<size_t> &numbers, std::vector<SentOperation> &operations);
 
     std::unique_ptr<TwoUserService> m_server;
-    std::unique_ptr<Service> m_secondInstance; ///< another process, as far as the database can tell
+    std::unique_ptr<Service> m_secondInstance; ///< shares the database, like a second process
     SeededRandom m_random{1};
 };
 
@@ -122,43 +122,45 @@ void TestIdempotencyProperties::deliver(const std::vector<size_t> &numbers,
     }
     for (size_t i = 0; i < numbers.size(); ++i)
         operations[numbers[i]].responses.push_back(futures[i].get());
-    m_server->clock.advance(Milliseconds(1)); // what is done again would bear another time
+    m_server->clock.advance(Milliseconds(1)); // A second execution would have a different timestamp.
 }
 
 void TestIdempotencyProperties::executesOperationExactlyOnce()
 {
-    const bool holds = rc::check("however often, in whatever order and company it comes", [this] {
-        const std::array entries = {newId(), newId()};
-        std::vector<SentOperation> operations;
-        for (const Change &change : *gen::nonEmpty(gen::container<std::vector<Change>>(changes())))
-            operations.push_back({change, m_server->request(change.step(newId(), entries.at(change.entry)))});
-        const auto number = gen::inRange<size_t>(0, operations.size());
-        const auto concurrentGroup = gen::container<std::vector<size_t>>(number);
-        for (const auto &numbers : *gen::container<std::vector<std::vector<size_t>>>(concurrentGroup))
-            deliver(numbers, operations);
+    const bool holds =
+        rc::check("an operation executes once, for any order and concurrency of retries", [this] {
+            const std::array entries = {newId(), newId()};
+            std::vector<SentOperation> operations;
+            for (const Change &change : *gen::nonEmpty(gen::container<std::vector<Change>>(changes())))
+                operations.push_back(
+                    {change, m_server->request(change.step(newId(), entries.at(change.entry)))});
+            const auto number = gen::inRange<size_t>(0, operations.size());
+            const auto concurrentGroup = gen::container<std::vector<size_t>>(number);
+            for (const auto &numbers : *gen::container<std::vector<std::vector<size_t>>>(concurrentGroup))
+                deliver(numbers, operations);
 
-        std::array<int, 2> versions = {};
-        for (const SentOperation &operation : operations) {
-            if (operation.responses.empty())
-                continue;
-            RC_ASSERT(operation.executions() == 1);
-            RC_ASSERT(operation.hasIdenticalResponses());
-            versions.at(operation.change.entry) += operation.createdVersion() ? 1 : 0;
-        }
-        for (size_t i = 0; i < entries.size(); ++i) {
-            const QString stored =
-                m_server->querySql(QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
-                                       .arg(QLatin1String(entries.at(i))));
-            RC_ASSERT(stored == (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
-        }
-    });
+            std::array<int, 2> versions = {};
+            for (const SentOperation &operation : operations) {
+                if (operation.responses.empty())
+                    continue;
+                RC_ASSERT(operation.executions() == 1);
+                RC_ASSERT(operation.hasIdenticalResponses());
+                versions.at(operation.change.entry) += operation.createdVersion() ? 1 : 0;
+            }
+            for (size_t i = 0; i < entries.size(); ++i) {
+                const QString stored = m_server->querySql(
+                    QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
+                        .arg(QLatin1String(entries.at(i))));
+                RC_ASSERT(stored == (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
+            }
+        });
     QVERIFY(holds);
 }
 
-/// Both a key and an entry know what they were used for, by what the database kept of it.
+/// Covers both the fingerprint in the idempotency record and the comparison with the stored entry.
 void TestIdempotencyProperties::fingerprintMatchesStoredContent()
 {
-    const bool holds = rc::check("a request is known again exactly when it would store the same", [this] {
+    const bool holds = rc::check("requests match if and only if they would store the same content", [this] {
         const auto id = ClientEntryId::random(m_random);
         const EntryFields first = *gen::oneOf(arbitraryFields(), similarFields());
         const EntryFields other = *gen::oneOf(arbitraryFields(), similarFields());
@@ -169,7 +171,7 @@ void TestIdempotencyProperties::fingerprintMatchesStoredContent()
             *gen::element(first.category, first.category, other.category),
             *gen::element(first.note, first.note, other.note)};
         const bool isEqual = isSameContent(first, second);
-        RC_CLASSIFY(isEqual, "alike");
+        RC_CLASSIFY(isEqual, "same content");
         const auto sendCreate = [&](const QByteArray &key, const EntryFields &fields) {
             Step step = create(key, {});
             step.body = encodeCreateEntry(id, fields);

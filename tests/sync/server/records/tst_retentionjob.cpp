@@ -5,7 +5,7 @@ namespace daybook::server::tst_retentionjob {
 
 using namespace std::chrono_literals;
 
-/// What the server forgets, when, and that nothing happens twice because of it.
+/// Tests the retention periods, and that purging never causes an operation to run twice.
 class TestRetentionJob : public TwoUserServiceTest
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ private Q_SLOTS:
     void accountRemovalDeletesAllRows();
 
 private:
-    /// Lets that much time pass; Ann signs in again, which the clean-up jobs must not mind.
+    /// Advances the clock, runs the retention job and signs in again, because the access token has expired.
     void advanceAndPurge(std::chrono::hours time)
     {
         m_service->clock.advance(time);
@@ -33,10 +33,10 @@ private:
         return m_service->querySql(QStringLiteral("SELECT %1 FROM idempotency_records").arg(expression));
     }
 
-    TestAccount m_ann; ///< as pass() left her
+    TestAccount m_ann; ///< set by advanceAndPurge()
 };
 
-/// The server had committed, the reply was lost, the client comes back 45 days later.
+/// The server committed, the response was lost, and the client retries 45 days later.
 void TestRetentionJob::r02_recognizesRetryAfter45Days()
 {
     const Step step = create("k1", "1.5");
@@ -90,7 +90,7 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     QVERIFY(m_service->service().purge());
 
     const QString bodies = selectFromRecords(QStringLiteral("response_body"));
-    QCOMPARE(bodies.count(QStringLiteral("secret words")), 1); // of the entry that is still there
+    QCOMPARE(bodies.count(QStringLiteral("secret words")), 1); // from the remaining entry
     QCOMPARE(bodies.count(QStringLiteral("77.125")), 1);
     const ServerResponse after = m_service->send(m_service->request(secret("k1", entryOne)));
     auto expected = decodeEntry(before.body);
@@ -100,7 +100,7 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     QCOMPARE(after.status, 201);
     QVERIFY(decodeEntry(after.body) == expected);
     QCOMPARE(headerValue(after, "ETag"), headerValue(before, "ETag"));
-    // Blanks taken for what others made of the entry would be merged into what a person has.
+    // The client would merge redacted fields into its entry, so the server state must be a tombstone.
     const ServerResponse rejected = m_service->send(m_service->request(conflict));
     const auto problem = decodeProblem(rejected.body, rejected.status);
     QVERIFY(problem && problem->code == ProblemCode::VersionConflict && problem->current);

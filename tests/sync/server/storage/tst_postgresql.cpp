@@ -10,8 +10,7 @@ namespace daybook::server::tst_postgresql {
 
 using namespace std::chrono_literals;
 
-/// Two services on one PostgreSQL, as two processes are: what one is at the other respects, and the database
-/// may go at any moment.
+/// Tests two service instances on one PostgreSQL database: locking, notifications and connection loss.
 class TestPostgresql : public QObject
 {
     Q_OBJECT
@@ -44,13 +43,13 @@ private:
     {
         return authenticated({"GET", "/v1/changes?" + query.toLatin1(), {}, {}, {}}, m_ann);
     }
-    /// A connection beside those of the services, in the middle of a transaction.
+    /// Returns a separate connection that has executed \p sql in an open transaction.
     std::unique_ptr<Database> openTransaction(const char *sql) const;
     ServerResponse sendWithLostCommit(const std::function<void()> &interrupt) const;
     void waitForLock() const;
     void stopServer();
 
-    // What waits for a standby waits for ever where a database asks for it: there is none.
+    // The standby does not exist, so a COMMIT with synchronous_commit = on blocks forever.
     PostgresqlServer m_server{{QStringLiteral("deadlock_timeout=10ms"),
                                QStringLiteral("synchronous_commit=local"),
                                QStringLiteral("synchronous_standby_names=nobody")}};
@@ -92,7 +91,7 @@ void TestPostgresql::init()
     const QString address = m_server.createDatabase(m_template);
     m_first = startService(address);
     m_second = startService(address);
-    QCOMPARE(m_first->send(request(read())).status, 404); // notes the first use of the token
+    QCOMPARE(m_first->send(request(read())).status, 404); // Records the first use of the token.
 }
 
 void TestPostgresql::cleanup()
@@ -106,11 +105,11 @@ std::unique_ptr<Database> TestPostgresql::openTransaction(const char *sql) const
 {
     auto database = Database::open(m_first->options.databaseLocation).value();
     if (!database->run("BEGIN") || !database->run(sql))
-        qFatal("No rival.");
+        qFatal("Cannot open the blocking transaction.");
     return database;
 }
 
-/// Until somebody waits for what a rival has.
+/// Waits until one connection is blocked on a lock.
 void TestPostgresql::waitForLock() const
 {
     const QString waiting =
@@ -159,7 +158,7 @@ void TestPostgresql::heldClaimTimesOutAsInProgress()
     QCOMPARE(responses.size(), std::size_t(3));
     verifyRetryable(responses[0], "OPERATION_IN_PROGRESS");
     QCOMPARE(responses[1].status, 201);
-    verifyRetryable(responses[2], "OPERATION_IN_PROGRESS"); // also behind a refusal
+    verifyRetryable(responses[2], "OPERATION_IN_PROGRESS"); // takes precedence over 424
 
     QVERIFY(blocker->run("ROLLBACK"));
     QCOMPARE(problemCode(m_first->send(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
@@ -230,7 +229,8 @@ void TestPostgresql::concurrentPurgesSucceed()
              QStringLiteral("0"));
 }
 
-/// The answer to a write whose COMMIT was done, while \p goes happened before the word of it came.
+/// Sends a create, and calls \p interrupt after its COMMIT has taken effect but before PostgreSQL confirms
+/// it. Returns the response.
 ServerResponse TestPostgresql::sendWithLostCommit(const std::function<void()> &interrupt) const
 {
     const auto admin = openTransaction("COMMIT");
@@ -239,14 +239,14 @@ ServerResponse TestPostgresql::sendWithLostCommit(const std::function<void()> &i
         const QByteArray name = address.section(QLatin1Char('/'), -1).toLatin1();
         return admin->run(("ALTER DATABASE " + name + clause).constData());
     };
-    if (!alterDatabase(" SET synchronous_commit = on")) // for the standby that there is not
-        qFatal("No such setting.");
+    if (!alterDatabase(" SET synchronous_commit = on")) // COMMIT now waits for the missing standby.
+        qFatal("Cannot enable synchronous_commit.");
     const auto service = startService(address);
     auto future = service->sendAsync(request(create("k1", "1")));
     if (!QTest::qWaitFor([this] { return m_first->querySql(waitingForStandbys) == QStringLiteral("1"); },
                          testTimeoutMs) ||
         !alterDatabase(" RESET synchronous_commit"))
-        qFatal("No COMMIT waits.");
+        qFatal("The COMMIT did not block.");
     interrupt();
     return future.get();
 }
@@ -270,7 +270,7 @@ void TestPostgresql::lostCommitIsResolvedByRetry()
     QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM entries")), QStringLiteral("1"));
 }
 
-/// Whoever was told that nothing was done would go on without it.
+/// A 503 would make the client assume that the operation was not executed.
 void TestPostgresql::unresolvedCommitReportsInProgress()
 {
     verifyRetryable(sendWithLostCommit([this] { stopServer(); }), "OPERATION_IN_PROGRESS");
@@ -299,13 +299,13 @@ void TestPostgresql::longPollWakesAcrossInstances()
 {
     const ChangePage before = decodeChangePage(m_first->send(changesRequest({})).body).value();
     auto longPoll = m_first->sendAsync(changesRequest(QStringLiteral("wait=30&cursor=") + before.nextCursor));
-    QCOMPARE(longPoll.wait_for(1s), std::future_status::timeout); // it has looked, and found nothing
+    QCOMPARE(longPoll.wait_for(1s), std::future_status::timeout); // The first check found no changes.
     QCOMPARE(m_second->send(request(create("k9", "1", entryTwo))).status, 201);
     QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     QCOMPARE(decodeChangePage(longPoll.get().body)->changes.size(), std::size_t(1));
 }
 
-/// Every change makes another entry, so that the number in the cursor is that of the entries read so far.
+/// Every change creates an entry, so the change number in the cursor must equal the number of entries read.
 void TestPostgresql::feedHasNoGapsUnderConcurrentWrites()
 {
     constexpr std::size_t count = 300;
@@ -346,8 +346,7 @@ void TestPostgresql::concurrentRefreshYieldsOneValidPair()
     }
 }
 
-/// While it is used for the first time, somebody renews the session with the token before; and the other way
-/// round.
+/// Races the first use of a pair against a refresh with the previous token, in both orders.
 void TestPostgresql::firstUseAndRefreshAreMutuallyExclusive()
 {
     const TestAccount first = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
@@ -370,7 +369,7 @@ void TestPostgresql::firstUseAndRefreshAreMutuallyExclusive()
     QCOMPARE(used.get().status, 401);
 }
 
-/// Somebody was let in, and waits for the account that is just being removed.
+/// The request is authenticated, then blocks on the account row while the account is removed.
 void TestPostgresql::rejectsWriteDuringAccountRemoval()
 {
     const auto remover = openTransaction("DELETE FROM sessions; DELETE FROM accounts");

@@ -3,7 +3,7 @@
 
 namespace daybook::server::tst_serverintegrity {
 
-/// What `check` finds, and what `restored` changes.
+/// Tests the integrity check and the epoch change after a restore.
 class TestServerIntegrity : public QObject
 {
     Q_OBJECT
@@ -38,22 +38,26 @@ void TestServerIntegrity::reportsViolation_data()
     const auto row = [](const char *name, const char *corruptingSql, const char *expectedMessage) {
         QTest::newRow(name) << QString::fromLatin1(corruptingSql) << QString::fromLatin1(expectedMessage);
     };
-    row("a change without its number", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
-        "1 accounts have changes without a number");
-    row("a lost entry", "DELETE FROM entries WHERE version = 2", "1 accounts have changes without a number");
-    row("an entry older than its record", "UPDATE entries SET version = 1",
-        "1 operations are said to be done, but");
-    row("another entry under the id", "UPDATE entries SET entry_id = 'x' WHERE version = 1",
-        "1 operations are said to be done, but");
-    row("an entry that a refused operation wrote",
-        "UPDATE entries SET last_operation_id = 'k3' WHERE version = 2", "1 entries differ from");
-    row("a lost record", "DELETE FROM idempotency_records WHERE operation_id = 'k2'",
-        "1 entries were written by operations that are not known");
-    row("half an operation", "UPDATE idempotency_records SET status = 'processing' WHERE operation_id = 'k3'",
-        "1 operations were begun");
-    row("half an account", "UPDATE accounts SET password_hash = '', last_change = 9 WHERE username = 'ann'",
-        "1 accounts are removed only in part");
-    row("entries of nobody", "DELETE FROM accounts WHERE username = 'bob'", "rows belong to nobody");
+    row("wrong change counter", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
+        "Accounts with inconsistent change numbers: 1");
+    row("missing entry", "DELETE FROM entries WHERE version = 2",
+        "Accounts with inconsistent change numbers: 1");
+    row("entry older than its record", "UPDATE entries SET version = 1",
+        "Completed operations whose entry is missing or outdated: 1");
+    row("wrong entry ID", "UPDATE entries SET entry_id = 'x' WHERE version = 1",
+        "Completed operations whose entry is missing or outdated: 1");
+    row("entry written by rejected operation",
+        "UPDATE entries SET last_operation_id = 'k3' WHERE version = 2",
+        "Entries that do not match their last operation: 1");
+    row("missing record", "DELETE FROM idempotency_records WHERE operation_id = 'k2'",
+        "Entries whose last operation has no record: 1");
+    row("incomplete operation",
+        "UPDATE idempotency_records SET status = 'processing' WHERE operation_id = 'k3'",
+        "Incomplete operations: 1");
+    row("partly removed account",
+        "UPDATE accounts SET password_hash = '', last_change = 9 WHERE username = 'ann'",
+        "Partly removed accounts (run \"account remove\" again): 1");
+    row("orphaned rows", "DELETE FROM accounts WHERE username = 'bob'", "Rows without an account");
 }
 
 void TestServerIntegrity::reportsViolation()

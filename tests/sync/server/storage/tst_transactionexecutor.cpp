@@ -11,7 +11,7 @@ namespace daybook::server::tst_transactionexecutor {
 
 using Outcome = TransactionExecutor::Outcome;
 
-/// Groups, savepoints, and what a failure leaves behind.
+/// Tests group commit, savepoints and rollback on SQLite.
 class TestTransactionExecutor : public QObject
 {
     Q_OBJECT
@@ -45,7 +45,7 @@ private:
 
 namespace {
 
-/// Keeps the writer busy until it is released: what is written meanwhile is one group.
+/// Blocks the writer until release(), so that all tasks queued in the meantime form one group.
 class WriterBlocker
 {
 public:
@@ -56,7 +56,7 @@ public:
             m_released.get_future().wait();
         };
         executor.write({hold, [](Outcome) {}});
-        m_started.get_future().wait(); // else it might take along what comes next
+        m_started.get_future().wait(); // Otherwise, later tasks could join this group.
     }
 
     void release() { m_released.set_value(); }
@@ -71,7 +71,7 @@ void addSetting(Transaction &transaction, const QString &name, const QVariant &v
     transaction.execute("INSERT INTO meta (name, value) VALUES (?, ?)", {name, value});
 }
 
-/// Runs \p statement on a connection of its own.
+/// Runs \p statement on a separate connection and returns the first value.
 QVariant queryDirectly(const QString &path, const QString &statement)
 {
     const QString name = QStringLiteral("alone");
@@ -105,7 +105,7 @@ void TestTransactionExecutor::cleanup()
     m_folder.reset();
 }
 
-/// What another connection sees, so what is committed.
+/// Counts committed rows, using a separate connection.
 qint64 TestTransactionExecutor::count(const QString &name) const
 {
     return queryDirectly(path(), QStringLiteral("SELECT count(*) FROM meta WHERE name = '%1'").arg(name))
@@ -179,7 +179,8 @@ void TestTransactionExecutor::failedGroupIsRolledBack_data()
     QTest::newRow("COMMIT fails") << QStringList{
         QStringLiteral("PRAGMA defer_foreign_keys = ON"),
         QStringLiteral("INSERT INTO sessions (actor_id, device_name, created_at) VALUES (999, '', 0)")};
-    QTest::newRow("RELEASE fails") << QStringList{QStringLiteral("ROLLBACK")}; // as SQLite does it by itself
+    // like SQLite's automatic rollback
+    QTest::newRow("RELEASE fails") << QStringList{QStringLiteral("ROLLBACK")};
 }
 
 void TestTransactionExecutor::failedGroupIsRolledBack()
@@ -299,16 +300,17 @@ void TestTransactionExecutor::bindsNullStringAsEmptyText()
 {
     const Outcome outcome = m_executor->writeBlocking(
         [](Transaction &transaction) { addSetting(transaction, QStringLiteral("a"), QString()); });
-    QCOMPARE(outcome, Outcome::Committed); // the column refuses NULL
+    QCOMPARE(outcome, Outcome::Committed); // The column is NOT NULL.
 }
 
 void TestTransactionExecutor::preservesLeadingByteOrderMark_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("expected");
-    QTest::newRow("like a byte order mark") << QStringLiteral("\uFEFFab") << QStringLiteral("\uFEFFab");
-    QTest::newRow("like two of them") << QStringLiteral("\uFEFF\uFEFFab") << QStringLiteral("\uFEFF\uFEFFab");
-    QTest::newRow("a noncharacter, which older SQLite versions replace")
+    QTest::newRow("leading U+FEFF") << QStringLiteral("\uFEFFab") << QStringLiteral("\uFEFFab");
+    QTest::newRow("two leading U+FEFF")
+        << QStringLiteral("\uFEFF\uFEFFab") << QStringLiteral("\uFEFF\uFEFFab");
+    QTest::newRow("leading U+FFFE, which older SQLite versions replace")
         << QChar(0xFFFE) + QStringLiteral("ab") << QStringLiteral("\uFFFDab");
 }
 

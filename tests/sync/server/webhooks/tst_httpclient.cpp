@@ -11,7 +11,7 @@ namespace daybook::server::tst_httpclient {
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-/// Requests to receivers that do what they like.
+/// Tests HttpClient against well-behaved and misbehaving servers.
 class TestHttpClient : public QObject
 {
     Q_OBJECT
@@ -20,22 +20,22 @@ private Q_SLOTS:
     void requestAlwaysCompletes_data()
     {
         QTest::addColumn<ScriptedServer::Step>("script");
-        QTest::addColumn<int>("status"); // 0: none
+        QTest::addColumn<int>("status"); // 0 for no response
         const auto row = [](const char *name, const ScriptedServer::Step &script, int status) {
             QTest::newRow(name) << script << status;
         };
-        row("taken", {.bytes = ScriptedServer::reply(204, {})}, 204);
-        row("taken, with words", {.bytes = ScriptedServer::reply(200, "thank you")}, 200);
-        row("a fault", {.bytes = ScriptedServer::reply(500, "no")}, 500);
-        row("elsewhere", {.bytes = ScriptedServer::reply(307, {}, "Location: /elsewhere\r\n")}, 307);
-        row("silence", {}, 0);
-        row("hung up", {.closeConnection = true}, 0);
-        row("no HTTP", {.bytes = "hello\r\n\r\n", .closeConnection = true}, 0);
+        row("no content", {.bytes = ScriptedServer::reply(204, {})}, 204);
+        row("success with body", {.bytes = ScriptedServer::reply(200, "thank you")}, 200);
+        row("server error", {.bytes = ScriptedServer::reply(500, "no")}, 500);
+        row("redirect", {.bytes = ScriptedServer::reply(307, {}, "Location: /elsewhere\r\n")}, 307);
+        row("no response", {}, 0);
+        row("connection closed", {.closeConnection = true}, 0);
+        row("not HTTP", {.bytes = "hello\r\n\r\n", .closeConnection = true}, 0);
         const QByteArray head = "HTTP/1.1 200 OK\r\n";
-        row("cut off", {.bytes = head + "Content-Length: 9\r\n\r\nab", .closeConnection = true}, 200);
-        row("slow without end", {.bytes = head + "\r\n", .repeatedBytes = "x"}, 200);
-        row("much without end", {.bytes = head + "\r\n", .repeatedBytes = QByteArray(30'000, 'x')}, 200);
-        row("only a head without end", {.bytes = head, .repeatedBytes = "A: b\r\n"}, 200);
+        row("truncated body", {.bytes = head + "Content-Length: 9\r\n\r\nab", .closeConnection = true}, 200);
+        row("endless slow body", {.bytes = head + "\r\n", .repeatedBytes = "x"}, 200);
+        row("endless large body", {.bytes = head + "\r\n", .repeatedBytes = QByteArray(30'000, 'x')}, 200);
+        row("endless header", {.bytes = head, .repeatedBytes = "A: b\r\n"}, 200);
     }
 
     void requestAlwaysCompletes()
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(receiver.receivedRequests().size(), 0);
     }
 
-    /// Judged by where it would connect to, whatever the name.
+    /// The resolved address is checked, so the spelling of the host does not matter.
     void blocksPrivateAddresses_data()
     {
         QTest::addColumn<QString>("host");
@@ -105,7 +105,7 @@ private Q_SLOTS:
         const QSignalSpy connections(&receiver, &QTcpServer::newConnection);
         HttpClient client({});
         QUrl url(u"https://%1:%2/"_s.arg(host).arg(receiver.serverPort()));
-        QCOMPARE(post(client, url).errorText, "its address is a private one");
+        QCOMPARE(post(client, url).errorText, "the host resolves to a private address");
         url.setScheme(u"http"_s);
         QCOMPARE(post(client, url).status, 0);
         QCOMPARE(connections.count(), 0);

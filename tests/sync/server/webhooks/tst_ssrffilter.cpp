@@ -5,7 +5,7 @@
 
 namespace daybook::server::tst_ssrffilter {
 
-/// Where webhooks may go without being allowed to.
+/// Tests which addresses webhooks may reach by default.
 class TestSsrfFilter : public QObject
 {
     Q_OBJECT
@@ -57,7 +57,7 @@ private Q_SLOTS:
         else if (inet_pton(AF_INET6, text, &reinterpret_cast<sockaddr_in6 &>(address).sin6_addr) == 1)
             address.ss_family = AF_INET6;
         else
-            QFAIL("no address");
+            QFAIL("not an IP address");
         QTEST(server::isPublicAddress(reinterpret_cast<const sockaddr &>(address)), "expected");
     }
 };

@@ -31,7 +31,7 @@ QByteArray requestHeader(const QByteArray &request, const QByteArray &name)
     return {};
 }
 
-/// `entry.created 1`: what has happened, and the version.
+/// Returns the event type and entry version, such as `entry.created 1`.
 QString eventSummary(const QByteArray &request)
 {
     const QJsonObject event = QJsonDocument::fromJson(requestBody(request)).object();
@@ -51,7 +51,7 @@ QString webhookUrl(const ScriptedServer &receiver) { return receiver.url(u"/hook
 
 } // namespace
 
-/// Events on their way to real receivers, which do what receivers do.
+/// Tests webhook delivery to scripted HTTP receivers.
 class TestWebhooks : public QObject
 {
     Q_OBJECT
@@ -73,7 +73,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    /// The example that the libraries of Standard Webhooks are tested with.
+    /// Uses the test vector of the Standard Webhooks libraries.
     void signatureMatchesStandardWebhooksVector()
     {
         OutboxEvent event;
@@ -105,14 +105,14 @@ private Q_SLOTS:
         QVERIFY(request.startsWith("POST /hook HTTP/1.1\r\n"));
         QCOMPARE(requestHeader(request, "Content-Type"), "application/json");
         QCOMPARE(requestHeader(request, "Idempotency-Key"), "k3");
-        QCOMPARE(requestHeader(request, "webhook-timestamp"), "1768291200"); // of the clock
+        QCOMPARE(requestHeader(request, "webhook-timestamp"), "1768291200"); // from the fake clock
         QCOMPARE(requestHeader(request, "webhook-signature"),
                  hmacSignature(secret,
                                requestHeader(request, "webhook-id") + ".1768291200." + requestBody(request)));
         QVERIFY(requestHeader(request, "webhook-id") != requestHeader(receiver.requests()[0], "webhook-id"));
     }
 
-    /// Whose versions are high from then on.
+    /// After a restore, a new entry does not start at version 1.
     void reportsCreatedEventAfterRestore()
     {
         ScriptedServer receiver({ScriptedResponse{noContent}});
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(webhookUrl(receiver), {}));
         service().startWebhookDelivery();
         send(create("k1", "1"));
-        WAIT_VERIFY(firstWebhookStatus().contains("takes nothing"_L1));
+        WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         QCOMPARE(pendingEvents(), 1);
         m_fixture->clock.advance(2s);
         WAIT_COMPARE(pendingEvents(), 0);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QCOMPARE(requestBody(last), requestBody(first));
     }
 
-    /// As where it cannot read one of them.
+    /// The receiver permanently rejects one event, for example because it cannot parse it.
     void rejectedEventDoesNotBlockOtherEntries()
     {
         ScriptedServer receiver([](const QByteArray &request) {
@@ -179,9 +179,9 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(webhookUrl(receiver), {}));
         service().startWebhookDelivery();
         send(create("k1", "1"));
-        WAIT_VERIFY(firstWebhookStatus().contains("takes nothing"_L1));
+        WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         send(create("k2", "1", entryTwo));
-        m_fixture->clock.advance(2s); // both are due
+        m_fixture->clock.advance(2s); // Both events are now due.
         WAIT_COMPARE(pendingEvents(), 1);
     }
 
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(webhookUrl(receiver), {}));
         send(create("k1", "1"));
         service().startWebhookDelivery();
-        WAIT_VERIFY(firstWebhookStatus().contains("takes nothing"_L1));
+        WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         send(create("k2", "1", entryTwo));
         QVERIFY(!service().removeWebhook(2));
         QVERIFY(service().removeWebhook(1));
@@ -222,11 +222,11 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(webhookUrl(busy), {}));
         service().startWebhookDelivery();
         send(create("k1", "1"));
-        WAIT_VERIFY(firstWebhookStatus().contains("takes nothing"_L1));
+        WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         m_fixture->clock.advance(99s);
         QVERIFY(service().addWebhook(webhookUrl(idle), {}));
         send(create("k2", "1", entryTwo));
-        WAIT_COMPARE(idle.requests().size(), 1); // so somebody has looked
+        WAIT_COMPARE(idle.requests().size(), 1); // Proves that the dispatcher has scanned again.
         QCOMPARE(busy.requests().size(), 1);
         m_fixture->clock.advance(2s);
         WAIT_COMPARE(pendingEvents(), 0);
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(webhookUrl(busy), {}));
         service().startWebhookDelivery();
         send(create("k1", "1"));
-        WAIT_VERIFY(firstWebhookStatus().contains("takes nothing"_L1));
+        WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         QCOMPARE(m_fixture->querySql(u"SELECT free_at FROM webhooks"_s).toLongLong(),
                  toEpochMilliseconds(m_fixture->clock.now() + 24h));
     }
@@ -259,7 +259,7 @@ private Q_SLOTS:
                                  create("k4", "1", entryTwo), update("k5", "\"1\"", "2", entryTwo)})
             send(step);
         service().startWebhookDelivery();
-        WAIT_VERIFY(pendingEvents() < 4); // the first of each are there, one is refused
+        WAIT_VERIFY(pendingEvents() < 4); // The first event of each entry is delivered; k2 fails.
         m_fixture->clock.advance(2s);
         WAIT_COMPARE(pendingEvents(), 0);
         QCOMPARE(attemptedKeys.size(), 6);
@@ -294,7 +294,7 @@ private Q_SLOTS:
         service().startWebhookDelivery();
         send(create("k1", "1"));
         WAIT_COMPARE(unresponsive.requests().size(), 1);
-        const std::clock_t before = std::clock(); // of the processor
+        const std::clock_t before = std::clock(); // CPU time
         m_fixture->stop();
         const std::clock_t used = std::clock() - before;
         m_fixture->start();
@@ -316,7 +316,7 @@ private Q_SLOTS:
             const QByteArray id = "11111111-1111-4111-8111-" + QByteArray::number(111111111111 + i);
             expected.append(u'k' + QString::number(i));
             send(create(expected.last().toLatin1(), "1", id));
-            QCoreApplication::processEvents(); // the receivers are in this thread
+            QCoreApplication::processEvents(); // The receivers run in this thread.
         }
         WAIT_COMPARE(pendingEvents(), 0);
         for (const ScriptedServer *target : {&receiver, &other}) {
@@ -329,7 +329,7 @@ private Q_SLOTS:
         }
     }
 
-    /// A worker that was stopped for longer than its lease comes back with what it knows.
+    /// A dispatcher that stalled for longer than its lease must not overwrite newer results.
     void ignoresResultsOfExpiredLease()
     {
         QVERIFY(service().addWebhook(u"http://127.0.0.1:1/"_s, {}));
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QVERIFY(survivor.start());
         const qint64 freeAt = m_fixture->querySql(u"SELECT free_at FROM webhooks"_s).toLongLong();
         QVERIFY(freeAt <= toEpochMilliseconds(SystemClock().now() + 60s));
-        m_fixture->executeSql(u"UPDATE webhooks SET free_at = 0"_s); // so much for the minute
+        m_fixture->executeSql(u"UPDATE webhooks SET free_at = 0"_s); // Expires the lease.
         WAIT_COMPARE(receivedEvents(receiver),
                      (QStringList{u"entry.created 1"_s, u"entry.created 1"_s, u"entry.updated 2"_s}));
         const QList<QByteArray> &requests = receiver.requests();
@@ -402,7 +402,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(u"http://me:secret@127.0.0.1:1/hook?token=secret"_s, u"ann"_s));
         send(create("k1", "1"));
         QCOMPARE(service().webhooks().value(),
-                 QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 events waiting"_s));
+                 QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 events pending"_s));
         m_fixture->clock.advance(90s);
         service().startWebhookDelivery();
         WAIT_COMPARE(metricValue("outbox_events"), 1);
@@ -413,9 +413,9 @@ private:
     Service &service() { return m_fixture->service(); }
     void send(const Step &step) { m_fixture->send(m_fixture->request(step)); }
 
-    /// What the operator is told of the first webhook.
+    /// Returns the first line of `webhook list`.
     QString firstWebhookStatus() { return service().webhooks().value().value(0); }
-    /// Events that any of them still has to take.
+    /// Returns the number of undelivered events of all webhooks.
     int pendingEvents()
     {
         int total = 0;

@@ -73,7 +73,7 @@ private Q_SLOTS:
             QVERIFY2(!violation.detail.contains(QLatin1StringView("secret")), qPrintable(violation.detail));
         }
         if (invariant == 0)
-            return; // SQLite's own words, and as many as it likes
+            return; // SQLite determines the text and number of these violations.
         QVERIFY2(report->violations.size() == 1, qPrintable(describe(*report)));
         QVERIFY2(report->violations.first().detail.startsWith(subject), qPrintable(describe(*report)));
     }
@@ -131,22 +131,22 @@ void TestIntegrityCheck::reportsViolation_data()
             .arg(account);
     };
 
-    row("an index that misses rows", 0, {},
+    row("incomplete index", 0, {},
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'BETWEEN 1 AND 6', "
         "'BETWEEN 0 AND 6') WHERE name = 'entries_not_synced'");
-    row("an attempt of nothing", 0, {},
+    row("attempt without operation", 0, {},
         "PRAGMA foreign_keys = OFF; INSERT INTO operation_attempts (operation_id, attempt_no, account_id, "
         "trigger, started_at) VALUES (x'77', 1, 2, 0, 1)");
 
     row("synced with a pending operation", 1, entry(12),
         "UPDATE entries SET sync_state = 0 WHERE category = 'waiting'");
-    row("waiting with nothing to send", 1, entry(11),
+    row("waiting without operation", 1, entry(11),
         "UPDATE entries SET sync_state = 1 WHERE category = 'synced'");
-    row("an operation of the local-only account", 1, operation(1, 1),
+    row("operation in local-only account", 1, operation(1, 1),
         "UPDATE operation_attempts SET account_id = 1 WHERE operation_id = (SELECT operation_id FROM "
         "offline_operations WHERE seq = 1); UPDATE offline_operations SET account_id = 1 WHERE seq = 1");
 
-    row("two of one entry being sent", 2, entry(13),
+    row("two operations of one entry in flight", 2, entry(13),
         "DROP INDEX operations_sending; UPDATE offline_operations SET state = 1, lease_owner = 'me', "
         "lease_expires_at = 9, attempt_count = 1, first_attempt_at = 1, base_version = 1 WHERE seq = 5; "
         "INSERT INTO operation_attempts (operation_id, attempt_no, account_id, trigger, started_at) "
@@ -156,99 +156,102 @@ void TestIntegrityCheck::reportsViolation_data()
     row("leased without sending", 2, operation(3),
         "UPDATE offline_operations SET lease_expires_at = 9 WHERE seq = 3");
 
-    row("done without a time", 3, operation(1),
+    row("done without completion time", 3, operation(1),
         "UPDATE offline_operations SET completed_at = NULL WHERE seq = 1");
-    row("pending with a completion", 3, operation(3),
+    row("pending with completion time", 3, operation(3),
         "UPDATE offline_operations SET completed_at = 2 WHERE seq = 3");
-    row("an unknown state", 3, operation(1), "UPDATE offline_operations SET state = 9 WHERE seq = 1");
-    row("a successor of another entry", 3, operation(2),
+    row("unknown state", 3, operation(1), "UPDATE offline_operations SET state = 9 WHERE seq = 1");
+    row("successor of another entry", 3, operation(2),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 6) WHERE seq = 2");
-    row("its own successor", 3, operation(2),
+    row("superseded by itself", 3, operation(2),
         "UPDATE offline_operations SET superseded_by = operation_id WHERE seq = 2");
     row("sending with a successor", 3, operation(4),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 5) WHERE seq = 4");
-    row("a successor that is gone", 3, operation(2),
+    row("missing successor", 3, operation(2),
         "UPDATE offline_operations SET superseded_by = x'77' WHERE seq = 2");
-    row("a turn too early", 3, operation(5), "UPDATE offline_operations SET is_head = 1 WHERE seq = 5");
-    row("a turn that never comes", 3, operation(3),
-        "UPDATE offline_operations SET is_head = 0 WHERE seq = 3");
+    row("head flag set too early", 3, operation(5),
+        "UPDATE offline_operations SET is_head = 1 WHERE seq = 5");
+    row("head flag missing", 3, operation(3), "UPDATE offline_operations SET is_head = 0 WHERE seq = 3");
 
-    row("attempts without a first one", 4, operation(4),
+    row("attempts without first_attempt_at", 4, operation(4),
         "UPDATE offline_operations SET first_attempt_at = NULL WHERE seq = 4");
-    row("a first attempt without attempts", 4, operation(3),
+    row("first_attempt_at without attempts", 4, operation(3),
         "UPDATE offline_operations SET first_attempt_at = 1 WHERE seq = 3");
-    row("a create that starts from a version", 4, operation(3),
+    row("create with base version", 4, operation(3),
         "UPDATE offline_operations SET base_version = 1 WHERE seq = 3");
-    row("an update sent without a version", 4, operation(8),
+    row("sent update without base version", 4, operation(8),
         "UPDATE offline_operations SET base_version = NULL WHERE seq = 8");
-    row("a payload of another entry", 4, operation(3),
+    row("payload of another entry", 4, operation(3),
         "UPDATE offline_operations SET (payload_json, payload_fingerprint) = (SELECT payload_json, "
         "payload_fingerprint FROM offline_operations WHERE seq = 6) WHERE seq = 3");
 
-    row("another fingerprint, done", 5, operation(1),
+    row("wrong fingerprint of finished operation", 5, operation(1),
         "UPDATE offline_operations SET payload_fingerprint = zeroblob(32) WHERE seq = 1");
-    row("another fingerprint, a delete", 5, operation(9),
+    row("wrong fingerprint of deletion", 5, operation(9),
         "UPDATE offline_operations SET payload_fingerprint = zeroblob(32) WHERE seq = 9");
-    row("another payload", 5, operation(1),
+    row("modified payload", 5, operation(1),
         "UPDATE offline_operations SET payload_json = CAST(replace(CAST(payload_json AS TEXT), "
         "'secret note', 'other note') AS BLOB) WHERE seq = 1");
-    row("an unreadable payload", 5, operation(3),
+    row("unreadable payload", 5, operation(3),
         "UPDATE offline_operations SET payload_json = CAST('{' AS BLOB) WHERE seq = 3");
 
-    row("an attempt of another account", 6, operation(4),
+    row("attempt of another account", 6, operation(4),
         "UPDATE operation_attempts SET account_id = 3 WHERE attempt_no = 2");
-    row("an attempt uncounted", 6, operation(4),
+    row("attempt count too low", 6, operation(4),
         "UPDATE offline_operations SET attempt_count = 1 WHERE seq = 4");
-    row("an attempt lost", 6, operation(4),
+    row("missing attempt", 6, operation(4),
         "DELETE FROM operation_attempts WHERE attempt_no = 1 AND operation_id = (SELECT operation_id FROM "
         "offline_operations WHERE seq = 4)");
-    row("an attempt under way forever", 6, operation(7),
+    row("unfinished attempt of rejected operation", 6, operation(7),
         "UPDATE operation_attempts SET finished_at = NULL, result = NULL WHERE operation_id = "
         "(SELECT operation_id FROM offline_operations WHERE seq = 7)");
-    row("an attempt without a result", 6, operation(7),
+    row("finished attempt without result", 6, operation(7),
         "UPDATE operation_attempts SET result = NULL WHERE operation_id = "
         "(SELECT operation_id FROM offline_operations WHERE seq = 7)");
 
-    row("synced, another value shown", 7, entry(11),
+    row("synced with different local value", 7, entry(11),
         "UPDATE entries SET value = value + 1 WHERE category = 'synced'");
     row("synced, unknown to the server", 7, entry(11),
         "UPDATE entries SET version = NULL WHERE category = 'synced'");
-    row("synced, gone on the server", 7, entry(11),
+    row("synced but deleted on the server", 7, entry(11),
         "UPDATE entries SET server_deleted = 1 WHERE category = 'synced'");
-    row("synced, hidden", 7, entry(11), "UPDATE entries SET deleted = 1 WHERE category = 'synced'");
+    row("synced but locally deleted", 7, entry(11),
+        "UPDATE entries SET deleted = 1 WHERE category = 'synced'");
     row("synced, with an error", 7, entry(11),
         "UPDATE entries SET sync_error = 'FORBIDDEN' WHERE category = 'synced'");
-    row("waiting, another value shown", 7, entry(12),
+    row("local value differs from payload", 7, entry(12),
         "UPDATE entries SET value = value + 1 WHERE category = 'waiting'");
-    row("waiting, another offset shown", 7, entry(12),
+    row("local offset differs from payload", 7, entry(12),
         "UPDATE entries SET recorded_offset = 0 WHERE category = 'waiting'");
-    row("conflict, the server's value shown", 7, entry(16),
+    row("conflict with server value as local value", 7, entry(16),
         "UPDATE entries SET value = server_value WHERE category = 'conflict'");
-    row("waiting, hidden", 7, entry(12), "UPDATE entries SET deleted = 1 WHERE category = 'waiting'");
-    row("deleted, still shown", 7, entry(17), "UPDATE entries SET deleted = 0 WHERE category = 'deleted'");
-    row("another badge", 7, entry(16), "UPDATE entries SET sync_state = 5 WHERE category = 'conflict'");
-    row("another reason", 7, entry(14), "UPDATE entries SET sync_error = '' WHERE category = 'retry'");
-    row("another end of the wait", 7, entry(14),
+    row("locally deleted without deletion", 7, entry(12),
+        "UPDATE entries SET deleted = 1 WHERE category = 'waiting'");
+    row("pending deletion without deleted flag", 7, entry(17),
+        "UPDATE entries SET deleted = 0 WHERE category = 'deleted'");
+    row("wrong sync state", 7, entry(16), "UPDATE entries SET sync_state = 5 WHERE category = 'conflict'");
+    row("wrong sync error", 7, entry(14), "UPDATE entries SET sync_error = '' WHERE category = 'retry'");
+    row("wrong next attempt time", 7, entry(14),
         "UPDATE entries SET next_attempt_at = 16 WHERE category = 'retry'");
-    row("local only, shown as synced", 7, entry(1, 1),
+    row("local-only entry marked as synced", 7, entry(1, 1),
         "UPDATE entries SET sync_state = 0 WHERE category = 'local'");
-    row("at another time's place", 7, entry(11),
+    row("position too high", 7, entry(11),
         "UPDATE entries SET position = position + 32768001 * 1000 WHERE category = 'synced'");
-    row("above its time's place", 7, entry(11),
+    row("position too low", 7, entry(11),
         "UPDATE entries SET position = (recorded_at - 1) * 32768 WHERE category = 'synced'");
     const QString search = QStringLiteral("search: ");
-    row("other words are found", 7, search,
+    row("extra term in search index", 7, search,
         "DROP TRIGGER entry_changed; UPDATE entry_history SET note = 'x'; "
         "INSERT INTO entries_search (entries_search, rowid, words) SELECT 'delete', position, words "
         "FROM entry_words WHERE words LIKE '%synced%'; INSERT INTO entries_search (rowid, words) "
         "SELECT position, words || ' more' FROM entry_words WHERE words LIKE '%synced%'");
-    row("a damaged search index", 0, search,
+    row("damaged search index", 0, search,
         "UPDATE entries_search_data SET block = x'00000000ffffffff' WHERE id > 10");
-    row("an entry that vanished", 7, operation(3), "DELETE FROM entries WHERE category = 'waiting'");
+    row("missing entry", 7, operation(3), "DELETE FROM entries WHERE category = 'waiting'");
 
-    row("an operation of another account's entry", 8, operation(9, 3),
+    row("operation for entry of another account", 8, operation(9, 3),
         "UPDATE offline_operations SET account_id = 3 WHERE seq = 9; "
         "UPDATE entries SET deleted = 0, sync_state = 0 WHERE category = 'deleted'");
     row("superseded by another account", 8, operation(2),
@@ -256,7 +259,7 @@ void TestIntegrityCheck::reportsViolation_data()
         "WHERE seq = 12) WHERE seq = 2");
     row("history in another account", 8, entry(11, 3), "UPDATE entry_history SET account_id = 3");
 
-    row("a cursor without a server", 9, QStringLiteral("account of account 1: "),
+    row("cursor without server", 9, QStringLiteral("account of account 1: "),
         "UPDATE accounts SET change_cursor = 'c' WHERE account_id = 1");
 }
 

@@ -24,7 +24,7 @@ private Q_SLOTS:
         addScenarioRow("lease busy delete lease refuse", "C:superseded D:superseded", "gone");
         addScenarioRow("lease delete vanished", "C:superseded D:superseded", "gone");
         addScenarioRow("lease delete refuse undo", "C:superseded D:superseded C:pending", "100 waiting");
-        // An earlier attempt may have been executed, so the create is withdrawn first.
+        // An earlier attempt may have been executed, so the create is canceled first.
         addScenarioRow("lease delete no-answer due refuse lease absent",
                        "C:superseded D:superseded D:superseded", "gone");
         addScenarioRow("lease delete quit lease refuse lease ok lease ok", "C:done D:superseded D:done",

@@ -8,7 +8,7 @@
 
 namespace daybook::tst_changeapplier {
 
-/// What the server says has changed, and what becomes of it here.
+/// Tests how pulled changes affect local entries and their operations.
 class TestChangeApplier : public QObject
 {
     Q_OBJECT
@@ -39,7 +39,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(fixture().store->entriesAfter(filter, {}, 10)).size(), 1);
     }
 
-    /// The cursor moves with its page, so that two programs take each page once.
+    /// The cursor advances atomically with its page, so that two processes cannot apply the same page.
     void ignoresPageWithStaleCheckpoint()
     {
         const PullCheckpoint before = unwrap(fixture().syncStore->pullCheckpoint());
@@ -76,16 +76,16 @@ private Q_SLOTS:
                                 << "101 waiting";
         QTest::newRow("deleted") << "delete"
                                  << "deleted waiting";
-        QTest::newRow("on its way") << "edit lease"
-                                    << "101 sending";
-        QTest::newRow("refused") << "edit lease refuse"
-                                 << "101 attention";
+        QTest::newRow("in flight") << "edit lease"
+                                   << "101 sending";
+        QTest::newRow("rejected") << "edit lease refuse"
+                                  << "101 attention";
         QTest::newRow("in conflict") << "edit lease conflict"
                                      << "101 conflict";
-        QTest::newRow("given up") << "edit lease no-answer discard"
+        QTest::newRow("canceled") << "edit lease no-answer discard"
                                   << "50 unanswered";
-        QTest::newRow("edited again after that") << "edit lease no-answer discard edit"
-                                                 << "102 unanswered";
+        QTest::newRow("canceled and edited again") << "edit lease no-answer discard edit"
+                                                   << "102 unanswered";
     }
 
     void keepsUnsyncedLocalState()
@@ -101,7 +101,8 @@ private Q_SLOTS:
         QCOMPARE(fixture().operations(id), operations);
     }
 
-    /// What comes may be the very change that was given up: the server did it, and nobody has heard so yet.
+    /// The pulled state may be the canceled change itself, if the server executed it and the response was
+    /// lost.
     void hidesCanceledChangeInPulledState_data()
     {
         QTest::addColumn<QString>("steps");
@@ -109,7 +110,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         QTest::newRow("edit") << "edit lease no-answer discard" << false << "1";
         QTest::newRow("deletion") << "delete lease no-answer discard" << true << "1";
-        QTest::newRow("edit, heard of before") << "edit lease no-answer" << false << "1";
+        QTest::newRow("edit, pulled before the discard") << "edit lease no-answer" << false << "1";
     }
 
     void hidesCanceledChangeInPulledState()
@@ -133,8 +134,8 @@ private Q_SLOTS:
     void hidesCanceledRestore_data()
     {
         QTest::addColumn<bool>("pullsBeforeCancel");
-        QTest::newRow("given up, then heard of") << false;
-        QTest::newRow("heard of, then given up") << true;
+        QTest::newRow("cancel, then pull") << false;
+        QTest::newRow("pull, then cancel") << true;
     }
 
     void hidesCanceledRestore()
@@ -172,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 synced"));
     }
 
-    /// It was asked for before the server had the deletion.
+    /// The page was requested before the server executed the deletion.
     void stalePageDoesNotResurrectEntry()
     {
         const ClientEntryId id = fixture().addSynced(1);
@@ -186,7 +187,6 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
-    /// A question only while both sides say different things.
     void matchingRemoteChangeResolvesConflict()
     {
         const ClientEntryId edited = fixture().addSynced(1);
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
     }
 
-    // --- A server whose database was restored ------------------------------------------------------------
+    // --- Restored server -----------------------------------------------------------------------------------
 
     void fullResyncReplacesVersions()
     {
@@ -254,11 +254,12 @@ private Q_SLOTS:
         pull({{ids[0], makeServerState(1, fieldsWith(1))},
               {ids[1], makeServerState(1, fieldsWith(2))},
               {ids[2], makeServerState(1, fieldsWith(3))},
-              {ids[3], makeServerState(3, fieldsWith(4))}}); // somebody brought it back before
+              {ids[3], makeServerState(3, fieldsWith(4))}}); // restored by the user before the backup
         for (const ClientEntryId &id : ids.first(3))
             QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted attention"));
         QCOMPARE(describeEntry(fixture(), ids[3]), QStringLiteral("4 synced"));
-        pull({{ids[0], makeServerState(2, fieldsWith(0), true)}}); // another computer was faster
+        pull(
+            {{ids[0], makeServerState(2, fieldsWith(0), true)}}); // Another device resent the deletion first.
         QCOMPARE(describeEntry(fixture(), ids[0]), QStringLiteral("gone"));
         unwrap(fixture().store->discardChange(ids[1]));
         QCOMPARE(describeEntry(fixture(), ids[1]), QStringLiteral("2 synced"));
@@ -270,7 +271,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), ids[2]), QStringLiteral("gone"));
     }
 
-    /// Each of an account's computers offers what was lost, and one of them is enough.
+    /// Every device detects the lost changes, but only one has to resend them.
     void acceptsLostChangeResentByOtherDevice()
     {
         const ClientEntryId entry = fixture().addSynced(1);
@@ -310,15 +311,15 @@ private Q_SLOTS:
         QVERIFY(!unwrap(fixture().store->entry(edited)).server);
     }
 
-    /// Its refusal comes before anybody has read that it was restored. What it lost was changed back by
-    /// nobody.
+    /// The conflict response arrives before a pull has detected the restore. Lost values must not be merged
+    /// as remote edits.
     void handlesConflictFromRestoredServer_data()
     {
         QTest::addColumn<EntryFields>("server");
         QTest::addColumn<QString>("expected");
-        QTest::newRow("it has the same") << fieldsWith(3) << QStringLiteral("3 waiting");
-        QTest::newRow("it lost something else") << fieldsWith(2) << QStringLiteral("3 conflict");
-        QTest::newRow("it has what is wanted")
+        QTest::newRow("server has the merge base") << fieldsWith(3) << QStringLiteral("3 waiting");
+        QTest::newRow("server has lost the merge base") << fieldsWith(2) << QStringLiteral("3 conflict");
+        QTest::newRow("server has the edited state")
             << fieldsWith(3, QStringLiteral("mine")) << QStringLiteral("3 synced");
     }
 
@@ -340,7 +341,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Whoever saves waits meanwhile, so it goes past only so many entries at once, whosever they are.
+    /// The scan holds the write lock, so entries of other accounts count toward its batch size too.
     void scansForLostEntriesInBatches()
     {
         const AccountId localAccount = unwrap(AccountRepository(*fixture().connection).localOnly()).id;
@@ -365,15 +366,17 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 waiting"));
     }
 
-    /// Nor with a change that was made before the server was restored: it had been confirmed.
+    /// Discarding a failed change must not discard the acknowledged state beneath it that the server has
+    /// lost.
     void discardKeepsLostEntry_data()
     {
         QTest::addColumn<QString>("steps");
         QTest::addColumn<QString>("becomes");
-        QTest::newRow("refused edit") << QStringLiteral("edit lease refuse") << QStringLiteral("1 attention");
-        QTest::newRow("refused deletion")
+        QTest::newRow("rejected edit")
+            << QStringLiteral("edit lease refuse") << QStringLiteral("1 attention");
+        QTest::newRow("rejected deletion")
             << QStringLiteral("delete lease refuse") << QStringLiteral("1 attention");
-        QTest::newRow("edit without an answer")
+        QTest::newRow("edit without a response")
             << QStringLiteral("edit lease no-answer") << QStringLiteral("1 waiting");
     }
     void discardKeepsLostEntry()
@@ -384,7 +387,7 @@ private Q_SLOTS:
         beginFullResync();
         pull({});
         play(fixture(), id, QStringLiteral("discard"));
-        if (fixture().lastOperation(id).state == OperationState::Pending) // the given-up one goes first
+        if (fixture().lastOperation(id).state == OperationState::Pending) // The cancellation is sent first.
             unwrap(fixture().syncStore->recordRejected(fixture().lease(),
                                                        attemptOutcome(AttemptResult::NotExecuted)));
         QTEST(describeEntry(fixture(), id), "becomes");
@@ -392,7 +395,7 @@ private Q_SLOTS:
 
     void repeatsScanAfterFailedWrite()
     {
-        constexpr qint64 count = 60; // more than one piece
+        constexpr qint64 count = 60; // more than one batch
         for (qint64 i = 0; i < count; ++i)
             fixture().addSynced(i);
         beginFullResync();
@@ -406,7 +409,6 @@ private Q_SLOTS:
         QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, count);
     }
 
-    /// What is sent while everything is read again is not lost.
     void entryAcknowledgedDuringResyncIsNotLost()
     {
         const ClientEntryId id = fixture().add(1);
@@ -425,7 +427,7 @@ private:
                                                         QStringLiteral("cursor-%1").arg(++m_pages), true));
     }
 
-    /// The last page there is, taken from where the account stands; until all is done about it.
+    /// Applies \p page as the last page at the current checkpoint, then completes the scan for lost entries.
     PullResult pull(const QList<RemoteEntry> &page)
     {
         PullResult total = applyPage(page);

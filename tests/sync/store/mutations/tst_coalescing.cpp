@@ -24,7 +24,8 @@ QByteArray rowName(const char *text, OperationState state)
     return text + (", " + QString(name(state)).toLatin1());
 }
 
-/// An update makes 3 of what it started from to \p wanted.
+/// Returns an operation that sets the value \p wanted. Updates and deletions are based on version 3 with
+/// value 3.
 Operation operation(OperationType type, OperationState state, bool wasSent, qint64 wanted = 9)
 {
     const EntryFields fields = fieldsWithValue(wanted);
@@ -41,7 +42,7 @@ Operation operation(OperationType type, OperationState state, bool wasSent, qint
 
 } // namespace
 
-/// Rows are named "what is unfinished, what the server has: what the person does".
+/// Tests coalesce(). Row names have the form "queued operations, server state: mutation".
 class TestCoalescing : public QObject
 {
     Q_OBJECT
@@ -82,20 +83,20 @@ void TestCoalescing::plansMutation_data()
         {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(5)});
     row("nothing, v5: delete", {}, serverState(5), {{}, fieldsWithValue(5), 5},
         {Supersedes::Nothing, DeleteEntry, 5, fieldsWithValue(5)});
-    row("nothing, v5: edit of a change of it that was discarded", {}, serverState(5), edit,
+    row("nothing, v5: edit based on a discarded change", {}, serverState(5), edit,
         {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
-    row("nothing, v6 by now: edit of v5", {}, serverState(6), edit,
+    row("nothing, v6: edit of v5", {}, serverState(6), edit,
         {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(70)});
-    row("nothing, v7 with what the editor showed: edit of v5", {}, serverState(7),
+    row("nothing, v7 equal to the editor's base: edit of v5", {}, serverState(7),
         {fieldsWithValue(71), fieldsWithValue(7), 5},
         {Supersedes::Nothing, UpdateEntry, 7, fieldsWithValue(7)});
-    row("nothing, v1 by now: edit from before", {}, serverState(1),
+    row("nothing, v1: edit without base version", {}, serverState(1),
         {fieldsWithValue(71), fieldsWithValue(1), {}},
         {Supersedes::Nothing, UpdateEntry, 1, fieldsWithValue(1)});
-    row("nothing, others' v4 by now: edit from before", {}, serverState(4),
+    row("nothing, remote v4: edit without base version", {}, serverState(4),
         {fieldsWithValue(71), fieldsWithValue(1), {}},
         {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(1)});
-    row("nothing, others' v1 by now: edit from before", {}, serverState(1),
+    row("nothing, remote v1: edit without base version", {}, serverState(1),
         {fieldsWithValue(71), fieldsWithValue(70), {}},
         {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
 
@@ -112,12 +113,10 @@ void TestCoalescing::plansMutation_data()
         const auto behind = [&](OperationType type) {
             return CoalescingPlan{Supersedes::Nothing, type, {}, fieldsWithValue(70)};
         };
-        row(rowName("create that left: edit", state), {create}, {}, edit, behind(UpdateEntry));
-        row(rowName("create that left: delete", state), {create}, {}, remove, behind(DeleteEntry));
-        row(rowName("update that left, v5: edit", state), {update}, serverState(5), edit,
-            behind(UpdateEntry));
-        row(rowName("update that left, v5: delete", state), {update}, serverState(5), remove,
-            behind(DeleteEntry));
+        row(rowName("sent create: edit", state), {create}, {}, edit, behind(UpdateEntry));
+        row(rowName("sent create: delete", state), {create}, {}, remove, behind(DeleteEntry));
+        row(rowName("sent update, v5: edit", state), {update}, serverState(5), edit, behind(UpdateEntry));
+        row(rowName("sent update, v5: delete", state), {update}, serverState(5), remove, behind(DeleteEntry));
     }
     Operation withoutBaseVersion = unsentUpdate;
     withoutBaseVersion.baseVersion.reset();
@@ -126,26 +125,26 @@ void TestCoalescing::plansMutation_data()
     row("sending and unsent update, v5: delete", {sending, withoutBaseVersion}, serverState(5), remove,
         {Supersedes::LastOperation, DeleteEntry, {}, fieldsWithValue(3)});
 
-    row("refused create: edit", {operation(CreateEntry, PermanentFailed, true)}, {}, edit,
+    row("rejected create: edit", {operation(CreateEntry, PermanentFailed, true)}, {}, edit,
         {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("refused create: delete", {operation(CreateEntry, PermanentFailed, true)}, {}, remove,
+    row("rejected create: delete", {operation(CreateEntry, PermanentFailed, true)}, {}, remove,
         {Supersedes::AllOperations, {}, {}, {}});
-    row("refused create and unsent update: edit",
+    row("rejected create and unsent update: edit",
         {operation(CreateEntry, PermanentFailed, true), unsentUpdate}, {}, edit,
         {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("refused create, v5 from elsewhere: edit", {operation(CreateEntry, PermanentFailed, true)},
-        serverState(5), edit, {Supersedes::AllOperations, UpdateEntry, 0, fieldsWithValue(70)});
-    row("refused update, v5: edit", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), edit,
+    row("rejected create, remote v5: edit", {operation(CreateEntry, PermanentFailed, true)}, serverState(5),
+        edit, {Supersedes::AllOperations, UpdateEntry, 0, fieldsWithValue(70)});
+    row("rejected update, v5: edit", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), edit,
         {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
-    row("refused update, v5: delete", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), remove,
-        {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
-    row("refused delete, v5: delete again", {operation(DeleteEntry, PermanentFailed, true)}, serverState(5),
+    row("rejected update, v5: delete", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5),
+        remove, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
+    row("rejected delete, v5: delete again", {operation(DeleteEntry, PermanentFailed, true)}, serverState(5),
         remove, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
 
     const Mutation resolution{fieldsWithValue(71), fieldsWithValue(70), 6, false, true};
-    row("conflict, v6: decided", {operation(UpdateEntry, Conflict, true)}, serverState(6), resolution,
+    row("conflict, v6: resolve", {operation(UpdateEntry, Conflict, true)}, serverState(6), resolution,
         {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, v6: decided to delete", {operation(UpdateEntry, Conflict, true)}, serverState(6),
+    row("conflict, v6: resolve by deleting", {operation(UpdateEntry, Conflict, true)}, serverState(6),
         {{}, fieldsWithValue(70), 6, false, true},
         {Supersedes::AllOperations, DeleteEntry, 6, fieldsWithValue(6)});
     row("conflict, v6: edit, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
@@ -153,15 +152,15 @@ void TestCoalescing::plansMutation_data()
         {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
     row("conflict, v6: delete, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
         {{}, fieldsWithValue(70), 6}, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
-    row("conflict about the id, v6: edit", {operation(CreateEntry, Conflict, true)}, serverState(6), edit,
+    row("conflicting create, v6: edit", {operation(CreateEntry, Conflict, true)}, serverState(6), edit,
         {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, deleted there: decided to bring it back", {operation(UpdateEntry, Conflict, true)},
+    row("conflict, tombstone: resolve by restoring", {operation(UpdateEntry, Conflict, true)},
         serverState(6, true), resolution, {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, deleted there: delete", {operation(UpdateEntry, Conflict, true)}, serverState(6, true),
-        remove, {Supersedes::AllOperations, {}, {}, {}});
-    row("conflict, unknown there: edit", {operation(UpdateEntry, Conflict, true)}, {}, edit,
+    row("conflict, tombstone: delete", {operation(UpdateEntry, Conflict, true)}, serverState(6, true), remove,
+        {Supersedes::AllOperations, {}, {}, {}});
+    row("conflict, no server state: edit", {operation(UpdateEntry, Conflict, true)}, {}, edit,
         {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("conflict, unknown there: delete", {operation(UpdateEntry, Conflict, true)}, {}, remove,
+    row("conflict, no server state: delete", {operation(UpdateEntry, Conflict, true)}, {}, remove,
         {Supersedes::AllOperations, {}, {}, {}});
 
     row("quarantined, v5: edit", {operation(UpdateEntry, Quarantined, false)}, serverState(5), edit,
@@ -191,7 +190,7 @@ void TestCoalescing::plansReturnToEarlierState_data()
     QTest::addColumn<std::optional<ServerState>>("server");
     QTest::addColumn<bool>("mayHaveArrived");
     QTest::addColumn<qint64>("wanted");
-    QTest::addColumn<Plans>("plans"); ///< of an edit, and of what takes one back
+    QTest::addColumn<Plans>("plans"); ///< for an edit and for an undo
     const auto row = [](const QByteArray &name, const QList<Operation> &pending,
                         const std::optional<ServerState> &server, bool mayHaveArrived, qint64 wanted,
                         const Plans &plans) {
@@ -205,49 +204,49 @@ void TestCoalescing::plansReturnToEarlierState_data()
     const Operation update = operation(UpdateEntry, Pending, false);
     const Operation remove = operation(DeleteEntry, Pending, false);
 
-    row("unsent update, server's", {update}, serverState(5), false, 5, {canceled, canceled});
-    row("unsent update, not the server's", {update}, serverState(5), false, 3, {merged, merged});
-    row("unsent update, deleted there", {update}, serverState(5, true), false, 5, {merged, merged});
-    row("unsent delete, server's", {remove}, serverState(5), false, 5, {canceled, canceled});
-    row("unsent delete of a merged edit", {remove}, serverState(5), false, 8, {merged, merged});
+    row("unsent update: to server state", {update}, serverState(5), false, 5, {canceled, canceled});
+    row("unsent update: to other state", {update}, serverState(5), false, 3, {merged, merged});
+    row("unsent update, tombstone", {update}, serverState(5, true), false, 5, {merged, merged});
+    row("unsent delete: to server state", {remove}, serverState(5), false, 5, {canceled, canceled});
+    row("unsent delete: to coalesced edit", {remove}, serverState(5), false, 8, {merged, merged});
     row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {created, created});
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
         const QList<Operation> behind = {operation(UpdateEntry, state, true, 8), update};
-        row(rowName("behind one that left, back to it", state), behind, serverState(5), true, 8,
+        row(rowName("sent and unsent update: to sent state", state), behind, serverState(5), true, 8,
             {canceled, canceled});
-        row(rowName("behind one that left, before it", state), behind, serverState(5), true, 5,
+        row(rowName("sent and unsent update: to server state", state), behind, serverState(5), true, 5,
             {merged, merged});
-        row(rowName("delete behind a create that left", state),
-            {operation(CreateEntry, state, true, 8), remove}, {}, true, 8, {canceled, canceled});
+        row(rowName("sent create and unsent delete", state), {operation(CreateEntry, state, true, 8), remove},
+            {}, true, 8, {canceled, canceled});
         const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
-        row(rowName("left", state), {operation(UpdateEntry, state, true)}, serverState(5), true, 5,
-            {queued, queued});
+        row(rowName("possibly delivered update", state), {operation(UpdateEntry, state, true)},
+            serverState(5), true, 5, {queued, queued});
     }
     for (const OperationState state : {RetryWaiting, Pending}) {
         const QList<Operation> undelivered = {operation(UpdateEntry, state, true)};
         const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
-        row(rowName("left but never arrived, server's", state), undelivered, serverState(5), false, 5,
+        row(rowName("undelivered update: to server state", state), undelivered, serverState(5), false, 5,
             {queued, supersededByNothing});
-        row(rowName("left but never arrived, not the server's", state), undelivered, serverState(5), false, 3,
+        row(rowName("undelivered update: to other state", state), undelivered, serverState(5), false, 3,
             {queued, supersededByUpdate});
     }
     Operation cancelRequested = operation(UpdateEntry, Pending, true, 8);
     cancelRequested.cancelRequested = true;
-    row("behind one that was given up, server's", {cancelRequested, update}, serverState(5), true, 5,
+    row("canceled and unsent update: to server state", {cancelRequested, update}, serverState(5), true, 5,
         {canceled, canceled});
-    row("behind one that was given up, back to it", {cancelRequested, update}, serverState(5), true, 8,
+    row("canceled and unsent update: to canceled state", {cancelRequested, update}, serverState(5), true, 8,
         {merged, merged});
     const Operation rejected = operation(UpdateEntry, PermanentFailed, true, 8);
-    row("refused, server's", {rejected}, serverState(5), false, 5,
+    row("rejected update: to server state", {rejected}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
-    row("behind a refused one, back to it", {rejected, update}, serverState(5), false, 8,
+    row("rejected and unsent update: to rejected state", {rejected, update}, serverState(5), false, 8,
         {supersededByUpdate, canceled});
-    row("behind a refused one, server's", {rejected, update}, serverState(5), false, 5,
+    row("rejected and unsent update: to server state", {rejected, update}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
     const Operation conflicting = operation(UpdateEntry, Conflict, true, 8);
-    row("conflict, theirs", {conflicting}, serverState(6), false, 6,
+    row("conflict: to server state", {conflicting}, serverState(6), false, 6,
         {supersededByNothing, supersededByNothing});
-    row("behind a conflict, back to it", {conflicting, remove}, serverState(6), false, 8,
+    row("conflict and unsent delete: to local state", {conflicting, remove}, serverState(6), false, 8,
         {supersededByUpdate, canceled});
 }
 void TestCoalescing::plansReturnToEarlierState()
@@ -287,7 +286,7 @@ void TestCoalescing::queuesBehindPossiblyDeliveredOperation_data()
     row("create: delete", create, {}, true, deleteBehind);
     row("update: edit", update, serverState(5), false, updateBehind);
     row("update: delete", update, serverState(5), true, deleteBehind);
-    // The server's word about this very operation.
+    // A conflict response proves that the operation was not executed.
     row("conflict: edit", operation(UpdateEntry, Conflict, true), serverState(6), false,
         {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
 }

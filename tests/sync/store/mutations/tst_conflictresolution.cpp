@@ -5,7 +5,7 @@
 
 namespace daybook::tst_conflictresolution {
 
-/// What becomes of a conflict that a person decides. Each test ends with what `verify` says.
+/// Tests how conflicts are resolved. Every test ends with an integrity check.
 class TestConflictResolution : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ void TestConflictResolution::resolvesConflict_data()
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<QString>("shown");
-    QTest::addColumn<QList<qint64>>("revisionValues"); ///< values, the latest last
+    QTest::addColumn<QList<qint64>>("revisionValues"); ///< revision values, oldest first
     const auto row = [](const char *steps, const char *operations, const char *shown,
                         const QList<qint64> &past) {
         QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations)
@@ -68,13 +68,13 @@ void TestConflictResolution::resolvesConflict_data()
     row("edit lease edit conflict mine", "C:done U:superseded U:superseded U:pending", "102 waiting",
         {100, 101, 7});
     row("edit lease conflict mine lease ok", "C:done U:superseded U:done", "101 synced", {100, 7});
-    // Deleted there: brought back with its id, or let go.
+    // Deleted on the server: the entry is restored with its id, or the deletion is accepted.
     row("edit lease vanished mine", "C:done U:superseded U:pending", "101 waiting", {100});
     row("edit lease vanished theirs", "C:done U:superseded", "gone", {100, 101});
-    // Deleted here, edited there.
+    // Deleted locally and edited on the server.
     row("delete lease conflict mine", "C:done D:superseded D:pending", "deleted waiting", {100, 7});
     row("delete lease conflict theirs", "C:done D:superseded", "7 synced", {100});
-    // A decision is an operation as any other, and may meet another change in its turn.
+    // A resolution is an ordinary operation and can cause another conflict.
     row("edit lease conflict mine lease vanished", "C:done U:superseded U:conflict", "101 conflict",
         {100, 7});
     row("edit lease conflict mine undo!", "C:done U:superseded U:pending", "101 waiting", {100, 7});
@@ -132,7 +132,7 @@ void TestConflictResolution::keepsBothVersions()
     QCOMPARE(fixture().operations(changedIds.last()), QStringLiteral("C:pending"));
 }
 
-/// Whoever decides has the latest of the other side before them, or is told.
+/// A resolution fails if the server state has changed since the user saw the conflict.
 void TestConflictResolution::rejectsStaleResolution()
 {
     const ClientEntryId id = fixture().addSynced(100);
@@ -160,13 +160,13 @@ void TestConflictResolution::editDoesNotResolveConflict_data()
     QTest::addColumn<SyncState>("state");
     const QString note = QStringLiteral("mine");
     const QString category = QStringLiteral("theirs");
-    QTest::newRow("both still changed the value")
+    QTest::newRow("both sides changed the value")
         << fieldsWith(901, note) << fieldsWith(901, note) << SyncState::Conflict;
-    QTest::newRow("only they still changed the value")
+    QTest::newRow("only the server changed the value")
         << fieldsWith(500, note) << fieldsWith(900, note, category) << SyncState::Pending;
 }
-/// The other side was pulled before the editor was opened, which did not show it, and the answer that made
-/// it a conflict came while it was open.
+/// The remote change is pulled before the editor opens, so the editor does not show it. The conflict response
+/// arrives while the editor is open.
 void TestConflictResolution::editDoesNotResolveConflict()
 {
     QFETCH(EntryFields, editedFields);
@@ -183,7 +183,7 @@ void TestConflictResolution::editDoesNotResolveConflict()
     unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
 
     const Lease retry = fixture().lease();
-    QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // which the server refuses
+    QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, theirs));
     const Entry entry = unwrap(fixture().store->entry(id));
     QTEST(entry.fields, "becomes");
@@ -194,16 +194,15 @@ void TestConflictResolution::editOfMergedFieldConflicts_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("after");
-    QTest::newRow("the merged change never left") << QString() << QString();
-    QTest::newRow("it is on its way") << QStringLiteral("lease") << QStringLiteral("ok");
-    QTest::newRow("it is on its way, and contested") << QStringLiteral("lease") << QStringLiteral("merge");
-    QTest::newRow("it is on its way, and refused")
+    QTest::newRow("merged change is unsent") << QString() << QString();
+    QTest::newRow("merged change is acknowledged") << QStringLiteral("lease") << QStringLiteral("ok");
+    QTest::newRow("merged change conflicts") << QStringLiteral("lease") << QStringLiteral("merge");
+    QTest::newRow("merged change is rejected after the edit")
         << QStringLiteral("lease") << QStringLiteral("refuse resend");
-    QTest::newRow("it was refused") << QStringLiteral("lease refuse") << QString();
+    QTest::newRow("merged change is rejected before the edit") << QStringLiteral("lease refuse") << QString();
 }
 
-/// While the editor was open, another change of the entry was merged with what somebody else wrote into the
-/// very field that is typed into.
+/// While the editor is open, a merge brings in a remote change to the field that the user is editing.
 void TestConflictResolution::editOfMergedFieldConflicts()
 {
     QFETCH(QString, before);
@@ -218,7 +217,7 @@ void TestConflictResolution::editOfMergedFieldConflicts()
     const EntryFields editedFields = fieldsWith(101, QStringLiteral("typed"));
     unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
     steps.play(after + QStringLiteral(" lease"));
-    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // which the server refuses
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // causes a conflict response
     steps.play(QStringLiteral("merge"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
     QCOMPARE(currentConflict(id).local, editedFields);
@@ -229,7 +228,7 @@ void TestConflictResolution::deletionDoesNotResolveConflict()
 {
     const ClientEntryId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease conflict delete"));
-    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1)); // which the server refuses
+    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1)); // causes a conflict response
     play(fixture(), id, QStringLiteral("lease conflict"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted conflict"));
 }
@@ -246,7 +245,7 @@ void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, merged);
     QCOMPARE(unwrap(payloadFields(fixture().lastOperation(id))), merged);
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
-    QCOMPARE(fixture().history(id).size(), 3); // as it was, theirs, and what was shown
+    QCOMPARE(fixture().history(id).size(), 3); // the original, the server's side and the local side
 }
 
 DAYBOOK_TEST(TestConflictResolution)

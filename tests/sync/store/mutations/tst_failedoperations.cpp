@@ -8,7 +8,7 @@ namespace daybook::tst_failedoperations {
 
 using namespace Qt::StringLiterals;
 
-/// What a person does about a change that does not go on. Each test ends with what `verify` says.
+/// Tests retrying, discarding and resending failed operations. Every test ends with an integrity check.
 class TestFailedOperations : public QObject
 {
     Q_OBJECT
@@ -65,7 +65,8 @@ void TestFailedOperations::retryEndsBackoff()
     unwrap(fixture().store->retryChange(id));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:pending U:pending"));
     QCOMPARE(unwrap(fixture().store->entry(id)).sync,
-             (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, {}})); // which it still is
+             // The response is still missing.
+             (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, {}}));
     QCOMPARE(fixture().lease().operation.id, operation);
     QCOMPARE(fixture().store->retryChange(id).error().kind, ErrorKind::Stale);
 }
@@ -79,7 +80,7 @@ void TestFailedOperations::retriesAllWithSameErrorCode()
         return id;
     };
     QList<ClientEntryId> ids;
-    for (int i = 0; i < 60; ++i) // more than one transaction takes
+    for (int i = 0; i < 60; ++i) // more than one batch
         ids.append(addRejected(i, QStringLiteral("FORBIDDEN")));
     const ClientEntryId other = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
     const ClientEntryId waiting = fixture().add(2);
@@ -113,7 +114,7 @@ void TestFailedOperations::sendsAsNew_data()
                    "102 waiting");
     addScenarioRow("lease ok delete lease conflict", "C:done D:superseded D:pending", "deleted waiting");
     addScenarioRow("lease conflict", "C:superseded U:pending", "100 waiting");
-    // It may have arrived earlier: that is asked first.
+    // An earlier attempt may have arrived, so the operation is canceled first.
     addScenarioRow("lease no-answer due refuse", "C:pending U:pending", "100 unanswered");
 }
 void TestFailedOperations::sendsAsNew()
@@ -125,7 +126,8 @@ void TestFailedOperations::sendsAsNew()
     unwrap(fixture().store->sendAsNew(id));
     QTEST(fixture().operations(id), "operations");
     QTEST(describeEntry(fixture(), id), "shown");
-    const int serverRevisions = steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // what was decided against
+    const int serverRevisions =
+        steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // the server's side of the conflict
     QCOMPARE(fixture().history(id).size(), revisionCount + serverRevisions);
     QSet<OperationId> used;
     for (const Operation &operation : unwrap(fixture().store->operations(id)))
@@ -155,7 +157,7 @@ void TestFailedOperations::discardsChange_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<qint64>("shown"); ///< 0: gone
+    QTest::addColumn<qint64>("shown"); ///< 0 if the entry is removed
     QTest::addColumn<qint64>("kept");
     const auto row = [](const char *steps, const char *operations, qint64 shown, qint64 kept) {
         QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations) << shown
@@ -206,7 +208,7 @@ void TestFailedOperations::discardsChange()
 void TestFailedOperations::discardCancelsPossiblyDeliveredOperation_data()
 {
     QTest::addColumn<QString>("before");
-    QTest::addColumn<QString>("discarded"); ///< what is shown at once
+    QTest::addColumn<QString>("discarded"); ///< the local state immediately after the discard
     QTest::addColumn<QString>("after");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<QString>("shown");
@@ -265,16 +267,16 @@ void TestFailedOperations::classifiesPossiblyDeliveredAttempts_data()
     const auto row = [](const char *name, AttemptResult result, QLatin1StringView code, bool discardable) {
         QTest::newRow(name) << result << QString(code) << discardable;
     };
-    row("never got out", NotReachable, clientcode::notReachable, true);
-    row("session refused", AuthenticationFailed, "TOKEN_EXPIRED"_L1, true);
+    row("server unreachable", NotReachable, clientcode::notReachable, true);
+    row("token rejected", AuthenticationFailed, "TOKEN_EXPIRED"_L1, true);
     row("rate limit", Deferred, "RATE_LIMITED"_L1, true);
     row("unavailable", Deferred, "STORAGE_UNAVAILABLE"_L1, true);
-    row("a gateway's 502, 503 or 504", Deferred, clientcode::unexpectedReply, false);
-    row("another copy still runs", Deferred, "OPERATION_IN_PROGRESS"_L1, false);
+    row("gateway error", Deferred, clientcode::unexpectedReply, false);
+    row("operation in progress", Deferred, "OPERATION_IN_PROGRESS"_L1, false);
     row("server error", ServerError, "INTERNAL_ERROR"_L1, false);
-    row("no answer", Unknown, clientcode::noReply, false);
-    row("sign-in page", Unexpected, clientcode::unexpectedReply, false);
-    row("program quit", Aborted, clientcode::aborted, false);
+    row("no response", Unknown, clientcode::noReply, false);
+    row("captive portal", Unexpected, clientcode::unexpectedReply, false);
+    row("aborted", Aborted, clientcode::aborted, false);
 }
 void TestFailedOperations::classifiesPossiblyDeliveredAttempts()
 {
@@ -284,7 +286,7 @@ void TestFailedOperations::classifiesPossiblyDeliveredAttempts()
     const ClientEntryId id = fixture().add(100);
     unwrap(fixture().syncStore->recordRetry(fixture().lease(), attemptOutcome(result, code),
                                             std::chrono::seconds(0)));
-    // What one attempt left open, a later one that never got out does not settle.
+    // A later attempt that does not reach the server must not change the result.
     unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(),
                                                      attemptOutcome(AttemptResult::NotReachable)));
     unwrap(fixture().store->discardChange(id));
@@ -300,7 +302,7 @@ void TestFailedOperations::cancelsBlockedOperation_data()
     addScenarioRow("lease blocked due blocked", "C:retry_waiting", "100 unanswered");
     addScenarioRow("lease edit blocked", "C:retry_waiting U:pending", "101 unanswered");
     addScenarioRow("lease blocked edit due no-answer", "C:retry_waiting U:pending", "101 unanswered");
-    // The withdrawal itself backs off.
+    // The cancellation itself backs off.
     addScenarioRow("lease blocked edit due blocked due blocked", "C:retry_waiting U:pending",
                    "101 unanswered");
     // The server did not execute the operation.

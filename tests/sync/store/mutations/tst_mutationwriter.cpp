@@ -5,7 +5,7 @@
 
 namespace daybook::tst_mutationwriter {
 
-/// Every order of what a person does and what the sender does. Each test ends with what `verify` says.
+/// Tests mutations in every state of the queue. Every test ends with an integrity check.
 class TestMutationWriter : public QObject
 {
     Q_OBJECT
@@ -39,7 +39,7 @@ private:
 void TestMutationWriter::queuesAndCoalescesMutations_data()
 {
     addScenarioColumns();
-    // Never left: one operation goes out, or none.
+    // Unsent operations are coalesced.
     addScenarioRow("edit", "C:superseded C:pending", "101 waiting");
     addScenarioRow("edit edit", "C:superseded C:superseded C:pending", "102 waiting");
     addScenarioRow("delete", "C:superseded", "gone");
@@ -48,24 +48,24 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
     addScenarioRow("lease ok edit edit", "C:done U:superseded U:pending", "102 waiting");
     addScenarioRow("lease ok edit delete", "C:done U:superseded D:pending", "deleted waiting");
     addScenarioRow("lease ok delete", "C:done D:pending", "deleted waiting");
-    // Being sent: frozen, the next stands behind it.
+    // An operation in flight is immutable, so the next operation is appended.
     addScenarioRow("lease edit", "C:sending U:pending", "101 sending");
     addScenarioRow("lease edit edit", "C:sending U:superseded U:pending", "102 sending");
     addScenarioRow("lease delete", "C:sending D:pending", "deleted sending");
     addScenarioRow("lease edit delete", "C:sending U:superseded D:pending", "deleted sending");
     addScenarioRow("lease ok edit lease edit", "C:done U:sending U:pending", "102 sending");
     addScenarioRow("lease ok edit lease delete", "C:done U:sending D:pending", "deleted sending");
-    // Came back without an answer, or never got out: frozen all the same.
+    // It stays immutable after a failed attempt.
     addScenarioRow("lease no-answer edit", "C:retry_waiting U:pending", "101 unanswered");
     addScenarioRow("lease no-answer delete", "C:retry_waiting D:pending", "deleted unanswered");
     addScenarioRow("lease busy edit", "C:pending U:pending", "101 waiting");
     addScenarioRow("lease busy delete", "C:pending D:pending", "deleted waiting");
-    // After the reply the next one goes.
+    // The next operation becomes ready after the acknowledgment.
     addScenarioRow("lease edit ok", "C:done U:pending", "101 waiting");
     addScenarioRow("lease edit ok lease ok", "C:done U:done", "101 synced");
     addScenarioRow("lease delete ok lease ok", "C:done D:done", "gone");
     addScenarioRow("lease edit ok edit", "C:done U:superseded U:pending", "102 waiting");
-    // Refused or contested: one new operation decides about all.
+    // After a rejection or conflict, one new operation supersedes all others.
     addScenarioRow("lease refuse", "C:permanent_failed", "100 attention");
     addScenarioRow("lease refuse edit", "C:superseded C:pending", "101 waiting");
     addScenarioRow("lease refuse delete", "C:superseded", "gone");
@@ -81,7 +81,7 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
     addScenarioRow("lease ok edit lease edit conflict edit", "C:done U:superseded U:superseded U:pending",
                    "103 waiting");
     addScenarioRow("lease conflict edit", "C:superseded U:pending", "101 waiting");
-    // Refused, but an earlier attempt may have arrived: its receipt is asked for before anything takes over.
+    // A rejected operation that may have arrived earlier is canceled before it is superseded.
     addScenarioRow("lease no-answer due refuse edit", "C:pending U:pending", "101 unanswered");
     addScenarioRow("lease no-answer due refuse edit edit", "C:pending U:superseded U:pending",
                    "102 unanswered");
@@ -102,7 +102,7 @@ void TestMutationWriter::unchangedEditQueuesNothing()
 {
     const ClientEntryId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(70)));
-    // Somebody wrote the same value while the editor was open.
+    // Another writer stored the same value while the editor was open.
     unwrap(fixture().store->editEntry({id, fieldsWith(69), 1, fieldsWith(70)}));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QVERIFY(fixture().history(id).isEmpty());
@@ -125,7 +125,7 @@ void TestMutationWriter::editOfOutdatedValueConflicts()
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(71)));
     unwrap(fixture().store->editEntry(staleEdit));
     const Lease lease = fixture().lease();
-    QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(0)); // which the server refuses
+    QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(0)); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(lease, attemptOutcome(AttemptResult::Conflict),
                                                makeServerState(1, fieldsWith(71))));
     QCOMPARE(unwrap(fixture().store->entry(id)).sync.state, SyncState::Conflict);
@@ -135,10 +135,10 @@ void TestMutationWriter::editKeepsUntouchedFields_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::newRow("merged with another device's change") << "edit lease merge";
-    QTest::newRow("merged and on its way") << "edit lease merge lease";
-    QTest::newRow("merged and confirmed") << "edit lease merge lease ok";
+    QTest::newRow("merged and in flight") << "edit lease merge lease";
+    QTest::newRow("merged and acknowledged") << "edit lease merge lease ok";
 }
-/// The form was opened before the other device's note came.
+/// The editor was opened before another device changed the note.
 void TestMutationWriter::editKeepsUntouchedFields()
 {
     QFETCH(QString, steps);
@@ -153,7 +153,7 @@ void TestMutationWriter::editKeepsUntouchedFields()
     QVERIFY(unwrap(payloadFields(fixture().lastOperation(id))) == expected);
 }
 
-/// The value was changed both in the form and elsewhere; the other device's note was only looked at.
+/// The value changes both in the editor and in the store. The note changes only on another device.
 void TestMutationWriter::mergeBaseIsChosenPerField()
 {
     const ClientEntryId id = fixture().addSynced(70);
@@ -170,16 +170,16 @@ void TestMutationWriter::unchangedSaveResendsRejectedOperation_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::newRow("refused create") << "lease refuse"
-                                    << "C:superseded C:pending";
-    QTest::newRow("refused edit") << "lease ok edit lease refuse"
-                                  << "C:done U:superseded U:pending";
+    QTest::newRow("rejected create") << "lease refuse"
+                                     << "C:superseded C:pending";
+    QTest::newRow("rejected edit") << "lease ok edit lease refuse"
+                                   << "C:done U:superseded U:pending";
     QTest::newRow("conflict") << "lease ok edit lease conflict"
                               << "C:done U:conflict";
     QTest::newRow("unsent") << ""
                             << "C:pending";
-    QTest::newRow("being sent") << "lease"
-                                << "C:sending";
+    QTest::newRow("in flight") << "lease"
+                               << "C:sending";
 }
 void TestMutationWriter::unchangedSaveResendsRejectedOperation()
 {
@@ -192,7 +192,7 @@ void TestMutationWriter::unchangedSaveResendsRejectedOperation()
     QVERIFY(unwrap(fixture().store->entry(id)).fields == fields);
 }
 
-/// The form was opened before the answer came, so nobody has seen what it would overwrite.
+/// The editor was opened before the conflict response arrived, so the user has not seen the server's side.
 void TestMutationWriter::unchangedSaveKeepsConflict()
 {
     const ClientEntryId id = fixture().addSynced(70);

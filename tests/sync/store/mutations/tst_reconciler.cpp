@@ -16,7 +16,7 @@ AttemptOutcome versionConflict()
 
 } // namespace
 
-/// What the server's answers do to entries, through the journal. Each test ends with what `verify` says.
+/// Tests how responses affect entries and operations. Every test ends with an integrity check.
 class TestReconciler : public QObject
 {
     Q_OBJECT
@@ -66,7 +66,7 @@ void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
     QCOMPARE(fixture().acknowledge(lost, makeServerState(1, fieldsWith(1))), ChangedEntries{id});
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
-    // The other one's end comes too late, its confirmation changes nothing.
+    // The second worker's failure is ignored, and its acknowledgment does not change the entry.
     QVERIFY(unwrap(other->recordRetry(late, noResponse(), tenSeconds)).isEmpty());
     AttemptOutcome replay = attemptOutcome(AttemptResult::Acknowledged);
     replay.replayed = true;
@@ -141,12 +141,12 @@ void TestReconciler::receiptKeepsServerId()
     unwrap(fixture().edit(id, fieldsWith(2)));
     fixture().acknowledge(fixture().lease(), {{}, 2, fieldsWith(2), false});
     QCOMPARE(entry(id).server, std::optional(makeServerState(2, fieldsWith(2))));
-    unwrap(fixture().edit(id, fieldsWith(3))); // and where the server has something else
+    unwrap(fixture().edit(id, fieldsWith(3))); // Here the server state differs from the payload.
     fixture().acknowledge(fixture().lease(), {{}, 3, fieldsWith(4), false});
     QCOMPARE(entry(id).server, std::optional(makeServerState(3, fieldsWith(4))));
 }
 
-/// Two programs asked what became of a change that was given up.
+/// Two processes receive the receipt of the same canceled operation.
 void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 {
     const ClientEntryId id = fixture().add(1);
@@ -154,7 +154,8 @@ void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
     unwrap(fixture().store->discardChange(id));
     fixture().clock.advance(leaseDuration);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
-    fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true)); // that is taken back
+    fixture().acknowledge(fixture().lease(),
+                          makeServerState(2, fieldsWith(0), true)); // the compensating deletion
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
     fixture().acknowledge(lost, makeServerState(1, fieldsWith(1)));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
@@ -176,7 +177,7 @@ void TestReconciler::nextOperationUsesAcknowledgedVersion()
     fixture().acknowledge(update, makeServerState(2, fieldsWith(71)));
     const Lease last = fixture().lease();
     QCOMPARE(last.operation.baseVersion, std::optional<qint64>(2));
-    // A repeat of an old reply does not touch it.
+    // A replay of an old response does not change the base version.
     fixture().acknowledge(create, makeServerState(1, fieldsWith(70)));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
     fixture().acknowledge(last, makeServerState(3, fieldsWith(72)));
@@ -198,7 +199,7 @@ void TestReconciler::compensatesAcknowledgmentAfterDiscard()
     const ClientEntryId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     const Lease first = fixture().lease();
-    // A proxy said so, and passed it on.
+    // A proxy reported a failure but forwarded the request.
     unwrap(fixture().syncStore->recordImmediateRetry(first, attemptOutcome(AttemptResult::NotReachable)));
     unwrap(fixture().store->discardChange(id));
     QVERIFY(entry(id).fields == fieldsWith(1));
@@ -211,7 +212,7 @@ void TestReconciler::compensatesAcknowledgmentAfterDiscard()
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
-/// The server did it, and its answer came after the next edit; then somebody changed another field.
+/// The canceled edit is acknowledged after the next edit. Then another device changes a different field.
 void TestReconciler::mergeDoesNotRestoreCanceledChange()
 {
     const ClientEntryId id = fixture().addSynced(1);
@@ -263,7 +264,7 @@ void TestReconciler::compensatesAcknowledgmentAfterDeletion()
     QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
 }
 
-/// The deletion is not wanted, and neither is the edit whose answer would tell otherwise.
+/// Both the deletion and the following edit are discarded, so no pending response would restore the entry.
 void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
 {
     const ClientEntryId id = fixture().addSynced(1);
@@ -280,7 +281,7 @@ void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
     QCOMPARE(fixture().integrityViolations(), QString());
     unwrap(
         fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
-    // It still starts from what the edit started from, so that nobody's deletion is written over unseen.
+    // The operation keeps the edit's base version, so that it cannot silently overwrite a deletion.
     const Lease compensation = fixture().lease();
     QCOMPARE(compensation.operation.type, OperationType::UpdateEntry);
     unwrap(fixture().syncStore->recordConflict(compensation, attemptOutcome(AttemptResult::Conflict),
@@ -305,7 +306,7 @@ void TestReconciler::failedCommitChangesNothing()
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
     QCOMPARE(fixture().lastOperation(id), before);
     QVERIFY(!entry(id).server);
-    // The lease runs out, the server replays.
+    // The lease expires, and the server replays its response.
     fixture().clock.advance(leaseDuration);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
@@ -314,32 +315,34 @@ void TestReconciler::failedCommitChangesNothing()
 void TestReconciler::mergesOrReportsConflict_data()
 {
     using Server = std::optional<ServerState>;
-    QTest::addColumn<bool>("isDeletion"); ///< else edits value and nothing else
+    QTest::addColumn<bool>("isDeletion"); ///< if false, edits only the value
     QTest::addColumn<Server>("server");
     QTest::addColumn<QString>("operations");
     QTest::addColumn<EntryFields>("shown");
     QTest::addColumn<SyncState>("badge");
-    // The entry was 70 without a note; here it becomes 72.
+    // The entry has the value 70 and no note. The local edit changes the value to 72.
     const EntryFields local = fieldsWith(72);
     const auto row = [](const char *name, bool isDeletion, const Server &server, const char *operations,
                         const EntryFields &shown, SyncState badge) {
         QTest::newRow(name) << isDeletion << server << QString::fromLatin1(operations) << shown << badge;
     };
-    row("other field there", false, makeServerState(2, fieldsWith(70, QStringLiteral("theirs"))),
+    row("other field changed remotely", false, makeServerState(2, fieldsWith(70, QStringLiteral("theirs"))),
         "C:done U:superseded U:pending", fieldsWith(72, QStringLiteral("theirs")), SyncState::Pending);
-    row("same field there", false, makeServerState(2, fieldsWith(71)), "C:done U:conflict", local,
+    row("same field changed remotely", false, makeServerState(2, fieldsWith(71)), "C:done U:conflict", local,
         SyncState::Conflict);
-    row("same change there", false, makeServerState(2, local), "C:done U:superseded", local,
+    row("same change made remotely", false, makeServerState(2, local), "C:done U:superseded", local,
         SyncState::Synced);
-    row("same change and more there", false, makeServerState(2, fieldsWith(72, QStringLiteral("theirs"))),
-        "C:done U:superseded", fieldsWith(72, QStringLiteral("theirs")), SyncState::Synced);
-    row("deleted there", false, makeServerState(2, {}, true), "C:done U:conflict", local,
+    row("same change and another made remotely", false,
+        makeServerState(2, fieldsWith(72, QStringLiteral("theirs"))), "C:done U:superseded",
+        fieldsWith(72, QStringLiteral("theirs")), SyncState::Synced);
+    row("deleted remotely", false, makeServerState(2, {}, true), "C:done U:conflict", local,
         SyncState::Conflict);
-    row("unknown there", false, {}, "C:done U:conflict", local, SyncState::Conflict);
-    row("delete, edited there", true, makeServerState(2, fieldsWith(71)), "C:done D:conflict", fieldsWith(70),
-        SyncState::Conflict);
-    row("delete, deleted there", true, makeServerState(2, {}, true), "C:done D:done", {}, SyncState::Synced);
-    row("delete, unknown there", true, {}, "C:done D:done", {}, SyncState::Synced);
+    row("unknown to the server", false, {}, "C:done U:conflict", local, SyncState::Conflict);
+    row("delete, edited remotely", true, makeServerState(2, fieldsWith(71)), "C:done D:conflict",
+        fieldsWith(70), SyncState::Conflict);
+    row("delete, deleted remotely", true, makeServerState(2, {}, true), "C:done D:done", {},
+        SyncState::Synced);
+    row("delete, unknown to the server", true, {}, "C:done D:done", {}, SyncState::Synced);
 }
 
 void TestReconciler::mergesOrReportsConflict()
@@ -390,7 +393,7 @@ void TestReconciler::mergeSupersedesQueuedOperations()
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
 
-/// By now both want it gone, so that there is nothing to ask.
+/// The entry is deleted on both sides, so there is no conflict to resolve.
 void TestReconciler::remoteDeletionSatisfiesQueuedDeletion()
 {
     const ClientEntryId id = fixture().addSynced(70);
@@ -436,7 +439,7 @@ void TestReconciler::recreatesEntryMissingOnServer()
     QCOMPARE(entry(id).server->version, 1);
 }
 
-/// Another computer may have sent it again since, and this one been told.
+/// A replayed 404 may be stale, because another device may have resent the entry since.
 void TestReconciler::replayedNotFoundKeepsServerState()
 {
     const ClientEntryId id = fixture().addSynced(70);

@@ -16,7 +16,7 @@ Result<void> failWrites(Connection &connection, const QString &when)
 
 } // namespace
 
-/// Undo and redo, whatever the sender did in between. Each test ends with what `verify` says.
+/// Tests undo and redo in every state of the queue. Every test ends with an integrity check.
 class TestUndo : public QObject
 {
     Q_OBJECT
@@ -60,7 +60,7 @@ private:
 void TestUndo::undoesAndRedoes_data()
 {
     addScenarioColumns();
-    // An add. What never left, or never arrived, is not sent.
+    // Undoing an addition sends nothing if the create cannot have reached the server.
     addScenarioRow("undo", "C:superseded", "gone");
     addScenarioRow("undo redo", "C:superseded C:pending", "100 waiting");
     addScenarioRow("undo redo undo redo", "C:superseded C:superseded C:pending", "100 waiting");
@@ -76,7 +76,7 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease undo ok lease redo", "C:done D:sending U:pending", "100 sending");
     addScenarioRow("lease ok undo", "C:done D:pending", "deleted waiting");
     addScenarioRow("lease no-answer due refuse undo", "C:pending D:pending", "deleted unanswered");
-    // An edit.
+    // Undoing an edit.
     addScenarioRow("edit undo", "C:superseded C:superseded C:pending", "100 waiting");
     addScenarioRow("edit undo redo", "C:superseded C:superseded C:superseded C:pending", "101 waiting");
     addScenarioRow("edit undo undo", "C:superseded C:superseded C:superseded", "gone");
@@ -106,7 +106,7 @@ void TestUndo::undoesAndRedoes_data()
                    "101 conflict");
     addScenarioRow("lease ok edit lease no-answer due refuse undo", "C:done U:pending U:pending",
                    "100 unanswered");
-    // A deletion.
+    // Undoing a deletion.
     addScenarioRow("delete undo", "C:superseded C:pending", "100 waiting");
     addScenarioRow("delete undo redo", "C:superseded C:superseded", "gone");
     addScenarioRow("delete undo undo", "C:superseded C:superseded", "gone");
@@ -127,7 +127,7 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease ok edit delete lease later undo", "C:done U:superseded D:superseded U:pending",
                    "101 waiting");
     addScenarioRow("lease ok delete lease refuse undo", "C:done D:superseded", "100 synced");
-    // It may have arrived: the server is asked before anything else is said about the entry.
+    // A deletion that may have arrived is canceled before the next operation is sent.
     addScenarioRow("lease ok delete lease undo", "C:done D:sending U:pending", "100 sending");
     addScenarioRow("lease ok delete lease undo ok", "C:done D:done U:pending", "100 waiting");
     addScenarioRow("lease ok delete lease undo ok lease ok", "C:done D:done U:done", "100 synced");
@@ -145,7 +145,7 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease ok delete lease no-answer undo lease ok", "C:done D:done U:pending", "100 waiting");
     addScenarioRow("lease ok delete lease no-answer undo undo", "C:done D:pending U:superseded D:pending",
                    "deleted unanswered");
-    // The server has it: the entry is brought back there.
+    // After an acknowledged deletion, an update restores the entry on the server.
     addScenarioRow("lease ok delete lease ok undo", "C:done D:done U:pending", "100 waiting");
     addScenarioRow("lease ok delete lease ok undo redo", "C:done D:done U:superseded", "gone");
     addScenarioRow("lease ok delete lease ok undo redo undo", "C:done D:done U:superseded U:pending",
@@ -154,7 +154,7 @@ void TestUndo::undoesAndRedoes_data()
                    "deleted waiting");
     addScenarioRow("lease ok edit lease ok delete lease ok undo lease ok undo",
                    "C:done U:done D:done U:done U:pending", "100 waiting");
-    // A restored server may have deleted it with a later version than was to be expected.
+    // On a restored server, the tombstone can have an unexpected version.
     addScenarioRow("lease ok delete lease ok undo lease vanished", "C:done D:done U:superseded U:pending",
                    "100 waiting");
     addScenarioRow("lease ok delete lease ok undo lease vanished lease vanished",
@@ -169,7 +169,7 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease ok edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
     addScenarioRow("lease ok delete lease refuse undelete", "C:done D:superseded", "100 synced");
     addScenarioRow("lease ok delete lease undelete ok lease ok", "C:done D:done U:done", "100 synced");
-    // In conflict: the other side stays.
+    // Undoing a conflicting change accepts the server state.
     addScenarioRow("lease conflict undo", "C:superseded", "7 synced");
     addScenarioRow("lease ok edit lease conflict undo", "C:done U:superseded", "7 synced");
     addScenarioRow("lease ok edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
@@ -177,7 +177,7 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease ok delete lease conflict undo", "C:done D:superseded", "7 synced");
     addScenarioRow("lease ok delete lease conflict undo redo lease conflict",
                    "C:done D:superseded D:conflict", "deleted conflict");
-    // A new intent ends what could be done again.
+    // A new mutation clears the redo stack.
     addScenarioRow("lease ok edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
     addScenarioRow("undo undo!", "C:superseded", "gone");
 }
@@ -202,10 +202,10 @@ void TestUndo::restoresAcknowledgedDeletion()
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
     const Operation restore = fixture().lastOperation(id);
     QCOMPARE(restore.type, OperationType::UpdateEntry);
-    QCOMPARE(restore.baseVersion, std::optional<qint64>(3)); // the tombstone's
+    QCOMPARE(restore.baseVersion, std::optional<qint64>(3)); // the version of the tombstone
 }
 
-/// Another process, or another device whose page came in.
+/// The other change is pulled from another device.
 void TestUndo::keepsRemoteChangesToOtherFields()
 {
     const ClientEntryId id = fixture().addSynced(100);
@@ -235,7 +235,7 @@ void TestUndo::restoresPurgedDeletionUnderNewId()
     const ClientEntryId &newId = changedIds.first();
     QVERIFY(newId != id);
     QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("101 waiting"));
-    // Earlier intents are about it from now on.
+    // Earlier mutations now refer to the new id.
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("100 waiting"));
     unwrap(fixture().store->undo());
@@ -272,7 +272,7 @@ void TestUndo::conflictsWithRemoteChangeToSameField()
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), waiting);
     const Lease lease = fixture().lease();
-    QVERIFY(lease.operation.baseVersion < 3); // so that the server refuses it
+    QVERIFY(lease.operation.baseVersion < 3); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(lease, attemptOutcome(AttemptResult::Conflict),
                                                makeServerState(3, remote)));
     QCOMPARE(describeEntry(fixture(), id), conflicting);
@@ -285,8 +285,8 @@ void TestUndo::neverOverwritesOtherProcess_data()
     QTest::addColumn<QString>("undo");
     QTest::newRow("added") << QString() << QStringLiteral("undo!");
     QTest::newRow("edited") << QStringLiteral("edit") << QStringLiteral("undo!");
-    QTest::newRow("edited and taken back") << QStringLiteral("edit undo") << QStringLiteral("redo!");
-    QTest::newRow("deleted and brought back") << QStringLiteral("delete undo") << QStringLiteral("redo!");
+    QTest::newRow("edited and undone") << QStringLiteral("edit undo") << QStringLiteral("redo!");
+    QTest::newRow("deleted and restored") << QStringLiteral("delete undo") << QStringLiteral("redo!");
 }
 void TestUndo::neverOverwritesOtherProcess()
 {
@@ -294,7 +294,7 @@ void TestUndo::neverOverwritesOtherProcess()
     QFETCH(QString, undo);
     const ClientEntryId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ok ") + mutation);
-    // Another process of the same person, such as the CLI.
+    // Simulates another process, such as the CLI.
     const auto other =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
     const EntryFields fields = unwrap(other->entry(id)).fields;
@@ -305,7 +305,7 @@ void TestUndo::neverOverwritesOtherProcess()
     play(fixture(), id, undo);
     QCOMPARE(fixture().operations(id), before);
     QCOMPARE(unwrap(fixture().store->entry(id)).fields.value.toString(), QStringLiteral("7"));
-    QVERIFY(fixture().store->undoState() != state); // forgotten
+    QVERIFY(fixture().store->undoState() != state); // The mutation was dropped from the history.
 }
 
 void TestUndo::discardClearsHistory()
@@ -317,7 +317,7 @@ void TestUndo::discardClearsHistory()
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 synced"));
 }
 
-/// Ours was given up meanwhile; this one is theirs.
+/// This store's deletion is discarded, and another process then deletes the entry.
 void TestUndo::keepsDeletionByOtherProcess()
 {
     const ClientEntryId id = fixture().add(100);
@@ -334,15 +334,15 @@ void TestUndo::keepsDeletionByOtherProcess()
 void TestUndo::cannotUndoAcrossConflict_data()
 {
     QTest::addColumn<QString>("steps");
-    QTest::addColumn<QString>("undone"); ///< then by undoing what was before
-    QTest::newRow("deleted there") << QStringLiteral("lease ok edit lease vanished undo!")
-                                   << QStringLiteral("101 conflict");
+    QTest::addColumn<QString>("undone"); ///< the state after the failed undo
+    QTest::newRow("deleted remotely")
+        << QStringLiteral("lease ok edit lease vanished undo!") << QStringLiteral("101 conflict");
     QTest::newRow("edited twice") << QStringLiteral("lease ok edit edit lease conflict undo!")
                                   << QStringLiteral("102 conflict");
-    QTest::newRow("decided") << QStringLiteral("lease ok edit lease conflict edit undo!")
-                             << QStringLiteral("102 waiting");
-    QTest::newRow("deleted") << QStringLiteral("lease ok edit lease conflict delete undo!")
-                             << QStringLiteral("deleted waiting");
+    QTest::newRow("edited during conflict")
+        << QStringLiteral("lease ok edit lease conflict edit undo!") << QStringLiteral("102 waiting");
+    QTest::newRow("deleted during conflict")
+        << QStringLiteral("lease ok edit lease conflict delete undo!") << QStringLiteral("deleted waiting");
 }
 void TestUndo::cannotUndoAcrossConflict()
 {
@@ -352,7 +352,8 @@ void TestUndo::cannotUndoAcrossConflict()
     QTEST(describeEntry(fixture(), id), "undone");
 }
 
-/// Whoever takes the last thing back means the decision.
+/// After a resolution, the user expects Undo to refer to the resolution, so it must not revert an earlier
+/// mutation.
 void TestUndo::resolutionClearsHistory()
 {
     const ClientEntryId id = fixture().add(100);
@@ -372,7 +373,7 @@ void TestUndo::reportsUndoState()
     fixture().add(101);
     QCOMPARE(stateChanged.size(), 1);
     unwrap(fixture().edit(id, fieldsWith(102)));
-    unwrap(fixture().edit(id, fieldsWith(102))); // no intent
+    unwrap(fixture().edit(id, fieldsWith(102))); // An unchanged edit is not recorded.
     unwrap(fixture().store->deleteEntries({id}));
     QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Delete, {}}));
     unwrap(fixture().store->undo());
@@ -392,7 +393,7 @@ void TestUndo::undoesBulkDeletion()
     const ClientEntryId sent = fixture().addSynced(7);
     const ClientEntryId recreated = fixture().addSynced(8);
     QList<ClientEntryId> ids = {sent, recreated};
-    for (int i = 0; i < 118; ++i) // more than one transaction takes
+    for (int i = 0; i < 118; ++i) // more than one batch
         ids.append(fixture().add(i));
     unwrap(fixture().store->deleteEntries(ids));
     const Lease lease = fixture().lease();
@@ -410,8 +411,8 @@ void TestUndo::undoesBulkDeletion()
         fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries WHERE value IN (7000, 8000)")), 4);
     unwrap(fixture().store->redo());
     QCOMPARE(visibleCount(), 0);
-    QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual))
-                .leases.isEmpty()); // of all that came back
+    // The restored entries leave nothing to send.
+    QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
 }
 
 void TestUndo::failedWriteKeepsHistory()
@@ -495,7 +496,7 @@ void TestUndo::limitsHistorySize()
         history.record(MutationKind::Delete, changes(UndoHistory::maxChanges / 10));
     QCOMPARE(drainHistory(), 10);
     history.record(MutationKind::Add, changes(1));
-    history.record(MutationKind::Delete, changes(UndoHistory::maxChanges + 1)); // cannot be taken back
+    history.record(MutationKind::Delete, changes(UndoHistory::maxChanges + 1)); // too large to undo
     QCOMPARE(drainHistory(), 0);
 }
 

@@ -9,7 +9,7 @@ namespace {
 
 namespace gen = rc::gen;
 
-/// A person and a sender at one account, beside what undo and redo ought to show.
+/// Simulates a user and a sync worker, and compares undo and redo with a stack of snapshots.
 class UndoScenario
 {
 public:
@@ -22,7 +22,7 @@ public:
             unwrap(EntryStore::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
     }
 
-    /// What a step does is picked by \p what, on which entry by \p which.
+    /// Performs the user action selected by \p action on the entry selected by \p target.
     void performUserAction(int action, size_t target)
     {
         const QList<Entry> entries = unwrap(fixture.store->entriesAfter({}, {}, 1000));
@@ -52,7 +52,7 @@ public:
         }
     }
 
-    /// Ends the attempt that is under way, or begins one.
+    /// Finishes an attempt that is in flight, or acquires new leases if there is none.
     void performSyncAction(int variant)
     {
         if (m_leases.isEmpty()) {
@@ -68,7 +68,7 @@ public:
         case 1:
             unwrap(syncStore.recordRetry(lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
             break;
-        case 3: server.execute(lease.operation); [[fallthrough]]; // the reply is lost
+        case 3: server.execute(lease.operation); [[fallthrough]]; // The response is lost.
         case 2:
             unwrap(syncStore.recordRetry(lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
                                          retryDelay));
@@ -85,7 +85,7 @@ public:
         fixture.clock.advance(retryDelay / 2);
     }
 
-    /// Until the server has all.
+    /// Sends operations until the queue is empty.
     void drain()
     {
         for (;;) {
@@ -117,7 +117,7 @@ public:
     InMemoryServer server;
 
 private:
-    /// Nobody else writes: everything fits.
+    /// No other device writes, so the server must accept every operation.
     void acknowledge(const Lease &lease)
     {
         const InMemoryServer::Response response = server.execute(lease.operation);
@@ -161,7 +161,7 @@ using Steps = std::vector<std::pair<int, int>>;
 
 } // namespace
 
-/// Random intents, undone and done again, against what a plain stack of states says.
+/// Tests undo and redo with random sequences of mutations.
 class TestUndoProperties : public QObject
 {
     Q_OBJECT
@@ -173,7 +173,7 @@ private Q_SLOTS:
 
 void TestUndoProperties::undoOfUnsentChangesSendsNothing()
 {
-    const bool passed = rc::check("what was never sent leaves nothing behind", [] {
+    const bool passed = rc::check("undoing unsent changes leaves nothing to send", [] {
         UndoScenario scenario;
         const auto read = [&scenario] { return unwrap(scenario.fixture.store->entriesAfter({}, {}, 1000)); };
         const QList<Entry> initial = read();
@@ -198,7 +198,7 @@ void TestUndoProperties::undoOfUnsentChangesSendsNothing()
 
 void TestUndoProperties::undoConvergesDuringSync()
 {
-    const bool passed = rc::check("undo and redo lead to what was, and the server follows", [] {
+    const bool passed = rc::check("undo and redo restore earlier states, and the server converges", [] {
         UndoScenario scenario;
         const SortedValues initial = scenario.localValues();
         for (const auto &[action, target] :
