@@ -46,10 +46,8 @@ Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths 
                                                              const CredentialScope &credentials, Clock &clock,
                                                              Random &random)
 {
-    auto store = EntryStore::open(paths.databasePath(), account.id, clock, random);
-    if (!store)
-        return store.error();
-    return std::unique_ptr<AccountSession>(new AccountSession(std::move(*store), credentials, clock));
+    TRY_ASSIGN(auto store, EntryStore::open(paths.databasePath(), account.id, clock, random));
+    return std::unique_ptr<AccountSession>(new AccountSession(std::move(store), credentials, clock));
 }
 
 AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials,

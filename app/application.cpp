@@ -65,8 +65,7 @@ Application::~Application()
 
 Result<void> Application::start()
 {
-    if (auto opened = m_sessions.openCurrent(); !opened)
-        return opened;
+    TRY(m_sessions.openCurrent());
     connectSingleInstance();
     m_window.setTheme(m_preferences.theme());
     m_window.setLanguage(m_preferences.language());

@@ -92,8 +92,7 @@ Result<int> runApplication(const ProfilePaths &paths, const Options &options,
     QObject::connect(&termination, &TerminationSignals::received, &application.window(), &MainWindow::quit);
     if (!application.singleInstance().listen(paths))
         return activateRunningInstance(paths);
-    if (const auto started = application.start(); !started)
-        return started.error();
+    TRY(application.start());
 
     std::unique_ptr<GuidedTour> tour;
     if (!options.screenshotPath.isEmpty()) {

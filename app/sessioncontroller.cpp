@@ -32,11 +32,8 @@ SessionController::~SessionController() = default;
 
 Result<void> SessionController::openCurrent()
 {
-    const auto account = currentAccount(m_paths);
-    if (!account)
-        return account.error();
-    if (auto opened = openSession(*account, credentialScope(*account)); !opened)
-        return opened;
+    TRY_ASSIGN(const auto account, currentAccount(m_paths));
+    TRY(openSession(account, credentialScope(account)));
     finishInterruptedSignOuts();
     return {};
 }
@@ -54,11 +51,9 @@ void SessionController::finishInterruptedSignOuts()
 
 Result<void> SessionController::reloadCurrent()
 {
-    const auto account = currentAccount(m_paths);
-    if (!account)
-        return account.error();
-    if (*account != m_session->account())
-        return openSession(*account, credentialScope(*account));
+    TRY_ASSIGN(const auto account, currentAccount(m_paths));
+    if (account != m_session->account())
+        return openSession(account, credentialScope(account));
     return {};
 }
 
@@ -167,11 +162,9 @@ void SessionController::saveWorkingOffline(bool offline)
 
 Result<void> SessionController::openSession(const Account &account, const CredentialScope &credentials)
 {
-    auto session = AccountSession::open(m_paths, account, credentials, m_clock, m_random);
-    if (!session)
-        return session.error();
+    TRY_ASSIGN(auto session, AccountSession::open(m_paths, account, credentials, m_clock, m_random));
     Q_EMIT sessionAboutToClose();
-    m_session = std::move(*session); // Destroys the previous session before the new one sends a request.
+    m_session = std::move(session); // Destroys the previous session before the new one sends a request.
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
     if (account.isLocalOnly())
         saveWorkingOffline(false);

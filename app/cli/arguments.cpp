@@ -202,10 +202,8 @@ Result<void> readAccount(const QCommandLineParser &parser, Arguments &arguments)
     const bool signsIn =
         arguments.command == QLatin1String("sign-in") || arguments.command == QLatin1String("sign-up");
     if (signsIn || parser.isSet(QStringLiteral("server"))) {
-        const auto server = readServer(parser);
-        if (!server)
-            return server.error();
-        arguments.account.serverOrigin = *server;
+        TRY_ASSIGN(const auto server, readServer(parser));
+        arguments.account.serverOrigin = server;
     }
     arguments.account.username = parser.value(QStringLiteral("username"));
     if (signsIn && arguments.account.username.isEmpty())
@@ -228,26 +226,20 @@ Result<void> readRest(const QCommandLineParser &parser, Arguments &arguments)
     if (arguments.command == QLatin1String("resolve") && !sides.contains(arguments.keep))
         return usage(QStringLiteral("--keep takes mine, theirs or both, not '%1'").arg(arguments.keep));
     if (parser.isSet(QStringLiteral("show"))) {
-        const auto filter = syncFilter(parser.value(QStringLiteral("show")));
-        if (!filter)
-            return filter.error();
-        arguments.filter.sync = *filter;
+        TRY_ASSIGN(const auto filter, syncFilter(parser.value(QStringLiteral("show"))));
+        arguments.filter.sync = filter;
     }
     if (parser.isSet(QStringLiteral("cause")))
         arguments.filter.errorCode = parser.value(QStringLiteral("cause"));
     arguments.filter.search = parser.value(QStringLiteral("search"));
     arguments.filter.category = arguments.category;
     if (parser.isSet(QStringLiteral("limit"))) {
-        const auto limit = positive(parser, QStringLiteral("limit"));
-        if (!limit)
-            return limit.error();
-        arguments.limit = *limit;
+        TRY_ASSIGN(const auto limit, positive(parser, QStringLiteral("limit")));
+        arguments.limit = limit;
     }
     if (parser.isSet(QStringLiteral("timeout"))) {
-        const auto timeout = positive(parser, QStringLiteral("timeout"));
-        if (!timeout)
-            return timeout.error();
-        arguments.timeout = std::chrono::seconds(*timeout);
+        TRY_ASSIGN(const auto timeout, positive(parser, QStringLiteral("timeout")));
+        arguments.timeout = std::chrono::seconds(timeout);
     }
     for (const QString &text : parser.values(QStringLiteral("fault"))) {
         const auto fault = Fault::fromText(text);
@@ -321,25 +313,19 @@ Result<Arguments> readArguments(const QStringList &cliCommandLine)
     const auto command = commands().find(arguments.command);
     if (command == commands().end())
         return usage(QStringLiteral("there is no command '%1'; try --help").arg(arguments.command));
-    if (const auto checked = checkOptions(parser, arguments.command, command->second); !checked)
-        return checked.error();
+    TRY(checkOptions(parser, arguments.command, command->second));
     if (operands.size() != command->second.operands)
         return usage(QStringLiteral("usage: daybook-cli %1 %2")
                          .arg(arguments.command, QString::fromLatin1(command->second.usage)));
     arguments.operands = operands;
-    if (const auto read = readFields(parser, arguments); !read)
-        return read.error();
+    TRY(readFields(parser, arguments));
     if (arguments.command == QLatin1String("import")) {
-        const auto request = readImport(parser);
-        if (!request)
-            return request.error();
-        arguments.import = *request;
+        TRY_ASSIGN(const auto request, readImport(parser));
+        arguments.import = request;
         arguments.import.path = operands.first();
     }
-    if (const auto read = readAccount(parser, arguments); !read)
-        return read.error();
-    if (const auto read = readRest(parser, arguments); !read)
-        return read.error();
+    TRY(readAccount(parser, arguments));
+    TRY(readRest(parser, arguments));
     return arguments;
 }
 

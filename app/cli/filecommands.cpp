@@ -230,8 +230,7 @@ Result<ImportRequest> readImport(const QCommandLineParser &parser)
         if (!read)
             return read.error();
     for (const QString &column : parser.values(QStringLiteral("column")))
-        if (const auto read = readColumn(column, rules); !read)
-            return read.error();
+        TRY(readColumn(column, rules));
     rules.category = parser.value(QStringLiteral("category"));
     if (parser.isSet(QStringLiteral("category")) && !rules.column(ColumnRole::Category))
         rules.column(ColumnRole::Category) = noColumn;

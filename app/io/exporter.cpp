@@ -112,12 +112,10 @@ Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
         !file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner))
         return lastError();
     for (;;) {
-        const auto chunk = nextChunk();
-        if (!chunk)
-            return chunk.error();
-        if (chunk->isEmpty())
+        TRY_ASSIGN(const auto chunk, nextChunk());
+        if (chunk.isEmpty())
             break;
-        if (file.write(*chunk) != chunk->size())
+        if (file.write(chunk) != chunk.size())
             return lastError();
     }
     if (file.flush() && syncFile(file.handle()) && file.commit() &&
@@ -163,22 +161,18 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
 Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
 {
-    const auto cursor = EntryCursor::open(folder.databasePath(), account);
-    if (!cursor)
-        return cursor.error();
+    TRY_ASSIGN(const auto cursor, EntryCursor::open(folder.databasePath(), account));
     ExportFormatter formatter(path, false);
     QByteArray header = formatter.header();
     QByteArray footer = formatter.footer();
     qint64 count = 0;
     const auto written = writeFile(path, existing, [&]() -> Result<QByteArray> {
-        const auto entries = (*cursor)->next();
-        if (!entries)
-            return entries.error();
-        count += entries->size();
+        TRY_ASSIGN(const auto entries, cursor->next());
+        count += entries.size();
         if (!shouldContinue(count))
             return Error{ErrorKind::Stale, QStringLiteral("the export was canceled")};
-        return std::exchange(header, {}) + formatter.format(*entries) +
-               (entries->isEmpty() ? std::exchange(footer, {}) : QByteArray());
+        return std::exchange(header, {}) + formatter.format(entries) +
+               (entries.isEmpty() ? std::exchange(footer, {}) : QByteArray());
     });
     return written ? Result<qint64>(count) : Result<qint64>(written.error());
 }

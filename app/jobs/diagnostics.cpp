@@ -54,11 +54,9 @@ Diagnostics::Diagnostics(QString databasePath, QObject *parent)
 void Diagnostics::loadMetrics(const Context &context)
 {
     run([this, context](Connection &connection) -> Result<void> {
-        const auto metrics = queueMetrics(connection, context.account, SystemClock().now());
-        if (!metrics)
-            return metrics.error();
+        TRY_ASSIGN(const auto metrics, queueMetrics(connection, context.account, SystemClock().now()));
         Q_EMIT metricsLoaded(context.account,
-                             diagnosticRows(*metrics, context.clockDifference, SystemClock().now()));
+                             diagnosticRows(metrics, context.clockDifference, SystemClock().now()));
         return {};
     });
 }
@@ -66,12 +64,10 @@ void Diagnostics::loadMetrics(const Context &context)
 void Diagnostics::verify()
 {
     run([this](Connection &connection) -> Result<void> {
-        const auto report = checkIntegrity(connection);
-        if (!report)
-            return report.error();
-        Q_EMIT verified(toVerifyOutcome(*report));
-        if (report->violationCounts[0] > 0)
-            Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
+        TRY_ASSIGN(const auto report, checkIntegrity(connection));
+        Q_EMIT verified(toVerifyOutcome(report));
+        if (report.violationCounts[0] > 0)
+            Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report.violations.first().detail});
         return {};
     });
 }
@@ -79,12 +75,9 @@ void Diagnostics::verify()
 void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     run([this, context, path](Connection &connection) -> Result<void> {
-        const auto text =
-            supportReport(connection, context.account, context.clockDifference, SystemClock().now());
-        if (!text)
-            return text.error();
-        if (const auto written = writeReportFile(path, *text); !written)
-            return written;
+        TRY_ASSIGN(const auto text,
+                   supportReport(connection, context.account, context.clockDifference, SystemClock().now()));
+        TRY(writeReportFile(path, text));
         Q_EMIT reportSaved(path);
         return {};
     });

@@ -29,33 +29,27 @@ Result<Account> currentAccount(const ProfilePaths &folder)
 Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account)
 {
     failpoint(Failpoint::SessionStored);
-    const auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    return runInTransaction(**connection, [&](Transaction &transaction) {
-        return AccountRepository(**connection).signIn(transaction, account);
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    return runInTransaction(*connection, [&](Transaction &transaction) {
+        return AccountRepository(*connection).signIn(transaction, account);
     });
 }
 
 Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    AccountRepository accounts(**connection);
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    AccountRepository accounts(*connection);
     const auto signedOut = runInTransaction(
-        **connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
+        *connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
     failpoint(Failpoint::SignedOutLocally);
     return signedOut ? accounts.current() : Result<Account>(signedOut.error());
 }
 
 Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    return runInTransaction(**connection, [&](Transaction &transaction) {
-        return AccountRepository(**connection).clearPendingRevocation(transaction, id);
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    return runInTransaction(*connection, [&](Transaction &transaction) {
+        return AccountRepository(*connection).clearPendingRevocation(transaction, id);
     });
 }
 
@@ -68,23 +62,18 @@ Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder)
 
 Result<ProfileSummary> profileSummary(const ProfilePaths &folder)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    const AccountRepository accounts(**connection);
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    const AccountRepository accounts(*connection);
     const auto knownAccounts = accounts.serverAccounts();
-    auto unsyncedAccounts = knownAccounts ? accounts.unsyncedSummaries()
-                                          : Result<QList<UnsyncedAccountSummary>>(knownAccounts.error());
-    if (!unsyncedAccounts)
-        return unsyncedAccounts.error();
-    for (UnsyncedAccountSummary &summary : *unsyncedAccounts)
+    TRY_ASSIGN(auto unsyncedAccounts, knownAccounts
+                                          ? accounts.unsyncedSummaries()
+                                          : Result<QList<UnsyncedAccountSummary>>(knownAccounts.error()));
+    for (UnsyncedAccountSummary &summary : unsyncedAccounts)
         summary.exportCommand = cliCommandLine(folder, QStringLiteral("export entries.csv"),
                                                selectorFor(summary.account, *knownAccounts));
-    const auto localEntryCount = accounts.localEntryCount();
-    if (!localEntryCount)
-        return localEntryCount.error();
+    TRY_ASSIGN(const auto localEntryCount, accounts.localEntryCount());
     const auto lastAccount = accounts.lastSignedIn();
-    return lastAccount ? ProfileSummary{*unsyncedAccounts, *localEntryCount, *lastAccount}
+    return lastAccount ? ProfileSummary{unsyncedAccounts, localEntryCount, *lastAccount}
                        : Result<ProfileSummary>(lastAccount.error());
 }
 
@@ -96,8 +85,7 @@ Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, co
     const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
     auto unsynced = transfer ? (*transfer)->unsyncedEntries() : Result<QList<Entry>>(transfer.error());
     if (unsynced && !exportPath.isEmpty())
-        if (const auto written = writeEntries(exportPath, *unsynced, existing); !written)
-            return written.error();
+        TRY(writeEntries(exportPath, *unsynced, existing));
     return unsynced;
 }
 
@@ -106,12 +94,10 @@ Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QLi
 {
     SystemClock clock;
     SystemRandom random;
-    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
-    if (!transfer)
-        return transfer.error();
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), id, clock, random));
     const auto unacknowledged =
         isExported ? AccountTransfer::InFlightPolicy::Keep : AccountTransfer::InFlightPolicy::Cancel;
-    const auto discarded = (*transfer)->discard(unsynced, unacknowledged);
+    const auto discarded = transfer->discard(unsynced, unacknowledged);
     return discarded ? Result<void>() : Result<void>(discarded.error());
 }
 
@@ -119,14 +105,10 @@ Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bo
 {
     SystemClock clock;
     SystemRandom random;
-    const auto current = currentAccount(folder);
-    if (!current)
-        return current.error();
-    const auto transfer = AccountTransfer::open(folder.databasePath(), current->id, clock, random);
-    if (!transfer)
-        return transfer.error();
+    TRY_ASSIGN(const auto current, currentAccount(folder));
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), current.id, clock, random));
     while (shouldContinue()) {
-        const auto hasPurged = (*transfer)->purgeSearchIndex();
+        const auto hasPurged = transfer->purgeSearchIndex();
         if (!hasPurged || !*hasPurged)
             return hasPurged ? Result<void>() : Result<void>(hasPurged.error());
         QThread::msleep(batchPauseMs);
@@ -139,15 +121,11 @@ Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
 {
     SystemClock clock;
     SystemRandom random;
-    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
-    if (!transfer)
-        return transfer.error();
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), id, clock, random));
     for (qint64 adopted = 0;;) {
-        const auto batchSize = (*transfer)->transferBatch();
-        if (!batchSize)
-            return batchSize.error();
-        adopted += *batchSize;
-        if (*batchSize == 0 || !shouldContinue())
+        TRY_ASSIGN(const auto batchSize, transfer->transferBatch());
+        adopted += batchSize;
+        if (batchSize == 0 || !shouldContinue())
             return adopted;
         QThread::msleep(batchPauseMs);
     }

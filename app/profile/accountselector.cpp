@@ -71,23 +71,21 @@ Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector 
     if (selector.isEmpty())
         return currentAccount(folder);
     const auto connection = Connection::open(folder.databasePath());
-    const auto knownAccounts = connection ? AccountRepository(**connection).serverAccounts()
-                                          : Result<QList<Account>>(connection.error());
-    if (!knownAccounts)
-        return knownAccounts.error();
+    TRY_ASSIGN(const auto knownAccounts, connection ? AccountRepository(**connection).serverAccounts()
+                                                    : Result<QList<Account>>(connection.error()));
     QList<Account> matchingAccounts;
-    for (const Account &account : *knownAccounts)
+    for (const Account &account : knownAccounts)
         if (selector.matches(account))
             matchingAccounts.append(account);
     if (matchingAccounts.size() == 1)
         return matchingAccounts.first();
-    if (knownAccounts->isEmpty())
+    if (knownAccounts.isEmpty())
         return Error{ErrorKind::NotFound, QStringLiteral("no account has signed in on this data folder")};
     return Error{ErrorKind::InvalidArgument,
                  matchingAccounts.isEmpty() ? QStringLiteral("no account matches; known accounts: %1")
-                                                  .arg(describeAccounts(*knownAccounts, *knownAccounts))
+                                                  .arg(describeAccounts(knownAccounts, knownAccounts))
                                             : QStringLiteral("several accounts match; select one of: %1")
-                                                  .arg(describeAccounts(matchingAccounts, *knownAccounts))};
+                                                  .arg(describeAccounts(matchingAccounts, knownAccounts))};
 }
 
 QString cliCommandLine(const ProfilePaths &folder, const QString &command, const AccountSelector &selector)

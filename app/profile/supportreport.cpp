@@ -122,24 +122,18 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
 Result<QString> supportReport(Connection &connection, AccountId account,
                               std::optional<Milliseconds> clockDifference, Instant now)
 {
-    const auto info = readDatabaseInfo(connection, account);
-    if (!info)
-        return info.error();
-    const auto metrics = queueMetrics(connection, account, now);
-    if (!metrics)
-        return metrics.error();
-    const auto integrity = checkIntegrity(connection);
-    if (!integrity)
-        return integrity.error();
+    TRY_ASSIGN(const auto info, readDatabaseInfo(connection, account));
+    TRY_ASSIGN(const auto metrics, queueMetrics(connection, account, now));
+    TRY_ASSIGN(const auto integrity, checkIntegrity(connection));
     QString text =
         QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
-    text += formatSystemInfo(*info, now);
+    text += formatSystemInfo(info, now);
     text +=
-        QStringLiteral("\nMetrics of the current account\n") + prometheusText(*metrics, clockDifference, now);
+        QStringLiteral("\nMetrics of the current account\n") + prometheusText(metrics, clockDifference, now);
     text += QStringLiteral("\nRecent attempts, newest first\n");
-    for (const Attempt &attempt : info->lastAttempts)
+    for (const Attempt &attempt : info.lastAttempts)
         text += formatReportAttempt(attempt);
-    text += QStringLiteral("\nIntegrity check\n") + formatIntegrityReport(*integrity);
+    text += QStringLiteral("\nIntegrity check\n") + formatIntegrityReport(integrity);
     return text;
 }
 

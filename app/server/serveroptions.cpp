@@ -154,10 +154,8 @@ Result<void> readSettings(ServerOptions &options, const QCommandLineParser &pars
                                                                   : environment.value(variableName("config"));
     Values inFile;
     if (!config.isEmpty()) {
-        auto values = readConfiguration(config);
-        if (!values)
-            return values.error();
-        inFile = *values;
+        TRY_ASSIGN(auto values, readConfiguration(config));
+        inFile = values;
     }
     for (const Setting &setting : settings()) {
         const QString name = QString::fromLatin1(setting.name);

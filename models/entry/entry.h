@@ -24,9 +24,7 @@ struct EntryFields
 /// Validates the category and the note. The types of the other fields enforce their own limits.
 inline Result<void> checkFields(const EntryFields &fields)
 {
-    if (auto checked = checkText(fields.category, maximumCategoryCodePoints, QLatin1StringView("category"));
-        !checked)
-        return checked;
+    TRY(checkText(fields.category, maximumCategoryCodePoints, QLatin1StringView("category")));
     return checkText(fields.note, maximumNoteCodePoints, QLatin1StringView("note"));
 }
 

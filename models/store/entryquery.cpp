@@ -127,15 +127,11 @@ struct EntryQuery::Scan
 /// Chooses between scanning the entries that match the sync filter and scanning the matches of the search.
 Result<EntryQuery::Scan> EntryQuery::planScan(const EntryFilter &filter) const
 {
-    const auto expression = searchExpression(m_connection, m_account, filter);
-    if (!expression)
-        return expression.error();
-    const auto useLookup = expression->isEmpty() ? Result<bool>(true) : matchesFewEntries(filter);
-    if (!useLookup)
-        return useLookup.error();
-    return *useLookup
-               ? Scan{fromEntries(filter, m_account, *expression), QStringLiteral("position")}
-               : Scan{fromSearch(filter, m_account, *expression), QStringLiteral("entries_search.rowid")};
+    TRY_ASSIGN(const auto expression, searchExpression(m_connection, m_account, filter));
+    TRY_ASSIGN(const auto useLookup, expression.isEmpty() ? Result<bool>(true) : matchesFewEntries(filter));
+    return useLookup
+               ? Scan{fromEntries(filter, m_account, expression), QStringLiteral("position")}
+               : Scan{fromSearch(filter, m_account, expression), QStringLiteral("entries_search.rowid")};
 }
 
 Result<bool> EntryQuery::matchesFewEntries(const EntryFilter &filter) const
@@ -151,20 +147,16 @@ Result<bool> EntryQuery::matchesFewEntries(const EntryFilter &filter) const
 Result<QList<Entry>> EntryQuery::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                               int limit, qint64 skip) const
 {
-    const auto scan = planScan(filter);
-    if (!scan)
-        return scan.error();
-    const SqlFragment query = scan->select(entryColumns(), after, {}, limit, skip);
+    TRY_ASSIGN(const auto scan, planScan(filter));
+    const SqlFragment query = scan.select(entryColumns(), after, {}, limit, skip);
     return selectAll(m_connection, query.sql, readEntry, query.values);
 }
 
 Result<EntryRange> EntryQuery::countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
                                           qint64 limit, const std::optional<EntryKey> &until) const
 {
-    const auto scan = planScan(filter);
-    if (!scan)
-        return scan.error();
-    const SqlFragment range = scan->select(QStringLiteral("position"), after, until, limit, 0);
+    TRY_ASSIGN(const auto scan, planScan(filter));
+    const SqlFragment range = scan.select(QStringLiteral("position"), after, until, limit, 0);
     return selectOne(
         m_connection, QStringLiteral("SELECT count(*), min(position) FROM (%1)").arg(range.sql),
         [](const Statement &row) -> Result<EntryRange> {
@@ -176,12 +168,10 @@ Result<EntryRange> EntryQuery::countRange(const EntryFilter &filter, const std::
 
 Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
 {
-    const auto expression = searchExpression(m_connection, m_account, filter);
-    if (!expression)
-        return expression.error();
+    TRY_ASSIGN(const auto expression, searchExpression(m_connection, m_account, filter));
     // Without the hint, SQLite prefers scanning a whole category to 50 lookups.
     const SqlFragment from =
-        fromEntries(filter, m_account, *expression, QStringLiteral("INDEXED BY entries_by_id"));
+        fromEntries(filter, m_account, expression, QStringLiteral("INDEXED BY entries_by_id"));
     QList<Entry> entries;
     for (qsizetype first = 0, count = 0; first < ids.size(); first += count) {
         // Using only two list lengths keeps the number of cached statements small.
@@ -191,10 +181,8 @@ Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QL
                                 .arg(QStringLiteral(", ?").repeated(static_cast<int>(count) - 1)));
         for (const ClientEntryId &id : ids.sliced(first, count))
             query.values.append(toColumn(id));
-        const auto batch = selectAll(m_connection, query.sql, readEntry, query.values);
-        if (!batch)
-            return batch.error();
-        entries += *batch;
+        TRY_ASSIGN(const auto batch, selectAll(m_connection, query.sql, readEntry, query.values));
+        entries += batch;
     }
     return entries;
 }
@@ -254,16 +242,15 @@ Result<QStringList> EntryQuery::categories(int limit, Instant now) const
     const auto sample = sampleCategories(limit, now);
     if (!sample || sample->size() < limit)
         return sample;
-    const auto recent =
+    TRY_ASSIGN(
+        const auto recent,
         selectAll(m_connection,
                   QStringLiteral(
                       "SELECT category FROM (SELECT category, position FROM entries WHERE account_id = ? "
                       "AND deleted = 0 AND position < (? + 1) * 32768 ORDER BY position DESC LIMIT ?) "
                       "WHERE category <> '' GROUP BY category ORDER BY max(position) DESC, category LIMIT ?"),
-                  readText, m_account, now, maxRecentEntries, limit);
-    if (!recent)
-        return recent.error();
-    QStringList merged = *recent + *sample;
+                  readText, m_account, now, maxRecentEntries, limit));
+    QStringList merged = recent + *sample;
     merged.removeDuplicates();
     return merged.first(limit);
 }

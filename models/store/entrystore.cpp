@@ -71,14 +71,10 @@ const Account &EntryStore::account() const { return d->context->account; }
 
 Result<ClientEntryId> EntryStore::addEntry(const EntryFields &fields)
 {
-    if (const auto checked = checkFields(fields); !checked)
-        return checked.error();
+    TRY(checkFields(fields));
     const auto id = ClientEntryId::random(d->context->random);
-    const auto saved = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-        return d->writer.add(transaction, id, fields);
-    });
-    if (!saved)
-        return saved.error();
+    TRY(runInTransaction(*d->context->connection,
+                         [&](Transaction &transaction) { return d->writer.add(transaction, id, fields); }));
     d->lastUsedCategory = fields.category;
     recordUndo(MutationKind::Add, {{id, std::nullopt, fields}});
     notifyChanged({id});
@@ -87,14 +83,12 @@ Result<ClientEntryId> EntryStore::addEntry(const EntryFields &fields)
 
 Result<void> EntryStore::editEntry(const EntryEdit &edit)
 {
-    if (const auto checked = checkFields(edit.fields); !checked)
-        return checked;
-    const auto saved = runInTransaction(
-        *d->context->connection, [&](Transaction &transaction) { return d->writer.edit(transaction, edit); });
-    if (!saved)
-        return saved.error();
-    if (*saved)
-        recordUndo(MutationKind::Edit, {**saved});
+    TRY(checkFields(edit.fields));
+    TRY_ASSIGN(const auto saved, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+                   return d->writer.edit(transaction, edit);
+               }));
+    if (saved)
+        recordUndo(MutationKind::Edit, {*saved});
     notifyChanged({edit.id});
     return {};
 }
@@ -134,8 +128,7 @@ Result<void> EntryStore::deleteEntries(const QList<ClientEntryId> &ids)
 Result<void> EntryStore::resolveConflict(const ConflictResolution &resolution)
 {
     for (const auto &fields : {resolution.fields, resolution.duplicate})
-        if (const auto checked = fields ? checkFields(*fields) : Result<void>(); !checked)
-            return checked;
+        TRY(fields ? checkFields(*fields) : Result<void>());
     const auto copyId = ClientEntryId::random(d->context->random);
     const auto resolved = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
         return d->writer.resolveConflict(transaction, resolution, copyId);
@@ -169,23 +162,19 @@ Result<void> EntryStore::sendAsNew(const ClientEntryId &id)
 Result<qint64> EntryStore::retryRejected(const QString &errorCode)
 {
     using Ids = QList<ClientEntryId>;
-    const auto rejected = d->context->entries.rejectedWith(errorCode);
-    if (!rejected)
-        return rejected.error();
+    TRY_ASSIGN(const auto rejected, d->context->entries.rejectedWith(errorCode));
     const auto retryBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
         Ids retried;
         for (const ClientEntryId &id : batch) {
-            const auto wasRetried = d->failedOperations.retryRejected(transaction, id, errorCode);
-            if (!wasRetried)
-                return wasRetried.error();
-            if (*wasRetried)
+            TRY_ASSIGN(const auto wasRetried, d->failedOperations.retryRejected(transaction, id, errorCode));
+            if (wasRetried)
                 retried.append(id);
         }
         return retried;
     };
     Ids retried;
     const auto result = inBatches(
-        *d->context->connection, *rejected, retryBatch,
+        *d->context->connection, rejected, retryBatch,
         [&retried](const Ids &, const Ids &batch) { retried += batch; }, d->shouldContinue);
     if (!retried.isEmpty())
         notifyChanged(retried);
@@ -219,14 +208,11 @@ const UndoState &EntryStore::undoState() const { return d->history.state(); }
 
 Result<void> EntryStore::undoDeletion(const ClientEntryId &id)
 {
-    const auto undone = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-        return d->undoWriter.undoDeletion(transaction, id);
-    });
-    if (!undone)
-        return undone.error();
-    if (const auto outcome = undone->toResult(1); !outcome)
-        return outcome;
-    recordUndo(MutationKind::Add, undone->changes);
+    TRY_ASSIGN(const auto undone, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+                   return d->undoWriter.undoDeletion(transaction, id);
+               }));
+    TRY(undone.toResult(1));
+    recordUndo(MutationKind::Add, undone.changes);
     notifyChanged({id});
     return {};
 }
@@ -289,12 +275,10 @@ void EntryStore::setBatchCallback(std::function<bool()> shouldContinue)
 
 Result<Entry> EntryStore::entry(const ClientEntryId &id) const
 {
-    const auto stored = d->context->entries.find(id);
+    TRY_ASSIGN(const auto stored, d->context->entries.find(id));
     if (!stored)
-        return stored.error();
-    if (!*stored)
         return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
-    return **stored;
+    return *stored;
 }
 
 Result<QList<Entry>> EntryStore::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,

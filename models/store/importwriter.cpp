@@ -30,9 +30,7 @@ Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &database
     if (!context)
         return context.error();
     // An fsync after every batch would dominate the import time and delay other writers.
-    if (const auto set = execute(*(*context)->connection, QStringLiteral("PRAGMA synchronous = NORMAL"));
-        !set)
-        return set.error();
+    TRY(execute(*(*context)->connection, QStringLiteral("PRAGMA synchronous = NORMAL")));
     return std::unique_ptr<ImportWriter>(new ImportWriter(*std::move(context), skipDuplicates));
 }
 
@@ -56,35 +54,25 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
         runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
             qint64 notUndoable = 0;
             for (const ImportedEntry &entry : std::as_const(entries)) {
-                const auto existing = entryToEdit(entry);
-                if (!existing)
-                    return existing.error();
-                if (*existing) {
-                    const EntryFields &before = (*existing)->fields;
-                    const auto edited =
-                        writer.edit(transaction, {(*existing)->id, before, entry.baseVersion, entry.fields});
-                    if (!edited)
-                        return edited.error();
-                    changes.append({(*existing)->id, before, entry.fields});
+                TRY_ASSIGN(const auto existing, entryToEdit(entry));
+                if (existing) {
+                    const EntryFields &before = existing->fields;
+                    TRY(writer.edit(transaction, {existing->id, before, entry.baseVersion, entry.fields}));
+                    changes.append({existing->id, before, entry.fields});
                     continue;
                 }
-                const auto id = idToAdd(entry);
+                TRY_ASSIGN(const auto id, idToAdd(entry));
                 if (!id)
-                    return id.error();
-                if (!*id)
                     continue;
-                const bool isNewId = (*id)->isNull();
-                const ClientEntryId target = isNewId ? ClientEntryId::random(m_context->random) : **id;
-                const auto restored =
-                    isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields);
+                const bool isNewId = id->isNull();
+                const ClientEntryId target = isNewId ? ClientEntryId::random(m_context->random) : *id;
+                TRY_ASSIGN(const auto restored,
+                           isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields));
                 if (!restored)
-                    return restored.error();
-                if (!*restored)
-                    if (const auto done = writer.add(transaction, target, entry.fields, !isNewId); !done)
-                        return done.error();
+                    TRY(writer.add(transaction, target, entry.fields, !isNewId));
                 // If the server already has this id, undoing the import would delete an entry that predates
                 // it.
-                if (isNewId || *restored || m_context->account.isLocalOnly())
+                if (isNewId || restored || m_context->account.isLocalOnly())
                     changes.append({target, std::nullopt, entry.fields});
                 else
                     ++notUndoable;
@@ -106,8 +94,7 @@ Result<void> ImportWriter::flush()
     for (const QString &statement : {QStringLiteral("PRAGMA synchronous = FULL"),
                                      QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId),
                                      QStringLiteral("PRAGMA synchronous = NORMAL")})
-        if (const auto done = execute(*m_context->connection, statement); !done)
-            return done;
+        TRY(execute(*m_context->connection, statement));
     return {};
 }
 
@@ -115,18 +102,14 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
     qint64 added = 0;
     for (const ImportedEntry &entry : entries) {
-        const auto existing = entryToEdit(entry);
-        if (!existing)
-            return existing.error();
-        if (*existing) {
+        TRY_ASSIGN(const auto existing, entryToEdit(entry));
+        if (existing) {
             ++m_editCount;
             ++added;
             continue;
         }
-        const auto id = idToAdd(entry);
-        if (!id)
-            return id.error();
-        added += *id ? 1 : 0;
+        TRY_ASSIGN(const auto id, idToAdd(entry));
+        added += id ? 1 : 0;
     }
     return added;
 }
@@ -160,22 +143,18 @@ qint64 ImportWriter::countOccurrence(const EntryFields &fields)
 Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &entry)
 {
     const std::optional<ClientEntryId> skipped;
-    const auto stored =
-        entry.id ? m_context->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt);
-    if (!stored)
-        return stored.error();
-    const bool isInUse = *stored && (!(*stored)->deleted || (*stored)->sync.state == SyncState::Conflict);
+    TRY_ASSIGN(const auto stored,
+               entry.id ? m_context->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt));
+    const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
     const ClientEntryId id = entry.id && !isInUse ? *entry.id : ClientEntryId();
     if (!m_skipDuplicates)
         return std::optional(id);
     const bool isPresent = isInUse && !entry.baseVersion;
-    if (isPresent && ((*stored)->deleted || (*stored)->fields != entry.fields))
+    if (isPresent && (stored->deleted || stored->fields != entry.fields))
         return skipped;
-    const auto duplicate = isDuplicate(entry);
-    if (!duplicate)
-        return duplicate.error();
+    TRY_ASSIGN(const auto duplicate, isDuplicate(entry));
     const size_t hash = importedContentHash(entry.fields);
-    if (*duplicate) {
+    if (duplicate) {
         if (!id.isNull())
             m_skippedIds.insert(hash, id);
         return skipped;
@@ -191,28 +170,21 @@ Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &
 Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId &id,
                                    const EntryFields &fields)
 {
-    const auto stored = m_context->entries.find(id);
-    if (!stored)
-        return stored.error();
-    std::optional<Entry> deleted = *stored;
+    TRY_ASSIGN(const auto stored, m_context->entries.find(id));
+    std::optional<Entry> deleted = stored;
     if (!deleted) {
-        const auto operations = m_context->queue.operationsOf(id);
-        if (!operations)
-            return operations.error();
-        const auto tombstone = tombstoneOf(*operations);
+        TRY_ASSIGN(const auto operations, m_context->queue.operationsOf(id));
+        const auto tombstone = tombstoneOf(operations);
         if (!tombstone)
             return false;
         deleted = Entry{id, tombstone->fields, true, tombstone, {}};
-        if (const auto inserted = m_context->entries.insert(transaction, *deleted); !inserted)
-            return inserted.error();
+        TRY(m_context->entries.insert(transaction, *deleted));
     }
     MutationWriter writer(*m_context);
-    const auto pending = writer.pendingOperations(id);
-    if (!pending)
-        return pending.error();
+    TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
     Mutation mutation{fields, deleted->fields, serverVersion(*deleted)};
     mutation.isUndo = true;
-    const auto written = writer.write(transaction, *deleted, mutation, *pending);
+    const auto written = writer.write(transaction, *deleted, mutation, pending);
     return written ? Result<bool>(true) : Result<bool>(written.error());
 }
 

@@ -45,16 +45,12 @@ Result<Trend> readTrend(Connection &connection, AccountId account, const TrendRa
     Statement values(connection, selectTrendSql("position, recorded_at, recorded_offset, value", ""));
     values.bind(parameters);
     for (qint64 count = 1; count % cancelCheckInterval != 0 || shouldContinue(); ++count) {
-        const Result<bool> hasRow = values.next();
+        TRY_ASSIGN(const auto hasRow, values.next());
         if (!hasRow)
-            return hasRow.error();
-        if (!*hasRow)
             break;
-        const auto value = Decimal::fromThousandths(values.number(3));
-        if (!value)
-            return value.error();
+        TRY_ASSIGN(const auto value, Decimal::fromThousandths(values.number(3)));
         downsampler.add(
-            {{values.number(0)}, {values.instant(1), std::chrono::minutes(values.number(2))}, *value});
+            {{values.number(0)}, {values.instant(1), std::chrono::minutes(values.number(2))}, value});
     }
     return downsampler.finish();
 }

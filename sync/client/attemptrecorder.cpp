@@ -26,10 +26,8 @@ Result<Milliseconds> backoffAfterAttempt(const ClassifiedResponse &response, con
     case Kind::Unknown: break;
     default: return Milliseconds(0);
     }
-    const auto backoffAttempts = store.backoffAttemptCount(operation);
-    if (!backoffAttempts)
-        return backoffAttempts.error();
-    const int step = *backoffAttempts + 1; // This attempt is not recorded yet.
+    TRY_ASSIGN(const auto backoffAttempts, store.backoffAttemptCount(operation));
+    const int step = backoffAttempts + 1; // This attempt is not recorded yet.
     // An unexpected response often means an outage. Use the probe backoff (at most 5 minutes) instead of
     // the operation backoff (at most 1 hour), so that syncing resumes soon after the outage ends.
     return response.kind == Kind::Unexpected ? probeBackoff(step, random) : operationBackoff(step, random);
@@ -83,11 +81,9 @@ Result<ChangedEntries> recordAttempts(QList<FinishedAttempt> &attempts, int prob
                 acknowledgments.append({lease, response.outcome, *response.serverState});
                 continue;
             }
-            const auto delay = backoffAfterAttempt(response, lease.operation.id, attempts.size() > 1,
-                                                   probeStep, store, random);
-            if (!delay)
-                return delay.error();
-            backoff = *delay;
+            TRY_ASSIGN(const auto delay, backoffAfterAttempt(response, lease.operation.id,
+                                                             attempts.size() > 1, probeStep, store, random));
+            backoff = delay;
             const auto changed = recordFailedAttempt(lease, response, backoff, store);
             if (!changed)
                 return changed;

@@ -123,16 +123,15 @@ Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, co
         return ChangedEntries();
     }
     m_isCatchingUp = true;
-    const auto pulled = m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore);
-    if (!pulled)
-        return pulled.error();
+    TRY_ASSIGN(const auto pulled,
+               m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore));
     // Without long polling, the caller is waiting, so retry at once.
-    if (!pulled->isApplied && m_longPollTimeout.count() > 0)
+    if (!pulled.isApplied && m_longPollTimeout.count() > 0)
         m_dueAt = m_clock.steady() + stalePageRetryDelay;
     m_receivedCount += entries.size();
-    if (pulled->isUpToDate)
+    if (pulled.isUpToDate)
         markCaughtUp(true);
-    return pulled->changed;
+    return pulled.changed;
 }
 
 /// Starts a full resync if the server rejects the cursor, which happens after its database is restored. Other

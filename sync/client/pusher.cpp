@@ -128,11 +128,9 @@ void Pusher::commitResults(const InFlightRequest &request, const QList<Classifie
             recordAttempts(attempts, m_stateMachine.backoffState().probeStep, m_store, m_random);
         if (!recorded || !isBatchFullyAcknowledged(responses))
             return recorded;
-        const auto leased = m_store.leaseBatch(m_batchSize, m_trigger);
-        if (!leased)
-            return leased.error();
-        nextLeases = leased->leases;
-        return *recorded + leased->changed;
+        TRY_ASSIGN(const auto leased, m_store.leaseBatch(m_batchSize, m_trigger));
+        nextLeases = leased.leases;
+        return *recorded + leased.changed;
     });
     if (changed) {
         distribute(freeSlots(), nextLeases, request.accessToken);

@@ -188,10 +188,9 @@ Result<Decimal> Decimal::fromJsonNumber(std::string_view text)
         return Decimal(0);
     const size_t first = digits.find_first_not_of('0');
     const qint64 point = static_cast<qint64>(whole.size()) - static_cast<qint64>(first) + *exponent;
-    const auto magnitude = toThousandths(std::string_view(digits).substr(first, last - first + 1), point);
-    if (!magnitude)
-        return magnitude.error();
-    return fromThousandths(negative ? -*magnitude : *magnitude);
+    TRY_ASSIGN(const auto magnitude,
+               toThousandths(std::string_view(digits).substr(first, last - first + 1), point));
+    return fromThousandths(negative ? -magnitude : magnitude);
 }
 
 QList<Decimal> Decimal::parseCandidates(const QString &text, const QLocale &locale)

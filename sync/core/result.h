@@ -95,3 +95,32 @@ private:
 };
 
 } // namespace daybook
+
+/// Evaluates an expression of type Result<T>. If it holds an error, returns that error from the enclosing
+/// function; otherwise discards the value.
+///
+///     TRY(transaction.commit());
+#define TRY(...) DAYBOOK_TRY_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), __VA_ARGS__)
+
+/// Like TRY(), but moves the value into \p target, which is a declaration or an existing variable.
+///
+///     TRY_ASSIGN(const auto entry, store.entry(id));
+///
+/// Expands to several statements, so it needs braces if it is the body of an `if` or a loop.
+#define TRY_ASSIGN(target, ...)                                                                              \
+    DAYBOOK_TRY_ASSIGN_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), target, __VA_ARGS__)
+
+// NOLINTBEGIN(bugprone-macro-parentheses): the arguments are declarations.
+#define DAYBOOK_CONCAT_IMPL(a, b) a##b
+#define DAYBOOK_CONCAT(a, b) DAYBOOK_CONCAT_IMPL(a, b)
+#define DAYBOOK_TRY_IMPL(result, ...)                                                                        \
+    do {                                                                                                     \
+        if (const auto &result = (__VA_ARGS__); !result.has_value())                                         \
+            return result.error();                                                                           \
+    } while (false)
+#define DAYBOOK_TRY_ASSIGN_IMPL(result, target, ...)                                                         \
+    auto result = (__VA_ARGS__);                                                                             \
+    if (!result.has_value())                                                                                 \
+        return result.error();                                                                               \
+    target = *std::move(result)
+// NOLINTEND(bugprone-macro-parentheses)

@@ -52,8 +52,7 @@ SessionResource readSession(ObjectReader &members)
 
 Result<void> checkUsername(const QString &name)
 {
-    if (auto checked = checkText(name, maximumUsernameCodePoints, QLatin1StringView("username")); !checked)
-        return checked;
+    TRY(checkText(name, maximumUsernameCodePoints, QLatin1StringView("username")));
     const bool hasInvalidCharacter = std::any_of(name.begin(), name.end(), [](QChar c) {
         return c.isSpace() || c.category() == QChar::Other_Control;
     });

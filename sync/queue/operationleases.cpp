@@ -32,25 +32,17 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
                                              Selection selection)
 {
     const Instant now = m_context.clock.now();
-    const auto paused = isPaused(now);
-    if (!paused)
-        return paused.error();
-    if (*paused)
+    TRY_ASSIGN(const auto paused, isPaused(now));
+    if (paused)
         return LeaseResult();
-    const auto expired = recoverExpired(transaction, now);
-    if (!expired)
-        return expired.error();
-    const auto orphaned = recoverFromDeadOwners(transaction);
-    if (!orphaned)
-        return orphaned.error();
-    const QSet<ClientEntryId> recovered = *expired + *orphaned;
-    const auto ready = m_context.queue.ready(now, limit);
-    if (!ready)
-        return ready.error();
+    TRY_ASSIGN(const auto expired, recoverExpired(transaction, now));
+    TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
+    const QSet<ClientEntryId> recovered = expired + orphaned;
+    TRY_ASSIGN(const auto ready, m_context.queue.ready(now, limit));
     QList<Operation> abandoned;
     QList<Operation> others;
     QSet<ClientEntryId> changed = recovered;
-    for (const Operation &operation : *ready) {
+    for (const Operation &operation : ready) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
             operation.cancelRequested || operation.lastErrorCode == clientcode::unexpectedReply;
@@ -61,8 +53,7 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
             Operation quarantined = withState(operation, OperationState::Quarantined);
             quarantined.lastErrorCode.clear(); // Earlier errors are not the reason for the quarantine.
             quarantined.lastErrorDetail.clear();
-            if (const auto moved = transition(transaction, operation, quarantined); !moved)
-                return moved.error();
+            TRY(transition(transaction, operation, quarantined));
             continue;
         }
         (recovered.contains(operation.entryId) ? abandoned : others).append(operation);
@@ -77,13 +68,9 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
 Result<bool> OperationLeases::isPaused(Instant now) const
 {
     const AccountRepository accounts(*m_context.connection);
-    const auto account = accounts.byId(m_context.account.id);
-    if (!account)
-        return account.error();
-    const auto backoff = accounts.backoffState(m_context.account.id);
-    if (!backoff)
-        return backoff.error();
-    return !account->signedIn || backoff->isBlocked(now);
+    TRY_ASSIGN(const auto account, accounts.byId(m_context.account.id));
+    TRY_ASSIGN(const auto backoff, accounts.backoffState(m_context.account.id));
+    return !account.signedIn || backoff.isBlocked(now);
 }
 
 Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
@@ -101,10 +88,8 @@ Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
         return std::optional<Instant>();
     Instant next = **readyAt;
     if (m_isOwnerDead) {
-        const auto owners = m_context.queue.leaseOwnersExcept(m_owner);
-        if (!owners)
-            return owners.error();
-        if (!owners->isEmpty())
+        TRY_ASSIGN(const auto owners, m_context.queue.leaseOwnersExcept(m_owner));
+        if (!owners.isEmpty())
             next = std::min(next, now + ownerCheckInterval);
     }
     return std::optional(backoff->isBlocked(now) ? std::max(next, backoff->block->endsAt()) : next);
@@ -115,16 +100,12 @@ Result<QSet<ClientEntryId>> OperationLeases::recoverExpired(Transaction &transac
 {
     if (isMutant(Mutant::LeaseWithoutExpiry))
         return QSet<ClientEntryId>();
-    const auto expired = m_context.queue.withExpiredLease(now);
-    if (!expired)
-        return expired.error();
+    TRY_ASSIGN(const auto expired, m_context.queue.withExpiredLease(now));
     QSet<ClientEntryId> recovered;
-    for (const Operation &operation : *expired) {
+    for (const Operation &operation : expired) {
         const AttemptOutcome outcome =
             outcomeWithoutResponse(AttemptResult::LeaseExpired, clientcode::noReply);
-        if (const auto finished = finishAttempt(transaction, operation, outcome, OperationState::Pending);
-            !finished)
-            return finished.error();
+        TRY(finishAttempt(transaction, operation, outcome, OperationState::Pending));
         recovered.insert(operation.entryId);
     }
     return recovered;
@@ -137,22 +118,15 @@ Result<QSet<ClientEntryId>> OperationLeases::recoverFromDeadOwners(Transaction &
     QSet<ClientEntryId> recovered;
     if (!m_isOwnerDead)
         return recovered;
-    const auto owners = m_context.queue.leaseOwnersExcept(m_owner);
-    if (!owners)
-        return owners.error();
-    for (const QString &owner : *owners) {
+    TRY_ASSIGN(const auto owners, m_context.queue.leaseOwnersExcept(m_owner));
+    for (const QString &owner : owners) {
         if (!m_isOwnerDead(owner))
             continue;
-        const auto leased = m_context.queue.leasedBy(owner);
-        if (!leased)
-            return leased.error();
-        for (const Operation &operation : *leased) {
+        TRY_ASSIGN(const auto leased, m_context.queue.leasedBy(owner));
+        for (const Operation &operation : leased) {
             const AttemptOutcome outcome =
                 outcomeWithoutResponse(AttemptResult::LeaseExpired, clientcode::noReply);
-            if (const auto finished =
-                    finishAttempt(transaction, operation, outcome, OperationState::RetryWaiting);
-                !finished)
-                return finished.error();
+            TRY(finishAttempt(transaction, operation, outcome, OperationState::RetryWaiting));
             recovered.insert(operation.entryId);
         }
     }
@@ -165,13 +139,10 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
 {
     if (operations.isEmpty())
         return QList<Lease>();
-    if (const auto leased = m_context.queue.lease(transaction, operations, m_owner, now); !leased)
-        return leased.error();
-    if (const auto opened = m_context.attempts.begin(transaction, operations, trigger, now); !opened)
-        return opened.error();
+    TRY(m_context.queue.lease(transaction, operations, m_owner, now));
+    TRY(m_context.attempts.begin(transaction, operations, trigger, now));
     failpoint(Failpoint::OperationsMoved);
-    if (const auto updated = m_context.entries.setSending(transaction, operations); !updated)
-        return updated.error();
+    TRY(m_context.entries.setSending(transaction, operations));
     QList<Lease> leases;
     for (const Operation &operation : operations) {
         Operation leased = withState(operation, OperationState::Sending);
@@ -201,10 +172,7 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
                                             Milliseconds delay)
 {
     const Instant now = m_context.clock.now();
-    if (const auto closed =
-            m_context.attempts.finish(transaction, operation.id, operation.attemptCount, outcome, now);
-        !closed)
-        return closed;
+    TRY(m_context.attempts.finish(transaction, operation.id, operation.attemptCount, outcome, now));
     Operation next = withState(operation, state);
     next.cancelRequested =
         // A rejection completes the cancellation.
@@ -226,15 +194,11 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
 
 Result<ChangedEntries> OperationLeases::release(Transaction &transaction)
 {
-    const auto leased = m_context.queue.leasedBy(m_owner);
-    if (!leased)
-        return leased.error();
+    TRY_ASSIGN(const auto leased, m_context.queue.leasedBy(m_owner));
     ChangedEntries changed;
-    for (const Operation &operation : *leased) {
+    for (const Operation &operation : leased) {
         const AttemptOutcome aborted = outcomeWithoutResponse(AttemptResult::Aborted, clientcode::aborted);
-        if (const auto finished = finishAttempt(transaction, operation, aborted, OperationState::Pending);
-            !finished)
-            return finished.error();
+        TRY(finishAttempt(transaction, operation, aborted, OperationState::Pending));
         changed.append(operation.entryId);
     }
     return changed;
@@ -243,17 +207,14 @@ Result<ChangedEntries> OperationLeases::release(Transaction &transaction)
 Result<ChangedEntries> OperationLeases::expireBackoffs(Transaction &transaction, int limit)
 {
     const Instant now = m_context.clock.now();
-    const auto waiting = m_context.queue.backingOff(now, limit);
-    if (!waiting)
-        return waiting.error();
+    TRY_ASSIGN(const auto waiting, m_context.queue.backingOff(now, limit));
     ChangedEntries changed;
-    for (const Operation &operation : *waiting) {
+    for (const Operation &operation : waiting) {
         // As a pending operation it would return to the front of the queue on every manual sync.
         Operation ready = operation;
         ready.backoffStartedAt = std::min(operation.backoffStartedAt.value_or(now), now);
         ready.backoffDuration = {};
-        if (const auto moved = transition(transaction, operation, ready); !moved)
-            return moved.error();
+        TRY(transition(transaction, operation, ready));
         changed.append(operation.entryId);
     }
     return changed;
@@ -261,10 +222,8 @@ Result<ChangedEntries> OperationLeases::expireBackoffs(Transaction &transaction,
 
 Result<void> OperationLeases::transition(Transaction &transaction, const Operation &from, const Operation &to)
 {
-    const auto moved = m_context.queue.transition(transaction, from, to);
-    if (!moved)
-        return moved.error();
-    if (!*moved) // Cannot happen: the row was read under the same write lock.
+    TRY_ASSIGN(const auto moved, m_context.queue.transition(transaction, from, to));
+    if (!moved) // Cannot happen: the row was read under the same write lock.
         return Error{ErrorKind::Internal,
                      QStringLiteral("an operation changed while the write lock was held")};
     return m_context.updateSyncStatus(transaction, to); // Only a head is leased, and it remains the head.

@@ -179,17 +179,18 @@ Result<bool> OperationQueue::transition(Transaction &, const Operation &from, co
 Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operations, const QString &owner,
                                    Instant now)
 {
-    const auto leased = executeUpdate(
-        m_connection,
-        QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
-                       "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
-                       "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
-                       "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))")
-            .arg(sourceStatesSql(OperationState::Sending)),
-        OperationState::Sending, now, owner, now + leaseDuration, m_account, sequenceNumbers(operations));
-    if (!leased)
-        return leased.error();
-    if (*leased != operations.size()) // Cannot happen: the rows were read under the same write lock.
+    TRY_ASSIGN(
+        const auto leased,
+        executeUpdate(
+            m_connection,
+            QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
+                           "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
+                           "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
+                           "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))")
+                .arg(sourceStatesSql(OperationState::Sending)),
+            OperationState::Sending, now, owner, now + leaseDuration, m_account,
+            sequenceNumbers(operations)));
+    if (leased != operations.size()) // Cannot happen: the rows were read under the same write lock.
         return Error{ErrorKind::Internal,
                      QStringLiteral("an operation changed while the write lock was held")};
     return {};

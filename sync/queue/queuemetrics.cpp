@@ -72,16 +72,15 @@ template<typename Key, typename Read>
 Result<QMap<Key, qint64>> countBy(Connection &connection, const QString &sql, AccountId account,
                                   const Read &readKey)
 {
-    const auto rows = selectAll(
-        connection, sql,
-        [&readKey](const Statement &row) {
-            return Result<std::pair<Key, qint64>>(std::pair(readKey(row), row.number(1)));
-        },
-        account);
-    if (!rows)
-        return rows.error();
+    TRY_ASSIGN(const auto rows,
+               selectAll(
+                   connection, sql,
+                   [&readKey](const Statement &row) {
+                       return Result<std::pair<Key, qint64>>(std::pair(readKey(row), row.number(1)));
+                   },
+                   account));
     QMap<Key, qint64> counts;
-    for (const auto &[key, count] : *rows)
+    for (const auto &[key, count] : rows)
         counts.insert(key, count);
     return counts;
 }
@@ -89,10 +88,8 @@ Result<QMap<Key, qint64>> countBy(Connection &connection, const QString &sql, Ac
 Result<qint64> databaseBytes(Connection &connection)
 {
     const auto readPath = [](const Statement &row) -> Result<QString> { return row.text(2); };
-    const auto file = selectOne(connection, QStringLiteral("PRAGMA database_list"), readPath);
-    if (!file)
-        return file.error();
-    return QFileInfo(*file).size() + QFileInfo(*file + QLatin1String("-wal")).size();
+    TRY_ASSIGN(const auto file, selectOne(connection, QStringLiteral("PRAGMA database_list"), readPath));
+    return QFileInfo(file).size() + QFileInfo(file + QLatin1String("-wal")).size();
 }
 
 } // namespace
@@ -126,11 +123,9 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
         readSummary, account, now);
     if (!summary)
         return summary;
-    const auto deadlines = queueDeadlines(connection, account, now);
-    if (!deadlines)
-        return deadlines.error();
-    if (!deadlines->ready)
-        summary->nextAttemptAt = deadlines->firstBackoffEnd;
+    TRY_ASSIGN(const auto deadlines, queueDeadlines(connection, account, now));
+    if (!deadlines.ready)
+        summary->nextAttemptAt = deadlines.firstBackoffEnd;
     return summary;
 }
 
@@ -149,55 +144,47 @@ Result<qint64> awaitingResponseCount(Connection &connection, AccountId account)
 
 Result<std::optional<Instant>> nextReadyAt(Connection &connection, AccountId account, Instant now)
 {
-    const auto deadlines = queueDeadlines(connection, account, now);
-    if (!deadlines)
-        return deadlines.error();
-    if (deadlines->ready)
+    TRY_ASSIGN(const auto deadlines, queueDeadlines(connection, account, now));
+    if (deadlines.ready)
         return std::optional(now);
-    return earlier(deadlines->firstBackoffEnd, deadlines->firstLeaseEnd);
+    return earlier(deadlines.firstBackoffEnd, deadlines.firstLeaseEnd);
 }
 
 Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Instant now)
 {
-    const auto summary = queueSummary(connection, account, now);
-    if (!summary)
-        return summary.error();
-    const auto operations = countBy<OperationState>(
-        connection,
-        QStringLiteral("SELECT state, count(*) FROM offline_operations WHERE account_id = ? GROUP BY state"),
-        account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); });
-    if (!operations)
-        return operations.error();
-    const auto attempts = countBy<AttemptResult>(
-        connection,
-        QStringLiteral("SELECT result, count(*) FROM operation_attempts "
-                       "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"),
-        account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); });
-    if (!attempts)
-        return attempts.error();
-    const auto failures = countBy<QString>(
-        connection,
-        QStringLiteral("SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
-                       "AND state BETWEEN 3 AND 5 AND state = 3 GROUP BY last_error_code"),
-        account, [](const Statement &row) { return row.text(0); });
-    if (!failures)
-        return failures.error();
-    const auto replays = selectOne(
-        connection,
-        QStringLiteral("SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"),
-        readNumber, account);
-    if (!replays)
-        return replays.error();
-    const auto bytes = databaseBytes(connection);
-    if (!bytes)
-        return bytes.error();
-    return QueueMetrics{*operations,
-                        *attempts,
-                        *failures,
-                        *replays,
-                        attempts->value(AttemptResult::LeaseExpired),
-                        *bytes,
-                        summary->oldestQueuedAt};
+    TRY_ASSIGN(const auto summary, queueSummary(connection, account, now));
+    TRY_ASSIGN(const auto operations,
+               countBy<OperationState>(
+                   connection,
+                   QStringLiteral(
+                       "SELECT state, count(*) FROM offline_operations WHERE account_id = ? GROUP BY state"),
+                   account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); }));
+    TRY_ASSIGN(const auto attempts,
+               countBy<AttemptResult>(
+                   connection,
+                   QStringLiteral("SELECT result, count(*) FROM operation_attempts "
+                                  "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"),
+                   account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
+    TRY_ASSIGN(
+        const auto failures,
+        countBy<QString>(
+            connection,
+            QStringLiteral("SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
+                           "AND state BETWEEN 3 AND 5 AND state = 3 GROUP BY last_error_code"),
+            account, [](const Statement &row) { return row.text(0); }));
+    TRY_ASSIGN(const auto replays,
+               selectOne(connection,
+                         QStringLiteral(
+                             "SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"),
+                         readNumber, account));
+    TRY_ASSIGN(const auto bytes, databaseBytes(connection));
+    return QueueMetrics{operations,
+                        attempts,
+                        failures,
+                        replays,
+                        attempts.value(AttemptResult::LeaseExpired),
+                        bytes,
+                        summary.oldestQueuedAt};
 }
 
 } // namespace daybook

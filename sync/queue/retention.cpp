@@ -26,10 +26,8 @@ Result<qint64> freePages(Connection &connection)
 
 Result<bool> Retention::step(int rows)
 {
-    const auto batch = candidates(rows);
-    if (!batch)
-        return batch.error();
-    if (batch->isEmpty()) {
+    TRY_ASSIGN(const auto batch, candidates(rows));
+    if (batch.isEmpty()) {
         const auto purged = purgeHistory(rows);
         const auto hasMore = purged && !*purged ? reclaimSpace() : purged;
         if (!hasMore || !*hasMore) {
@@ -38,12 +36,10 @@ Result<bool> Retention::step(int rows)
         }
         return hasMore;
     }
-    const auto position = runInTransaction(*m_context.connection, [&](Transaction &transaction) {
-        return purgeOperations(transaction, *batch, rows);
-    });
-    if (!position)
-        return position.error();
-    m_position = *position;
+    TRY_ASSIGN(const auto position, runInTransaction(*m_context.connection, [&](Transaction &transaction) {
+                   return purgeOperations(transaction, batch, rows);
+               }));
+    m_position = position;
     return true;
 }
 
@@ -89,11 +85,8 @@ Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> 
     for (const Candidate &candidate : candidates) {
         if (rows <= 0)
             break;
-        const auto deleted =
-            executeUpdate(*m_context.connection, deletion, candidate.sequence, m_context.account.id,
-                          candidate.entryId, m_context.clock.now() - deletedEntryRetention);
-        if (!deleted)
-            return deleted.error();
+        TRY(executeUpdate(*m_context.connection, deletion, candidate.sequence, m_context.account.id,
+                          candidate.entryId, m_context.clock.now() - deletedEntryRetention));
         failpoint(Failpoint::PurgeHalfDone);
         rows -= 1 + candidate.attempts;
         position = candidate.sequence;
@@ -107,20 +100,16 @@ Result<bool> Retention::purgeHistory(int rows)
     if (!m_historyPosition)
         return false;
     const Instant expiry = m_context.clock.now() - deletedEntryRetention;
-    const auto ids = m_context.history.expiredEntries(expiry, *m_historyPosition, rows);
-    if (!ids)
-        return ids.error();
-    if (ids->isEmpty()) {
+    TRY_ASSIGN(const auto ids, m_context.history.expiredEntries(expiry, *m_historyPosition, rows));
+    if (ids.isEmpty()) {
         m_historyPosition.reset();
         return false;
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
-        for (const ClientEntryId &id : *ids) {
-            const auto purged = m_context.history.purgeIfExpired(transaction, id, expiry);
-            if (!purged)
-                return purged.error();
+        for (const ClientEntryId &id : ids) {
+            TRY_ASSIGN(const auto purged, m_context.history.purgeIfExpired(transaction, id, expiry));
             m_historyPosition = id;
-            rows -= *purged;
+            rows -= purged;
             if (rows <= 0)
                 break;
         }
@@ -136,8 +125,7 @@ Result<bool> Retention::reclaimSpace()
     if (!before || *before <= reservedFreePages)
         return before ? Result<bool>(false) : Result<bool>(before.error());
     // The pragma returns one row per freed page and runs only as far as it is stepped.
-    if (const auto vacuumed = selectAll(*m_context.connection, incrementalVacuumSql, readNumber); !vacuumed)
-        return vacuumed.error();
+    TRY(selectAll(*m_context.connection, incrementalVacuumSql, readNumber));
     const auto after = freePages(*m_context.connection);
     return after ? Result<bool>(*after < *before) : Result<bool>(after.error());
 }
@@ -146,25 +134,17 @@ Result<void> purgeExpiredData(const QString &databasePath, const std::function<b
 {
     constexpr int rowsPerTransaction = 200;
     constexpr unsigned long pauseMilliseconds = 5;
-    const auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
-    const auto accounts =
-        selectAll(**connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber);
-    if (!accounts)
-        return accounts.error();
+    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(const auto accounts,
+               selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
     SystemClock clock;
     SystemRandom random;
-    for (const qint64 account : *accounts) {
-        const auto context = StoreContext::open(databasePath, AccountId(account), clock, random);
-        if (!context)
-            return context.error();
-        Retention retention(**context);
+    for (const qint64 account : accounts) {
+        TRY_ASSIGN(const auto context, StoreContext::open(databasePath, AccountId(account), clock, random));
+        Retention retention(*context);
         while (shouldContinue()) {
-            const auto hasMore = retention.step(rowsPerTransaction);
+            TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
             if (!hasMore)
-                return hasMore.error();
-            if (!*hasMore)
                 break;
             QThread::msleep(pauseMilliseconds);
         }

@@ -244,15 +244,12 @@ Result<void> Service::beginEpoch()
 
 Result<QString> Service::addWebhook(const QString &url, const QString &username)
 {
-    if (const auto checked = checkWebhookUrl(url, d->options.webhooks.allowPrivate); !checked)
-        return checked.error();
+    TRY(checkWebhookUrl(url, d->options.webhooks.allowPrivate));
     const QString secret = newSigningSecret();
     bool added = false;
-    const auto written = toResult(d->executor->writeBlocking([&](Transaction &transaction) {
+    TRY(toResult(d->executor->writeBlocking([&](Transaction &transaction) {
         added = WebhookRepository(transaction).add(url, secret, username, d->clock.now());
-    }));
-    if (!written)
-        return written.error();
+    })));
     return added ? Result<QString>(secret)
                  : Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
 }

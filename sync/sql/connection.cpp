@@ -105,8 +105,7 @@ Connection::~Connection()
 Result<std::unique_ptr<Connection>> Connection::open(const QString &path)
 {
     if (!QFileInfo::exists(path)) {
-        if (const auto created = createDatabaseFile(path); !created)
-            return created.error();
+        TRY(createDatabaseFile(path));
     }
     return openExisting(path);
 }
@@ -122,12 +121,9 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int 
     if (!connection->m_database.open())
         return fromSqlError(connection->m_database.lastError());
     // Lets Retention shrink the file. The mode must be set before the first table is created.
-    if (const auto set = execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")); !set)
-        return set.error();
-    if (const auto prepared = connection->configure(); !prepared)
-        return prepared.error();
-    if (const auto migrated = migrate(*connection, version); !migrated)
-        return migrated.error();
+    TRY(execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")));
+    TRY(connection->configure());
+    TRY(migrate(*connection, version));
     return connection;
 }
 
@@ -135,8 +131,7 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int 
 /// database, and an empty file always indicates damage.
 Result<void> Connection::createDatabaseFile(const QString &path)
 {
-    if (const auto created = createParentFolder(path); !created)
-        return created;
+    TRY(createParentFolder(path));
     QTemporaryFile file(temporaryNameTemplate(path));
     if (!file.open()) {
         const bool readOnly = !QFileInfo(QFileInfo(path).absolutePath()).isWritable();
@@ -173,38 +168,30 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
     if (!connection->m_database.open())
         return fromSqlError(connection->m_database.lastError());
 
-    const auto applicationId = readPragma(*connection, QStringLiteral("application_id"));
-    if (!applicationId)
-        return applicationId.error();
-    if (*applicationId != storeApplicationId)
+    TRY_ASSIGN(const auto applicationId, readPragma(*connection, QStringLiteral("application_id")));
+    if (applicationId != storeApplicationId)
         return invalidDatabaseError(path, QStringLiteral("the file is not a Daybook database"));
-    const auto version = readPragma(*connection, QStringLiteral("user_version"));
-    if (!version)
-        return version.error();
-    if (*version > latestSchemaVersion())
+    TRY_ASSIGN(const auto version, readPragma(*connection, QStringLiteral("user_version")));
+    if (version > latestSchemaVersion())
         return Error{
             ErrorKind::StoreTooNew,
             QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
                 .arg(path)
-                .arg(*version)
+                .arg(version)
                 .arg(latestSchemaVersion())};
 
     restrictPermissions(path);
-    if (const auto prepared = connection->configure(); !prepared)
-        return prepared.error();
-    if (*version < latestSchemaVersion())
-        if (const auto migrated = migrate(*connection); !migrated)
-            return migrated.error();
+    TRY(connection->configure());
+    if (version < latestSchemaVersion())
+        TRY(migrate(*connection));
     removeStaleTemporaryFiles(path);
     return connection;
 }
 
 Result<void> Connection::configure()
 {
-    const auto mode = selectFirst(*this, QStringLiteral("PRAGMA journal_mode = WAL"), readText);
-    if (!mode)
-        return mode.error();
-    if (mode->value_or(QString()) != QLatin1String("wal"))
+    TRY_ASSIGN(const auto mode, selectFirst(*this, QStringLiteral("PRAGMA journal_mode = WAL"), readText));
+    if (mode.value_or(QString()) != QLatin1String("wal"))
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("the file system does not support SQLite's WAL mode")};
     // SQLite's busy handler backs off and would keep missing the short gaps between the transactions of a
@@ -214,8 +201,7 @@ Result<void> Connection::configure()
           QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
           QStringLiteral("PRAGMA secure_delete = ON"), // Overwrites discarded data in free pages.
           QStringLiteral("PRAGMA busy_timeout = 1")})
-        if (const auto set = execute(*this, setting); !set)
-            return set.error();
+        TRY(execute(*this, setting));
     return {};
 }
 

@@ -13,8 +13,7 @@ namespace {
 Result<void> applySchemaChanges(Connection &connection, Transaction &, int version)
 {
     for (const char *statement : schemaChanges(version))
-        if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
-            return done.error();
+        TRY(execute(connection, QString::fromLatin1(statement)));
     return {};
 }
 
@@ -28,8 +27,7 @@ Result<void> createSchema(Connection &connection, Transaction &transaction, int 
 Result<void> applyWithLargeCache(Connection &connection, Transaction &transaction, int version)
 {
     // A 64 MiB cache halves the time to rewrite a large table.
-    if (const auto enlarged = execute(connection, QStringLiteral("PRAGMA cache_size = -65536")); !enlarged)
-        return enlarged;
+    TRY(execute(connection, QStringLiteral("PRAGMA cache_size = -65536")));
     const auto applied = applySchemaChanges(connection, transaction, version);
     const auto restored = execute(connection, QStringLiteral("PRAGMA cache_size = -2000")); // the default
     return applied ? restored : applied;
@@ -49,23 +47,17 @@ int latestSchemaVersion() { return static_cast<int>(migrations.size()); }
 Result<void> migrate(Connection &connection, int targetVersion)
 {
     for (int version = 1; version <= targetVersion; ++version) {
-        auto transaction = Transaction::begin(connection);
-        if (!transaction)
-            return transaction.error();
+        TRY_ASSIGN(auto transaction, Transaction::begin(connection));
         // Read under the write lock, because another process may have migrated the file.
-        const auto current = selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber);
-        if (!current)
-            return current.error();
-        if (*current >= version)
+        TRY_ASSIGN(const auto current,
+                   selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber));
+        if (current >= version)
             continue;
         const Migration migration = migrations.at(static_cast<size_t>(version - 1));
-        if (const auto done = migration(connection, *transaction, version); !done)
-            return done;
+        TRY(migration(connection, transaction, version));
         const QString mark = QStringLiteral("PRAGMA user_version = %1").arg(version);
-        if (const auto marked = execute(connection, mark); !marked)
-            return marked.error();
-        if (const auto committed = transaction->commit(); !committed)
-            return committed;
+        TRY(execute(connection, mark));
+        TRY(transaction.commit());
     }
     return {};
 }

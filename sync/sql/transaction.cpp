@@ -20,8 +20,7 @@ void rollBack(Connection &connection)
 
 Result<Transaction> Transaction::begin(Connection &connection)
 {
-    if (const auto begun = execute(connection, QStringLiteral("BEGIN IMMEDIATE")); !begun)
-        return begun.error();
+    TRY(execute(connection, QStringLiteral("BEGIN IMMEDIATE")));
     return Transaction(connection);
 }
 
@@ -38,16 +37,14 @@ Transaction::~Transaction()
 
 Result<void> Transaction::commit()
 {
-    if (const auto committed = execute(*m_connection, QStringLiteral("COMMIT")); !committed)
-        return committed.error();
+    TRY(execute(*m_connection, QStringLiteral("COMMIT")));
     m_connection = nullptr;
     return {};
 }
 
 Result<ReadTransaction> ReadTransaction::begin(Connection &connection)
 {
-    if (const auto begun = execute(connection, QStringLiteral("BEGIN")); !begun)
-        return begun.error();
+    TRY(execute(connection, QStringLiteral("BEGIN")));
     return ReadTransaction(connection);
 }
 

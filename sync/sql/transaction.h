@@ -85,11 +85,10 @@ Result<void> inBatches(Connection &connection, const QList<Item> &items, const W
         if (shouldContinue && !shouldContinue())
             return Error{ErrorKind::Stale, QStringLiteral("the operation was canceled")};
         const QList<Item> batch = items.mid(offset, entriesPerTransaction);
-        const auto outcome =
-            runInTransaction(connection, [&](Transaction &transaction) { return work(transaction, batch); });
-        if (!outcome)
-            return outcome.error();
-        onCommitted(batch, *outcome);
+        TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
+                       return work(transaction, batch);
+                   }));
+        onCommitted(batch, outcome);
     }
     return {};
 }

@@ -38,13 +38,11 @@ Error accountNotFoundError()
 template<typename... Values>
 Result<Account> selectAccount(Connection &connection, QLatin1StringView condition, const Values &...values)
 {
-    const auto account =
-        selectFirst(connection, QString(selectAccountsSql) + condition, readAccount, values...);
+    TRY_ASSIGN(const auto account,
+               selectFirst(connection, QString(selectAccountsSql) + condition, readAccount, values...));
     if (!account)
-        return account.error();
-    if (!*account)
         return accountNotFoundError();
-    return **account;
+    return *account;
 }
 
 } // namespace
@@ -87,27 +85,20 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
                      QStringLiteral("cannot sign in to an account without a server")};
     // A user who is still signed in can already see the old account's entries and may transfer them. A
     // matching username alone does not grant access.
-    const auto marked =
-        execute(m_connection,
+    TRY(execute(m_connection,
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
                                "AND server_account_id <> ?"),
-                replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId);
-    if (!marked)
-        return marked.error();
-    if (const auto signedOut = signOutWhere(QStringLiteral("signed_in = 1")); !signedOut)
-        return signedOut.error();
-    const auto written =
-        executeUpdate(m_connection,
+                replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId));
+    TRY(signOutWhere(QStringLiteral("signed_in = 1")));
+    TRY(executeUpdate(m_connection,
                       QStringLiteral("INSERT INTO accounts (server_origin, server_account_id, username, "
                                      "display_name, signed_in, sign_in_number) "
                                      "VALUES (?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
                                      "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
                                      "username = excluded.username, display_name = excluded.display_name, "
                                      "signed_in = 1, sign_in_number = excluded.sign_in_number"),
-                      account.serverOrigin, account.serverAccountId, account.username, account.displayName);
-    if (!written)
-        return written.error();
+                      account.serverOrigin, account.serverAccountId, account.username, account.displayName));
     const auto stored =
         selectAccount(m_connection, QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
                       account.serverOrigin, account.serverAccountId);
@@ -121,8 +112,7 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
 
 Result<void> AccountRepository::signOut(Transaction &, AccountId id)
 {
-    if (const auto account = byId(id); !account)
-        return account.error();
+    TRY(byId(id));
     return signOutWhere(QStringLiteral("account_id = %1").arg(id.key()));
 }
 
@@ -187,30 +177,28 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
 Result<qint64> AccountRepository::localEntryCount() const
 {
     const auto target = current();
-    const auto accounts = target ? transferSources(target->id) : Result<QList<AccountId>>(target.error());
-    if (!accounts)
-        return accounts.error();
+    TRY_ASSIGN(const auto accounts,
+               target ? transferSources(target->id) : Result<QList<AccountId>>(target.error()));
     qint64 total = 0;
-    for (const AccountId source : *accounts) {
-        const auto count = selectOne(
-            m_connection, QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0 AND account_id = ?"),
-            readNumber, source);
-        if (!count)
-            return count.error();
-        total += *count;
+    for (const AccountId source : accounts) {
+        TRY_ASSIGN(
+            const auto count,
+            selectOne(m_connection,
+                      QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0 AND account_id = ?"),
+                      readNumber, source));
+        total += count;
     }
     return total;
 }
 
 Result<BackoffState> AccountRepository::backoffState(AccountId id) const
 {
-    const auto state = selectFirst(m_connection,
-                                   QStringLiteral("SELECT blocked_at, blocked_until, blocked_reason, "
-                                                  "probe_step FROM accounts WHERE account_id = ?"),
-                                   readBackoffState, id);
-    if (!state)
-        return state.error();
-    return *state ? Result<BackoffState>(**state) : Result<BackoffState>(accountNotFoundError());
+    TRY_ASSIGN(const auto state,
+               selectFirst(m_connection,
+                           QStringLiteral("SELECT blocked_at, blocked_until, blocked_reason, "
+                                          "probe_step FROM accounts WHERE account_id = ?"),
+                           readBackoffState, id));
+    return state ? Result<BackoffState>(*state) : Result<BackoffState>(accountNotFoundError());
 }
 
 Result<void> AccountRepository::setBackoffState(Transaction &, AccountId id, const BackoffState &state)

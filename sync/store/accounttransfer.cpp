@@ -35,17 +35,12 @@ Result<bool> truncateWal(Connection &connection)
 Result<bool> mergeSearchIndex(Connection &connection, int pages)
 {
     const QString changes = QStringLiteral("SELECT total_changes()");
-    const auto before = selectOne(connection, changes, readNumber);
-    if (!before)
-        return before.error();
+    TRY_ASSIGN(const auto before, selectOne(connection, changes, readNumber));
     const QString merge =
         QStringLiteral("INSERT INTO entries_search (entries_search, rank) VALUES ('merge', ?)");
-    if (const auto merged = execute(connection, merge, pages); !merged)
-        return merged.error();
-    const auto after = selectOne(connection, changes, readNumber);
-    if (!after)
-        return after.error();
-    return *after - *before > 1; // The merge command itself counts as one change.
+    TRY(execute(connection, merge, pages));
+    TRY_ASSIGN(const auto after, selectOne(connection, changes, readNumber));
+    return after - before > 1; // The merge command itself counts as one change.
 }
 
 } // namespace
@@ -74,10 +69,8 @@ Result<qint64> AccountTransfer::transferBatch()
         const auto target = repository.byId(m_context->account.id);
         if (!target || !target->signedIn) // After a sign-out, new local entries may belong to another user.
             return target ? Result<qint64>(0) : target.error();
-        const auto accounts = repository.transferSources(target->id);
-        if (!accounts)
-            return accounts.error();
-        for (const AccountId source : *accounts)
+        TRY_ASSIGN(const auto accounts, repository.transferSources(target->id));
+        for (const AccountId source : accounts)
             if (const auto transferred = transferBatch(transaction, source); !transferred || *transferred > 0)
                 return transferred;
         return 0;
@@ -86,24 +79,19 @@ Result<qint64> AccountTransfer::transferBatch()
 
 Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountId source)
 {
-    const auto batch = selectAll(*m_context->connection,
-                                 QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? "
-                                                "AND deleted = 0 ORDER BY position LIMIT ?")
-                                     .arg(entryColumns()),
-                                 readEntry, source, qint64(entriesPerTransaction));
-    if (!batch)
-        return batch.error();
-    for (const Entry &entry : *batch)
-        if (const auto transferred = transferEntry(transaction, source, entry); !transferred)
-            return transferred.error();
-    return batch->size();
+    TRY_ASSIGN(const auto batch, selectAll(*m_context->connection,
+                                           QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? "
+                                                          "AND deleted = 0 ORDER BY position LIMIT ?")
+                                               .arg(entryColumns()),
+                                           readEntry, source, qint64(entriesPerTransaction)));
+    for (const Entry &entry : batch)
+        TRY(transferEntry(transaction, source, entry));
+    return batch.size();
 }
 
 Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId source, const Entry &entry)
 {
-    const auto duplicate = m_context->entries.find(entry.id);
-    if (!duplicate)
-        return duplicate.error();
+    TRY_ASSIGN(const auto duplicate, m_context->entries.find(entry.id));
     // Operations of a replaced account can never be sent.
     const auto deleted =
         execute(*m_context->connection,
@@ -112,19 +100,14 @@ Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId 
                 source, entry.id);
     if (!deleted)
         return deleted;
-    if (const auto cleared =
-            RecordTable(*m_context->connection, source).clearServerState(transaction, entry.id);
-        !cleared)
-        return cleared;
+    TRY(RecordTable(*m_context->connection, source).clearServerState(transaction, entry.id));
     // An import or a restored data folder can put the same entry in both accounts. If the account's copy is
     // being deleted, different content needs a new id to survive the deletion.
-    const bool isSameEntry = *duplicate && (!(*duplicate)->deleted || (*duplicate)->fields == entry.fields) &&
+    const bool isSameEntry = duplicate && (!duplicate->deleted || duplicate->fields == entry.fields) &&
                              !isMutant(Mutant::TransferredTwice);
     if (isSameEntry)
-        if (const auto removed = RecordTable(*m_context->connection, source).remove(transaction, entry.id);
-            !removed)
-            return removed;
-    const ClientEntryId id = *duplicate && !isSameEntry ? ClientEntryId::random(m_context->random) : entry.id;
+        TRY(RecordTable(*m_context->connection, source).remove(transaction, entry.id));
+    const ClientEntryId id = duplicate && !isSameEntry ? ClientEntryId::random(m_context->random) : entry.id;
     for (const char *table : {"entries", "entry_history"}) {
         const auto moved = execute(*m_context->connection,
                                    QStringLiteral("UPDATE %1 SET account_id = ?, local_id = ? "
@@ -135,7 +118,7 @@ Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId 
             return moved;
     }
     if (isSameEntry) {
-        const Entry &existing = **duplicate;
+        const Entry &existing = *duplicate;
         if (existing.fields == entry.fields)
             return {};
         // A conflict has only one local side, and the account's pending change takes precedence.
@@ -143,21 +126,15 @@ Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId 
             return m_context->history.append(transaction, {id, entry.fields, false, {}, {}},
                                              RevisionReason::Merged, m_context->clock.now());
         // The server responds to the create below with a conflict.
-        if (const auto updated =
-                m_context->updateLocalState(transaction, existing, entry.fields, RevisionReason::Edited);
-            !updated)
-            return updated;
+        TRY(m_context->updateLocalState(transaction, existing, entry.fields, RevisionReason::Edited));
     }
     if (isMutant(Mutant::TransferKeepsSource))
-        if (const auto copied = RecordTable(*m_context->connection, source).insert(transaction, entry);
-            !copied)
-            return copied;
+        TRY(RecordTable(*m_context->connection, source).insert(transaction, entry));
     failpoint(Failpoint::EntryInserted);
     Operation operation = makeOperation(OperationType::CreateEntry, id, &entry.fields, std::nullopt,
                                         std::nullopt, m_context->random, m_context->clock.now());
     operation.mayExistOnServer = id == entry.id;
-    if (const auto queued = m_context->queue.append(transaction, operation); !queued)
-        return queued;
+    TRY(m_context->queue.append(transaction, operation));
     return m_context->entries.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
 }
 
@@ -173,15 +150,16 @@ Result<QList<Entry>> AccountTransfer::unsyncedEntries() const
     if (!entries)
         return entries;
     using Head = std::pair<ClientEntryId, qint64>;
-    const auto heads = selectAll(
-        *m_context->connection,
-        QStringLiteral("SELECT local_entity_id, ifnull(base_version, 0) FROM offline_operations "
-                       "WHERE account_id = ? AND state <= 5 AND is_head = 1"),
-        [](const Statement &row) -> Result<Head> { return Head(row.id<ClientEntryId>(0), row.number(1)); },
-        m_context->account.id);
-    if (!heads)
-        return heads.error();
-    const QHash<ClientEntryId, qint64> versions(heads->begin(), heads->end());
+    TRY_ASSIGN(const auto heads,
+               selectAll(
+                   *m_context->connection,
+                   QStringLiteral("SELECT local_entity_id, ifnull(base_version, 0) FROM offline_operations "
+                                  "WHERE account_id = ? AND state <= 5 AND is_head = 1"),
+                   [](const Statement &row) -> Result<Head> {
+                       return Head(row.id<ClientEntryId>(0), row.number(1));
+                   },
+                   m_context->account.id));
+    const QHash<ClientEntryId, qint64> versions(heads.begin(), heads.end());
     for (Entry &entry : *entries)
         if (entry.server)
             entry.server->version = versions.value(entry.id);
@@ -195,25 +173,20 @@ Result<qint64> AccountTransfer::discard(const QList<Entry> &entries, InFlightPol
     const auto discardBatch = [&](Transaction &transaction, const QList<Entry> &batch) -> Result<qint64> {
         qint64 count = 0;
         for (const Entry &listed : batch) {
-            const auto entry = m_context->entries.find(listed.id);
-            if (!entry)
-                return entry.error();
+            TRY_ASSIGN(const auto entry, m_context->entries.find(listed.id));
             const bool isUnchanged =
-                *entry && (*entry)->fields == listed.fields && (*entry)->deleted == listed.deleted;
+                entry && entry->fields == listed.fields && entry->deleted == listed.deleted;
             if (!isUnchanged && !isMutant(Mutant::UnexportedChangesDiscarded))
                 continue; // The user has not seen the newer change.
-            const auto shouldKeep = policy == InFlightPolicy::Keep
-                                        ? failedOperations.mayHaveArrived(listed.id)
-                                        : Result<bool>(false);
-            if (!shouldKeep)
-                return shouldKeep.error();
-            if (*shouldKeep)
+            TRY_ASSIGN(const auto shouldKeep, policy == InFlightPolicy::Keep
+                                                  ? failedOperations.mayHaveArrived(listed.id)
+                                                  : Result<bool>(false));
+            if (shouldKeep)
                 continue;
             const auto done = failedOperations.discard(transaction, listed.id);
             if (!done && done.error().kind == ErrorKind::Stale)
                 continue;
-            if (const auto erased = done ? eraseUnsentData(transaction, listed.id) : done; !erased)
-                return erased.error();
+            TRY(done ? eraseUnsentData(transaction, listed.id) : done);
             ++count;
         }
         if (count == 0)
@@ -223,10 +196,8 @@ Result<qint64> AccountTransfer::discard(const QList<Entry> &entries, InFlightPol
             QStringLiteral("INSERT OR REPLACE INTO meta VALUES (?, hex(randomblob(8)))"), searchPurgeKey);
         return marked ? Result<qint64>(count) : Result<qint64>(marked.error());
     };
-    const auto done = inBatches(*m_context->connection, entries, discardBatch,
-                                [&discarded](const QList<Entry> &, qint64 count) { discarded += count; });
-    if (!done)
-        return done.error();
+    TRY(inBatches(*m_context->connection, entries, discardBatch,
+                  [&discarded](const QList<Entry> &, qint64 count) { discarded += count; }));
     const auto truncated = truncateWal(*m_context->connection);
     return truncated ? Result<qint64>(discarded) : Result<qint64>(truncated.error());
 }
@@ -271,13 +242,10 @@ Result<void> AccountTransfer::eraseUnsentData(Transaction &, const ClientEntryId
         return head ? entry.error() : head.error();
     if (*head)
         return {};
-    if (const auto deleted =
-            execute(*m_context->connection,
-                    QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
-                                   "AND local_entity_id = ? AND state > 5 AND state IN (?, ?)"),
-                    m_context->account.id, id, OperationState::Superseded, OperationState::Discarded);
-        !deleted)
-        return deleted;
+    TRY(execute(*m_context->connection,
+                QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
+                               "AND local_entity_id = ? AND state > 5 AND state IN (?, ?)"),
+                m_context->account.id, id, OperationState::Superseded, OperationState::Discarded));
     const std::optional<ServerState> server = *entry ? (*entry)->server : std::nullopt;
     const EntryFields synced = server ? server->fields : EntryFields();
     return execute(

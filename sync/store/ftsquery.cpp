@@ -36,14 +36,10 @@ Result<QStringList> tokenizeSearch(Connection &connection, QString text)
     if (text.isEmpty())
         return QStringList();
     for (const char *statement : tokenizerTablesSql)
-        if (const auto created = execute(connection, QString::fromLatin1(statement)); !created)
-            return created.error();
+        TRY(execute(connection, QString::fromLatin1(statement)));
     for (const char16_t character : {accountMark, byteOrderMark})
         text.replace(QChar(character), QLatin1Char(' '));
-    if (const auto tokenized = execute(
-            connection, QStringLiteral("REPLACE INTO temp.searched (rowid, words) VALUES (1, ?)"), text);
-        !tokenized)
-        return tokenized.error();
+    TRY(execute(connection, QStringLiteral("REPLACE INTO temp.searched (rowid, words) VALUES (1, ?)"), text));
     const auto words =
         selectAll(connection, QStringLiteral("SELECT term FROM temp.searched_words WHERE term <> '' LIMIT ?"),
                   readText, maxSearchWords);
@@ -64,23 +60,23 @@ Result<QString> expandPrefix(Connection &connection, const QString &prefix)
         return prefixQuery;
     // Skips from one distinct prefix to the next. No term contains U+0001 or U+10FFFF, so these serve as
     // bounds.
-    const auto terms = selectAll(
-        connection,
-        QStringLiteral(
-            "WITH RECURSIVE known (word) AS ("
-            "SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
-            "WHERE term >= @beginning AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
-            "UNION ALL SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
-            "WHERE term >= word || char(iif(length(word) = @length, 0x10FFFF, 1)) "
-            "AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
-            "FROM known WHERE word IS NOT NULL) "
-            "SELECT '\"' || word || iif(length(word) = @length, '\"*', '\"') "
-            "FROM known WHERE word IS NOT NULL LIMIT @most"),
-        readText, length, prefix, maxPrefixAlternatives + 1);
-    if (!terms)
-        return terms.error();
-    const bool canExpand = !terms->isEmpty() && terms->size() <= maxPrefixAlternatives;
-    return canExpand ? QLatin1Char('(') + QStringList(*terms).join(QLatin1String(" OR ")) + QLatin1Char(')')
+    TRY_ASSIGN(
+        const auto terms,
+        selectAll(
+            connection,
+            QStringLiteral(
+                "WITH RECURSIVE known (word) AS ("
+                "SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
+                "WHERE term >= @beginning AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
+                "UNION ALL SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
+                "WHERE term >= word || char(iif(length(word) = @length, 0x10FFFF, 1)) "
+                "AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
+                "FROM known WHERE word IS NOT NULL) "
+                "SELECT '\"' || word || iif(length(word) = @length, '\"*', '\"') "
+                "FROM known WHERE word IS NOT NULL LIMIT @most"),
+            readText, length, prefix, maxPrefixAlternatives + 1));
+    const bool canExpand = !terms.isEmpty() && terms.size() <= maxPrefixAlternatives;
+    return canExpand ? QLatin1Char('(') + QStringList(terms).join(QLatin1String(" OR ")) + QLatin1Char(')')
                      : prefixQuery;
 }
 
@@ -96,9 +92,7 @@ Result<QString> searchExpression(Connection &connection, AccountId account, cons
     const auto prefixes = tokenizeSearch(connection, filter.search);
     if (!prefixes || prefixes->isEmpty())
         return prefixes ? Result<QString>(QString()) : Result<QString>(prefixes.error());
-    const auto categoryWords = tokenizeSearch(connection, filter.category.value_or(QString()));
-    if (!categoryWords)
-        return categoryWords.error();
+    TRY_ASSIGN(const auto categoryWords, tokenizeSearch(connection, filter.category.value_or(QString())));
     const QLatin1StringView andOperator(" AND ");
     QString expression = accountExpression(account);
     for (const QString &prefix : *prefixes) {
@@ -107,7 +101,7 @@ Result<QString> searchExpression(Connection &connection, AccountId account, cons
             return expanded;
         expression += andOperator + *expanded;
     }
-    for (const QString &word : *categoryWords)
+    for (const QString &word : categoryWords)
         expression += andOperator + quoted(word);
     return expression;
 }

@@ -83,17 +83,13 @@ Result<EntryFields> readFields(const Statement &row, int column)
 
 Result<Entry> readEntry(const Statement &row)
 {
-    const auto fields = readFields(row, 1);
-    if (!fields)
-        return fields.error();
-    Entry entry{row.id<ClientEntryId>(0), *fields, row.flag(6), {}, {}, row.number(18)};
+    TRY_ASSIGN(const auto fields, readFields(row, 1));
+    Entry entry{row.id<ClientEntryId>(0), fields, row.flag(6), {}, {}, row.number(18)};
     entry.sync = {static_cast<SyncState>(row.number(7)), row.text(8), row.optionalInstant(9)};
     if (row.isNull(11))
         return entry;
-    const auto server = readFields(row, 12);
-    if (!server)
-        return server.error();
-    entry.server = ServerState{row.text(10), row.number(11), *server, row.flag(17)};
+    TRY_ASSIGN(const auto server, readFields(row, 12));
+    entry.server = ServerState{row.text(10), row.number(11), server, row.flag(17)};
     return entry;
 }
 

@@ -20,11 +20,9 @@ Result<void> RevisionLog::append(Transaction &, const Entry &entry, RevisionReas
 Result<QList<Revision>> RevisionLog::revisionsOf(const ClientEntryId &id, int limit) const
 {
     const auto read = [](const Statement &row) -> Result<Revision> {
-        const auto fields = readFields(row, 3);
-        if (!fields)
-            return fields.error();
+        TRY_ASSIGN(const auto fields, readFields(row, 3));
         return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
-                        *fields};
+                        fields};
     };
     return selectAll(m_connection,
                      QStringLiteral("SELECT reason, replaced_at, version, value, recorded_at, "

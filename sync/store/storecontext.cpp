@@ -49,18 +49,13 @@ StoreContext::~StoreContext() = default;
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const ClientEntryId &id,
                                             RevisionReason reason)
 {
-    if (const auto promoted = queue.promoteHead(transaction, id); !promoted)
-        return promoted;
-    const auto head = queue.head(id);
-    if (!head)
-        return head.error();
-    if (*head)
-        return updateSyncStatus(transaction, **head);
+    TRY(queue.promoteHead(transaction, id));
+    TRY_ASSIGN(const auto head, queue.head(id));
+    if (head)
+        return updateSyncStatus(transaction, *head);
     failpoint(Failpoint::OperationsMoved);
-    const auto entry = entries.find(id);
-    if (!entry)
-        return entry.error();
-    return *entry ? applyServerState(transaction, **entry, reason) : Result<void>();
+    TRY_ASSIGN(const auto entry, entries.find(id));
+    return entry ? applyServerState(transaction, *entry, reason) : Result<void>();
 }
 
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Operation &head)
@@ -78,10 +73,8 @@ Result<void> StoreContext::applyServerState(Transaction &transaction, const Entr
                                             RevisionReason reason)
 {
     const bool existsRemotely = entry.server && !entry.server->deleted;
-    if (const auto updated = updateLocalState(
-            transaction, entry, existsRemotely ? std::optional(entry.server->fields) : std::nullopt, reason);
-        !updated)
-        return updated;
+    TRY(updateLocalState(transaction, entry,
+                         existsRemotely ? std::optional(entry.server->fields) : std::nullopt, reason));
     return existsRemotely ? entries.setStatus(transaction, entry.id, deriveSyncStatus({}, false))
                           : entries.remove(transaction, entry.id);
 }
@@ -89,19 +82,16 @@ Result<void> StoreContext::applyServerState(Transaction &transaction, const Entr
 Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,
                                             const Entry &entry, RevisionReason reason)
 {
-    const auto operations = queue.operationsOf(entry.id);
-    if (!operations)
-        return operations.error();
-    return updateLocalState(transaction, entry,
-                            stateWithout(canceled, entry.server, tombstoneOf(*operations)), reason);
+    TRY_ASSIGN(const auto operations, queue.operationsOf(entry.id));
+    return updateLocalState(transaction, entry, stateWithout(canceled, entry.server, tombstoneOf(operations)),
+                            reason);
 }
 
 Result<void> StoreContext::updateLocalState(Transaction &transaction, const Entry &entry,
                                             const std::optional<EntryFields> &fields, RevisionReason reason)
 {
     if (!entry.deleted && fields != entry.fields)
-        if (const auto saved = history.append(transaction, entry, reason, clock.now()); !saved)
-            return saved;
+        TRY(history.append(transaction, entry, reason, clock.now()));
     return entries.updateLocalState(transaction, entry.id, fields.value_or(entry.fields), !fields);
 }
 
@@ -109,38 +99,25 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Cli
                                              const Operation *successor)
 {
     const OperationId successorId = successor == nullptr ? OperationId() : successor->id;
-    if (const auto done =
-            queue.closeAll(transaction, id, OperationState::Superseded, successorId, clock.now());
-        !done)
-        return done;
+    TRY(queue.closeAll(transaction, id, OperationState::Superseded, successorId, clock.now()));
     failpoint(Failpoint::OperationsSuperseded);
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
 
 Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
 {
-    const auto snapshot = ReadTransaction::begin(*connection);
-    if (!snapshot)
-        return snapshot.error();
-    const auto entry = entries.find(id);
+    TRY(ReadTransaction::begin(*connection));
+    TRY_ASSIGN(const auto entry, entries.find(id));
     if (!entry)
-        return entry.error();
-    if (!*entry)
         return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
-    const auto operations = queue.operationsOf(id);
-    if (!operations)
-        return operations.error();
-    EntryDetails details{**entry, {}};
-    for (const Operation &operation : *operations) {
-        const auto operationAttempts = attempts.attemptsOf(operation.id);
-        if (!operationAttempts)
-            return operationAttempts.error();
-        details.operations.append({operation, *operationAttempts});
+    TRY_ASSIGN(const auto operations, queue.operationsOf(id));
+    EntryDetails details{*entry, {}};
+    for (const Operation &operation : operations) {
+        TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation.id));
+        details.operations.append({operation, operationAttempts});
     }
-    const auto revisions = history.revisionsOf(id, maxRevisionsInDetails);
-    if (!revisions)
-        return revisions.error();
-    details.revisions = *revisions;
+    TRY_ASSIGN(const auto revisions, history.revisionsOf(id, maxRevisionsInDetails));
+    details.revisions = revisions;
     return details;
 }
 

@@ -79,11 +79,9 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, 
     auto context = StoreContext::open(databasePath, account, clock, random);
     if (!context)
         return context.error();
-    const auto installId = AccountRepository(*(*context)->connection).installId();
-    if (!installId)
-        return installId.error();
+    TRY_ASSIGN(const auto installId, AccountRepository(*(*context)->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
-        *std::move(context), *installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
+        *std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
 }
 
 SyncStore::SyncStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
@@ -167,25 +165,18 @@ Result<ChangedEntries> SyncStore::Private::finishAttempt(const Lease &lease, con
                                                          OperationState state, Milliseconds delay)
 {
     return writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
-        const auto operation = leases.leasedOperation(lease);
+        TRY_ASSIGN(const auto operation, leases.leasedOperation(lease));
         if (!operation)
-            return operation.error();
-        if (!*operation)
             return ChangedEntries();
-        if (state == OperationState::PermanentFailed && (*operation)->cancelRequested)
-            return finishCanceled(transaction, **operation, outcome);
-        if (const auto finished = leases.finishAttempt(transaction, **operation, outcome, state, delay);
-            !finished)
-            return finished.error();
+        if (state == OperationState::PermanentFailed && operation->cancelRequested)
+            return finishCanceled(transaction, *operation, outcome);
+        TRY(leases.finishAttempt(transaction, *operation, outcome, state, delay));
         if (state == OperationState::PermanentFailed)
             return unblockDeletion(transaction, lease.operation.entryId);
         const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
-                               (*operation)->lastErrorCode == clientcode::unexpectedReply;
+                               operation->lastErrorCode == clientcode::unexpectedReply;
         if (isBlocked)
-            if (const auto canceled =
-                    FailedOperations(*context).cancelIfSuperseded(transaction, lease.operation.entryId);
-                !canceled)
-                return canceled.error();
+            TRY(FailedOperations(*context).cancelIfSuperseded(transaction, lease.operation.entryId));
         return ChangedEntries{lease.operation.entryId};
     });
 }
@@ -196,10 +187,7 @@ Result<ChangedEntries> SyncStore::Private::finishCanceled(Transaction &transacti
                                                           const Operation &operation,
                                                           const AttemptOutcome &outcome)
 {
-    if (const auto finished =
-            leases.finishAttempt(transaction, operation, outcome, OperationState::PermanentFailed);
-        !finished)
-        return finished.error();
+    TRY(leases.finishAttempt(transaction, operation, outcome, OperationState::PermanentFailed));
     const auto resolved = FailedOperations(*context).replaceCanceled(transaction, operation.entryId);
     return resolved ? Result<ChangedEntries>({operation.entryId}) : Result<ChangedEntries>(resolved.error());
 }
@@ -208,27 +196,20 @@ Result<ChangedEntries> SyncStore::Private::handleConflict(Transaction &transacti
                                                           const AttemptOutcome &outcome,
                                                           const std::optional<ServerState> &server)
 {
-    const auto operation = leases.leasedOperation(lease);
+    TRY_ASSIGN(const auto operation, leases.leasedOperation(lease));
     if (!operation)
-        return operation.error();
-    if (!*operation)
         return ChangedEntries();
-    if ((*operation)->cancelRequested)
-        return finishCanceled(transaction, **operation, outcome);
-    if (const auto closed = context->attempts.finish(transaction, lease.operation.id, lease.attemptNumber,
-                                                     outcome, context->clock.now());
-        !closed)
-        return closed.error();
-    if (const auto handled = Reconciler(*context).handleConflict(transaction, **operation, outcome, server);
-        !handled)
-        return handled.error();
+    if (operation->cancelRequested)
+        return finishCanceled(transaction, *operation, outcome);
+    TRY(context->attempts.finish(transaction, lease.operation.id, lease.attemptNumber, outcome,
+                                 context->clock.now()));
+    TRY(Reconciler(*context).handleConflict(transaction, *operation, outcome, server));
     return unblockDeletion(transaction, lease.operation.entryId);
 }
 
 Result<ChangedEntries> SyncStore::Private::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    if (const auto unblocked = FailedOperations(*context).unblockDeletion(transaction, id); !unblocked)
-        return unblocked.error();
+    TRY(FailedOperations(*context).unblockDeletion(transaction, id));
     return ChangedEntries{id};
 }
 
@@ -236,21 +217,17 @@ Result<ChangedEntries> SyncStore::Private::unblockDeletion(Transaction &transact
 
 Result<ChangedEntries> SyncStore::clearBackoff()
 {
-    const auto cleared = d->write([this](Transaction &transaction) {
+    TRY(d->write([this](Transaction &transaction) {
         return AccountRepository(*d->context->connection).setBackoffState(transaction, account().id, {});
-    });
-    if (!cleared)
-        return cleared.error();
+    }));
     ChangedEntries changed;
     for (;;) {
-        const auto batch = d->write([this](Transaction &transaction) {
+        TRY_ASSIGN(const auto batch, d->write([this](Transaction &transaction) {
             return d->leases.expireBackoffs(transaction, backoffsPerTransaction);
-        });
-        if (!batch)
-            return batch.error();
-        if (batch->isEmpty())
+        }));
+        if (batch.isEmpty())
             return changed;
-        changed += *batch;
+        changed += batch;
     }
 }
 
@@ -270,10 +247,8 @@ Result<bool> SyncStore::setBackoffState(const BackoffState &expected, const Back
 {
     return d->write([&](Transaction &transaction) -> Result<bool> {
         AccountRepository accounts(*d->context->connection);
-        const auto stored = accounts.backoffState(account().id);
-        if (!stored)
-            return stored.error();
-        if (*stored != expected)
+        TRY_ASSIGN(const auto stored, accounts.backoffState(account().id));
+        if (stored != expected)
             return false;
         const auto written = accounts.setBackoffState(transaction, account().id, state);
         return written ? Result<bool>(true) : Result<bool>(written.error());

@@ -64,16 +64,13 @@ FaultOption splitFaultOption(QStringView text)
 Result<void> applyFaultParameter(Fault &fault, const FaultOption &option)
 {
     if (fault.kind == Fault::Kind::Latency) {
-        const auto latency = parseFaultNumber(option.name, option.value, 1, maxLatencyMilliseconds);
-        if (!latency)
-            return latency.error();
-        fault.latency = Milliseconds(*latency);
+        TRY_ASSIGN(const auto latency,
+                   parseFaultNumber(option.name, option.value, 1, maxLatencyMilliseconds));
+        fault.latency = Milliseconds(latency);
         return {};
     }
-    const auto status = parseFaultNumber(option.name, option.value, 400, 599);
-    if (!status)
-        return status.error();
-    fault.status = static_cast<int>(*status);
+    TRY_ASSIGN(const auto status, parseFaultNumber(option.name, option.value, 400, 599));
+    fault.status = static_cast<int>(status);
     if (!fault.corruptsIfMatch() && !canInjectStatus(fault.status))
         return invalidFaultError(QStringLiteral("fault: status %1 cannot be simulated").arg(fault.status));
     return {};
@@ -101,10 +98,8 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
 {
     const FaultOption option = splitFaultOption(text);
     const auto readNumber = [&option](qint64 min, qint64 max, auto assign) -> Result<void> {
-        const auto value = parseFaultNumber(option.name, option.value, min, max);
-        if (!value)
-            return value.error();
-        assign(*value);
+        TRY_ASSIGN(const auto value, parseFaultNumber(option.name, option.value, min, max));
+        assign(value);
         return {};
     };
     if (option.name == QLatin1StringView("times"))
@@ -135,8 +130,7 @@ Result<Fault> Fault::fromText(const QString &text)
         if (seen.contains(name))
             return invalidFaultError(
                 QStringLiteral("fault: duplicate option \"%1\"").arg(parts[i].toString()));
-        if (const auto applied = applyFaultOption(*fault, parts[i]); !applied)
-            return applied.error();
+        TRY(applyFaultOption(*fault, parts[i]));
         seen.append(name);
     }
     return fault;

@@ -4,11 +4,9 @@ namespace daybook {
 
 Result<void> BackoffStore::load()
 {
-    const auto backoff = m_store.backoffState();
-    if (!backoff)
-        return backoff.error();
-    m_storedState = *backoff;
-    m_stateMachine.restoreBackoff(*backoff, m_clock.now());
+    TRY_ASSIGN(const auto backoff, m_store.backoffState());
+    m_storedState = backoff;
+    m_stateMachine.restoreBackoff(backoff, m_clock.now());
     return {};
 }
 
@@ -17,19 +15,15 @@ Result<void> BackoffStore::save()
     const BackoffState backoff = m_stateMachine.backoffState();
     const bool isNewThrottle = backoff.block && backoff.block != m_storedState.block;
     while (backoff != m_storedState) {
-        const auto saved = m_store.setBackoffState(m_storedState, backoff);
-        if (!saved)
-            return saved.error();
-        if (*saved) {
+        TRY_ASSIGN(const auto saved, m_store.setBackoffState(m_storedState, backoff));
+        if (saved) {
             m_storedState = backoff;
             return {};
         }
-        const auto stored = m_store.backoffState();
-        if (!stored)
-            return stored.error();
-        m_storedState = *stored;
-        if (!isNewThrottle || (stored->block && stored->block->endsAt() >= backoff.block->endsAt())) {
-            m_stateMachine.restoreBackoff(*stored, m_clock.now());
+        TRY_ASSIGN(const auto stored, m_store.backoffState());
+        m_storedState = stored;
+        if (!isNewThrottle || (stored.block && stored.block->endsAt() >= backoff.block->endsAt())) {
+            m_stateMachine.restoreBackoff(stored, m_clock.now());
             return {};
         }
     }

@@ -66,20 +66,18 @@ QStringList checkSqliteIntegrity(Transaction &transaction)
 
 Result<QStringList> checkIntegrity(const QString &location)
 {
-    const auto database = openReadOnly(location, RequiredSchema::Current);
-    if (!database)
-        return database.error();
+    TRY_ASSIGN(const auto database, openReadOnly(location, RequiredSchema::Current));
     const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the database.")};
-    if ((*database)->beginRead().has_value())
+    if (database->beginRead().has_value())
         return unreadable;
-    Transaction transaction(**database, Transaction::Access::Read);
+    Transaction transaction(*database, Transaction::Access::Read);
     QStringList violations = transaction.isShared() ? QStringList() : checkSqliteIntegrity(transaction);
     for (const IntegrityRule &rule : integrityRules) {
         Rows rows = transaction.execute(rule.countQuery);
         if (rows.next() && rows.integer(0) > 0)
             violations.append(QString::fromLatin1(rule.message).arg(rows.integer(0)));
     }
-    if (transaction.hasFailed() || !(*database)->run("COMMIT"))
+    if (transaction.hasFailed() || !database->run("COMMIT"))
         return unreadable;
     return violations;
 }

@@ -61,8 +61,7 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     const bool isReadOnly = mode == OpenMode::ReadOnly;
     if (isReadOnly && !QFile::exists(path))
         return Error{ErrorKind::NotFound, QStringLiteral("The database file does not exist.")};
-    if (const auto created = isReadOnly ? Result<void>() : createPrivateFile(path); !created)
-        return created.error();
+    TRY(isReadOnly ? Result<void>() : createPrivateFile(path));
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
     QSqlDatabase &connection = database->m_database;
     connection.setDatabaseName(path);

@@ -104,13 +104,10 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
 
 Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location)
 {
-    auto database = Database::open(location);
-    if (!database)
-        return database.error();
-    if (const auto migrated = migrate(**database); !migrated)
-        return migrated.error();
+    TRY_ASSIGN(auto database, Database::open(location));
+    TRY(migrate(*database));
     return std::unique_ptr<TransactionExecutor>(
-        new TransactionExecutor(location, (*database)->hasConcurrentWriters()));
+        new TransactionExecutor(location, database->hasConcurrentWriters()));
 }
 
 TransactionExecutor::TransactionExecutor(const QString &location, bool concurrentWriters)

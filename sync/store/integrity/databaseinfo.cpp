@@ -7,20 +7,16 @@ namespace daybook {
 
 Result<DatabaseInfo> readDatabaseInfo(Connection &connection, AccountId account)
 {
-    const auto schemaVersion = selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber);
-    if (!schemaVersion)
-        return schemaVersion.error();
-    const auto sqliteVersion = selectOne(connection, QStringLiteral("SELECT sqlite_version()"), readText);
-    if (!sqliteVersion)
-        return sqliteVersion.error();
-    const auto accounts = selectOne(
-        connection, QStringLiteral("SELECT count(*) FROM accounts WHERE server_origin <> ''"), readNumber);
-    if (!accounts)
-        return accounts.error();
-    const auto attempts = AttemptLog(connection, account).latest(maxReportedAttempts);
-    if (!attempts)
-        return attempts.error();
-    return DatabaseInfo{*schemaVersion, *sqliteVersion, *accounts, *attempts};
+    TRY_ASSIGN(const auto schemaVersion,
+               selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber));
+    TRY_ASSIGN(const auto sqliteVersion,
+               selectOne(connection, QStringLiteral("SELECT sqlite_version()"), readText));
+    TRY_ASSIGN(const auto accounts,
+               selectOne(connection,
+                         QStringLiteral("SELECT count(*) FROM accounts WHERE server_origin <> ''"),
+                         readNumber));
+    TRY_ASSIGN(const auto attempts, AttemptLog(connection, account).latest(maxReportedAttempts));
+    return DatabaseInfo{schemaVersion, sqliteVersion, accounts, attempts};
 }
 
 } // namespace daybook

@@ -20,8 +20,7 @@ constexpr const char *referenceIndexSql[] = {
 Result<void> compareIndexTerms(Connection &connection, IntegrityReport &report)
 {
     for (const char *statement : referenceIndexSql)
-        if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
-            return done;
+        TRY(execute(connection, QString::fromLatin1(statement)));
     const auto differing = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
     SELECT term, doc FROM temp.words_found UNION ALL SELECT term, doc FROM temp.words_anew)
 GROUP BY term, doc HAVING count(*) = 1))"),
@@ -64,13 +63,10 @@ WHERE entries_search MATCH ? AND NOT EXISTS (
 
 Result<void> compareSearchIndex(Connection &connection, IntegrityReport &report)
 {
-    const auto accounts =
-        selectAll(connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber);
-    if (!accounts)
-        return accounts.error();
-    for (const qint64 account : *accounts)
-        if (const auto compared = compareIndexedEntries(connection, AccountId(account), report); !compared)
-            return compared;
+    TRY_ASSIGN(const auto accounts,
+               selectAll(connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
+    for (const qint64 account : accounts)
+        TRY(compareIndexedEntries(connection, AccountId(account), report));
     return compareIndexTerms(connection, report);
 }
 

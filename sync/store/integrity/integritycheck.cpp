@@ -161,21 +161,20 @@ AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN entries e
 
 Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
 {
-    const auto lines = selectAll(
-        connection, QStringLiteral("PRAGMA integrity_check(%1)").arg(maxViolationsPerInvariant), readText);
-    if (!lines)
-        return lines.error();
-    for (const QString &line : *lines)
+    TRY_ASSIGN(const auto lines,
+               selectAll(connection,
+                         QStringLiteral("PRAGMA integrity_check(%1)").arg(maxViolationsPerInvariant),
+                         readText));
+    for (const QString &line : lines)
         if (line != QLatin1StringView("ok"))
             report.add(0, line);
     const auto readDangling = [](const Statement &row) -> Result<QString> {
         return QStringLiteral("row %1 of %2 refers to a missing row of %3")
             .arg(row.text(1), row.text(0), row.text(2));
     };
-    const auto dangling = selectAll(connection, QStringLiteral("PRAGMA foreign_key_check"), readDangling);
-    if (!dangling)
-        return dangling.error();
-    for (const QString &line : *dangling)
+    TRY_ASSIGN(const auto dangling,
+               selectAll(connection, QStringLiteral("PRAGMA foreign_key_check"), readDangling));
+    for (const QString &line : dangling)
         report.add(0, line);
     return {};
 }
@@ -184,8 +183,7 @@ Result<void> countRows(Connection &connection, IntegrityReport &report)
 {
     Statement row(connection, QStringLiteral(R"(SELECT (SELECT count(*) FROM entries),
     (SELECT count(*) FROM offline_operations), (SELECT count(*) FROM operation_attempts))"));
-    if (const auto read = row.next(); !read)
-        return read.error();
+    TRY(row.next());
     report.entries = row.number(0);
     report.operations = row.number(1);
     report.attempts = row.number(2);
@@ -196,10 +194,8 @@ Result<void> runCheck(Connection &connection, const InvariantCheck &check, Integ
 {
     Statement row(connection, QLatin1StringView(check.sql));
     for (;;) {
-        const auto hasRow = row.next();
+        TRY_ASSIGN(const auto hasRow, row.next());
         if (!hasRow)
-            return hasRow.error();
-        if (!*hasRow)
             return {};
         // Entry ids and operation ids are both UUIDs, so either type can format them.
         const QString id = row.isNull(1) ? QString() : QLatin1Char(' ') + row.id<ClientEntryId>(1).toString();
@@ -219,22 +215,16 @@ void IntegrityReport::add(int invariant, const QString &detail)
 
 Result<IntegrityReport> checkIntegrity(Connection &connection)
 {
-    const auto snapshot = ReadTransaction::begin(connection);
-    if (!snapshot)
-        return snapshot.error();
+    TRY(ReadTransaction::begin(connection));
     IntegrityReport report;
-    if (const auto checked = checkDatabaseFile(connection, report); !checked)
-        return checked.error();
+    TRY(checkDatabaseFile(connection, report));
     if (!report.isClean())
         return report;
-    if (const auto counted = countRows(connection, report); !counted)
-        return counted.error();
+    TRY(countRows(connection, report));
     for (const InvariantCheck &check : invariantChecks)
-        if (const auto checked = runCheck(connection, check, report); !checked)
-            return checked.error();
+        TRY(runCheck(connection, check, report));
     for (const auto check : {checkOperations, checkSearchIndex})
-        if (const auto checked = check(connection, report); !checked)
-            return checked.error();
+        TRY(check(connection, report));
     return report;
 }
 

@@ -152,10 +152,8 @@ WHERE o.state <= 5 ORDER BY o.account_id, o.local_entity_id, o.seq)")
                                   .arg(payloadColumns));
     std::optional<EntrySnapshot> entry;
     for (;;) {
-        const auto hasRow = row.next();
+        TRY_ASSIGN(const auto hasRow, row.next());
         if (!hasRow)
-            return hasRow.error();
-        if (!*hasRow)
             break;
         DecodedOperation stored = decodeAndCheckOperation(row, report);
         Operation &operation = stored.operation;
@@ -186,10 +184,8 @@ Result<void> checkFinishedOperations(Connection &connection, IntegrityReport &re
         connection,
         QStringLiteral("SELECT %1 FROM offline_operations o WHERE o.state > 5").arg(payloadColumns));
     for (;;) {
-        const auto hasRow = row.next();
+        TRY_ASSIGN(const auto hasRow, row.next());
         if (!hasRow)
-            return hasRow.error();
-        if (!*hasRow)
             return {};
         decodeAndCheckOperation(row, report);
     }
@@ -199,8 +195,7 @@ Result<void> checkFinishedOperations(Connection &connection, IntegrityReport &re
 
 Result<void> checkOperations(Connection &connection, IntegrityReport &report)
 {
-    if (const auto done = checkUnfinishedOperations(connection, report); !done)
-        return done;
+    TRY(checkUnfinishedOperations(connection, report));
     return checkFinishedOperations(connection, report);
 }
 

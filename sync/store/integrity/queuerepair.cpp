@@ -87,13 +87,10 @@ Result<void> repairAccount(StoreContext &context)
         const auto readId = [](const Statement &row) -> Result<ClientEntryId> {
             return row.id<ClientEntryId>(0);
         };
-        const auto incomplete =
-            selectAll(*context.connection, incompleteEntriesSql, readId, context.account.id);
-        if (!incomplete)
-            return incomplete.error();
-        for (const ClientEntryId &id : *incomplete)
-            if (const auto repaired = repairEntry(context, transaction, id); !repaired)
-                return repaired;
+        TRY_ASSIGN(const auto incomplete,
+                   selectAll(*context.connection, incompleteEntriesSql, readId, context.account.id));
+        for (const ClientEntryId &id : incomplete)
+            TRY(repairEntry(context, transaction, id));
         return {};
     });
 }
@@ -102,23 +99,16 @@ Result<void> repairAccount(StoreContext &context)
 
 Result<void> repairQueue(const QString &databasePath, Clock &clock, Random &random)
 {
-    const auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
+    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
     for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql, incrementEpochSql})
-        if (const auto done = execute(**connection, statement); !done)
-            return done;
-    const auto accounts =
-        selectAll(**connection, QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),
-                  readNumber);
-    if (!accounts)
-        return accounts.error();
-    for (const qint64 account : *accounts) {
-        const auto context = StoreContext::open(databasePath, AccountId(account), clock, random);
-        if (!context)
-            return context.error();
-        if (const auto repaired = repairAccount(**context); !repaired)
-            return repaired;
+        TRY(execute(*connection, statement));
+    TRY_ASSIGN(const auto accounts,
+               selectAll(*connection,
+                         QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),
+                         readNumber));
+    for (const qint64 account : accounts) {
+        TRY_ASSIGN(const auto context, StoreContext::open(databasePath, AccountId(account), clock, random));
+        TRY(repairAccount(*context));
     }
     return {};
 }

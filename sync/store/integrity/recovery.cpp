@@ -50,20 +50,19 @@ struct RecoveryTable
 Result<void> scavengeRows(Connection &connection, const RecoveryTable &table, BTreeScanner &scanner)
 {
     const QString name = QString::fromLatin1(table.name);
-    const auto columns = selectAll(
-        connection, QStringLiteral("SELECT name FROM pragma_table_info(?, 'main')"), readText, name);
-    if (!columns)
-        return columns.error();
+    TRY_ASSIGN(const auto columns,
+               selectAll(connection, QStringLiteral("SELECT name FROM pragma_table_info(?, 'main')"),
+                         readText, name));
     return runInTransaction(connection, [&](Transaction &) -> Result<void> {
         Result<void> written;
         scanner.scan([&](qint64 rowId, QVariantList row) {
-            if (!written || row.size() < table.minColumnCount || row.size() > columns->size())
+            if (!written || row.size() < table.minColumnCount || row.size() > columns.size())
                 return;
             if (row.first().isNull())
                 row.first() = rowId;
             Statement insert(connection,
                              QStringLiteral("INSERT OR IGNORE INTO main.%1 (%2) VALUES (?%3)")
-                                 .arg(name, QStringList(columns->first(row.size())).join(QLatin1Char(',')),
+                                 .arg(name, QStringList(columns.first(row.size())).join(QLatin1Char(',')),
                                       QStringLiteral(", ?").repeated(row.size() - 1)));
             insert.bind(row);
             if (const auto inserted = insert.run(); !inserted && !isCorruptionError(inserted.error()))
@@ -93,8 +92,7 @@ Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &tabl
         return LostRowCount(0);
     if (!copied && !isCorruptionError(copied.error()))
         return copied.error();
-    if (const auto collected = scavengeRows(connection, table, source.scanner); !collected)
-        return collected.error();
+    TRY(scavengeRows(connection, table, source.scanner));
     const auto index = selectFirst(
         connection, QStringLiteral("SELECT name FROM pragma_index_list(?, 'main') WHERE partial = 0"),
         readText, name);
@@ -120,11 +118,10 @@ Result<void> copyAttempts(Connection &connection)
     if (copied || !isCorruptionError(copied.error()))
         return copied;
     const auto readId = [](const Statement &row) -> Result<OperationId> { return row.id<OperationId>(0); };
-    const auto operations =
-        selectAll(connection, QStringLiteral("SELECT operation_id FROM main.offline_operations"), readId);
-    if (!operations)
-        return operations.error();
-    for (const OperationId &id : *operations)
+    TRY_ASSIGN(
+        const auto operations,
+        selectAll(connection, QStringLiteral("SELECT operation_id FROM main.offline_operations"), readId));
+    for (const OperationId &id : operations)
         if (const auto done = execute(connection, copy + QLatin1StringView(" WHERE operation_id = ?"), id);
             !done && !isCorruptionError(done.error()))
             return done;
@@ -134,9 +131,7 @@ Result<void> copyAttempts(Connection &connection)
 /// Copies the accounts and the `meta` table. Unreadable rows keep the defaults of a new database.
 Result<void> copyAccounts(Connection &connection, RecoverySource &source)
 {
-    const auto copied = copyTable(connection, {"accounts", 12}, source);
-    if (!copied)
-        return copied.error();
+    TRY(copyTable(connection, {"accounts", 12}, source));
     // Rebuild lost accounts from the unique index. The next sign-in restores their names.
     for (const char *statement :
          {"INSERT OR IGNORE INTO main.accounts "
@@ -166,8 +161,7 @@ Result<void> reassignOrphans(Connection &connection)
           "DELETE FROM main.operation_attempts "
           "WHERE operation_id NOT IN (SELECT operation_id FROM main.offline_operations)",
           "DELETE FROM main.entry_history WHERE account_id NOT IN (SELECT account_id FROM main.accounts)"})
-        if (const auto done = execute(connection, QString::fromLatin1(statement)); !done)
-            return done;
+        TRY(execute(connection, QString::fromLatin1(statement)));
     return {};
 }
 
@@ -177,31 +171,23 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
 {
     if (QFileInfo(damaged).size() < databasePageSize) // SQLite would initialize the file and discard its WAL.
         return corruptRowError(QStringLiteral("%1 is truncated").arg(damaged));
-    if (const auto attached = execute(connection, QStringLiteral("ATTACH ? AS damaged"), damaged); !attached)
-        return attached.error();
+    TRY(execute(connection, QStringLiteral("ATTACH ? AS damaged"), damaged));
     // Fails if another connection has the file open.
-    const auto locked =
-        selectFirst(connection, QStringLiteral("PRAGMA damaged.locking_mode = EXCLUSIVE"), readText);
-    if (!locked)
-        return locked.error();
-    const auto applicationId =
-        selectOne(connection, QStringLiteral("PRAGMA damaged.application_id"), readNumber);
-    if (!applicationId)
-        return applicationId.error();
-    if (*applicationId != storeApplicationId)
+    TRY(selectFirst(connection, QStringLiteral("PRAGMA damaged.locking_mode = EXCLUSIVE"), readText));
+    TRY_ASSIGN(const auto applicationId,
+               selectOne(connection, QStringLiteral("PRAGMA damaged.application_id"), readNumber));
+    if (applicationId != storeApplicationId)
         return corruptRowError(QStringLiteral("%1 is not a Daybook database").arg(damaged));
-    const auto version = selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber);
-    if (!version)
-        return version.error();
-    if (*version > latestSchemaVersion())
+    TRY_ASSIGN(const auto version,
+               selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber));
+    if (version > latestSchemaVersion())
         return Error{ErrorKind::StoreTooNew,
                      QStringLiteral("%1 was written by a newer version of Daybook").arg(damaged)};
     // Checkpoint the WAL, so that the kept file is self-contained.
     for (const auto &statement : {QStringLiteral("PRAGMA damaged.journal_mode = DELETE"),
                                   QStringLiteral("SELECT count(*) FROM damaged.sqlite_schema")})
-        if (const auto done = selectFirst(connection, statement, readText); !done)
-            return done.error();
-    return static_cast<int>(*version);
+        TRY(selectFirst(connection, statement, readText));
+    return static_cast<int>(version);
 }
 
 /// A new database that contains the readable rows, and the number of lost entries.
@@ -218,30 +204,20 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
     if (!created)
         return created.error();
     Connection &connection = **created;
-    const auto version = attachDamagedDatabase(connection, damaged);
-    if (!version)
-        return version.error();
+    TRY_ASSIGN(const auto version, attachDamagedDatabase(connection, damaged));
     for (const auto &setting :
          {QStringLiteral("PRAGMA main.synchronous = NORMAL"), QStringLiteral("PRAGMA foreign_keys = OFF")})
-        if (const auto set = execute(connection, setting); !set)
-            return set.error();
-    if (const auto migrated = migrate(connection, *version); !migrated)
-        return migrated.error();
+        TRY(execute(connection, setting));
+    TRY(migrate(connection, version));
     std::unique_ptr<RecoverySource> source(new RecoverySource{BTreeScanner(damaged), isSchemaIntact});
-    if (const auto copied = copyAccounts(connection, *source); !copied)
-        return copied.error();
-    const auto lost = copyTable(connection, {"entries", 19}, *source);
-    if (!lost)
-        return lost.error();
+    TRY(copyAccounts(connection, *source));
+    TRY_ASSIGN(const auto lost, copyTable(connection, {"entries", 19}, *source));
     for (const RecoveryTable &table :
          {RecoveryTable{"entry_history", 11}, RecoveryTable{"offline_operations", 24}})
-        if (const auto copied = copyTable(connection, table, *source); !copied)
-            return copied.error();
-    if (const auto copied = copyAttempts(connection); !copied)
-        return copied.error();
-    if (const auto reassigned = reassignOrphans(connection); !reassigned)
-        return reassigned.error();
-    return RecoveredDatabase{path, std::move(source), *std::move(created), *lost};
+        TRY(copyTable(connection, table, *source));
+    TRY(copyAttempts(connection));
+    TRY(reassignOrphans(connection));
+    return RecoveredDatabase{path, std::move(source), *std::move(created), lost};
 }
 
 /// Copies a file page by page. Unreadable pages are filled with zeros, so that the other pages keep their
@@ -267,8 +243,7 @@ bool copyPages(const QString &from, const QString &to)
 Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
 {
     const QString newPath = copy + QLatin1StringView(".new");
-    if (const auto created = createEmptyDatabase(newPath, latestSchemaVersion()); !created)
-        return created.error();
+    TRY(createEmptyDatabase(newPath, latestSchemaVersion()));
     const Error diskFull{ErrorKind::DiskFull, QStringLiteral("cannot copy %1").arg(damaged)};
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
@@ -300,8 +275,7 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
     if (copied || !isCorruptionError(copied.error()))
         return copied;
     const QString copyPath = directory.filePath(QStringLiteral("copy"));
-    if (const auto rebuilt = copyWithRebuiltSchema(damaged, copyPath); !rebuilt)
-        return rebuilt.error();
+    TRY(copyWithRebuiltSchema(damaged, copyPath));
     copied = copyReadable(directory.filePath(QStringLiteral("second")), copyPath, false);
     if (copied || !isCorruptionError(copied.error()))
         return copied;
@@ -353,10 +327,8 @@ Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random
         return Error{ErrorKind::StoreReadOnly,
                      QStringLiteral("cannot create a temporary folder next to %1: %2")
                          .arg(path, directory.errorString())};
-    const auto copied = copyBestEffort(directory, path);
-    if (!copied)
-        return copied.error();
-    Connection &connection = *copied->connection;
+    TRY_ASSIGN(const auto copied, copyBestEffort(directory, path));
+    Connection &connection = *copied.connection;
     const auto count = [&connection](const char *condition) {
         const auto rowCount = selectOne(
             connection, QStringLiteral("SELECT count(*) FROM main.entries ") + QLatin1StringView(condition),
@@ -364,21 +336,15 @@ Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random
         return rowCount ? *rowCount : 0;
     };
     const qint64 copiedCount = count("");
-    if (const auto repaired = repairQueue(copied->path, clock, random); !repaired)
-        return repaired.error();
+    TRY(repairQueue(copied.path, clock, random));
     RecoveryReport report;
     report.entryCount = count("WHERE deleted = 0");
     report.unsyncedCount = count("WHERE sync_state BETWEEN 1 AND 6");
-    if (copied->lost)
-        report.lostCount = std::max<qint64>(0, *copied->lost - (count("") - copiedCount));
-    const auto journalMode =
-        selectFirst(connection, QStringLiteral("PRAGMA main.journal_mode = DELETE"), readText);
-    if (!journalMode)
-        return journalMode.error();
-    const auto backupPath = replaceDatabase(path, copied->path, clock.now());
-    if (!backupPath)
-        return backupPath.error();
-    report.damagedFilePath = *backupPath;
+    if (copied.lost)
+        report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
+    TRY(selectFirst(connection, QStringLiteral("PRAGMA main.journal_mode = DELETE"), readText));
+    TRY_ASSIGN(const auto backupPath, replaceDatabase(path, copied.path, clock.now()));
+    report.damagedFilePath = backupPath;
     return report;
 }
 

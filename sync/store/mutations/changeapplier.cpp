@@ -96,29 +96,21 @@ Result<ChangeApplier::Epoch> ChangeApplier::resyncEpoch() const
 Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullCheckpoint &expected,
                                         const QList<RemoteEntry> &page, const QString &cursor, bool isLast)
 {
-    const auto moved = advanceCursor(transaction, expected, cursor);
+    TRY_ASSIGN(const auto moved, advanceCursor(transaction, expected, cursor));
     if (!moved)
-        return moved.error();
-    if (!*moved)
         return PullResult{{}, false, false};
-    const auto epoch = resyncEpoch();
-    if (!epoch)
-        return epoch.error();
+    TRY_ASSIGN(const auto epoch, resyncEpoch());
     PullResult result{{}, true, isLast};
     for (const RemoteEntry &remote : page) {
-        const auto applied = applyEntry(transaction, remote, epoch->has_value());
-        if (!applied)
-            return applied.error();
+        TRY_ASSIGN(const auto applied, applyEntry(transaction, remote, epoch.has_value()));
         failpoint(Failpoint::PullHalfDone);
-        if (*applied)
+        if (applied)
             result.changed.append(remote.id);
     }
-    if (!isLast || !*epoch)
+    if (!isLast || !epoch)
         return result;
-    const auto hasMore = scanForLostEntries(transaction, **epoch, result.changed);
-    if (!hasMore)
-        return hasMore.error();
-    result.isUpToDate = !*hasMore;
+    TRY_ASSIGN(const auto hasMore, scanForLostEntries(transaction, *epoch, result.changed));
+    result.isUpToDate = !hasMore;
     return result;
 }
 
@@ -135,14 +127,13 @@ Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEnt
             return enqueued ? isNew : Result<bool>(enqueued.error());
         }
     }
-    const auto previous = isResyncing ? entries.find(remote.id) : Result<std::optional<Entry>>(std::nullopt);
-    if (!previous)
-        return previous.error();
+    TRY_ASSIGN(const auto previous,
+               isResyncing ? entries.find(remote.id) : Result<std::optional<Entry>>(std::nullopt));
     const auto isNewer = entries.updateServerState(transaction, remote.id, remote.server);
     if (!isNewer || !*isNewer)
         return isNewer;
     const auto updated =
-        updateLocalState(transaction, remote.id, hasServerLostChange(remote.server, *previous));
+        updateLocalState(transaction, remote.id, hasServerLostChange(remote.server, previous));
     return updated ? Result<bool>(true) : Result<bool>(updated.error());
 }
 
@@ -174,15 +165,12 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Cli
 /// Keeps an entry deleted if this device deleted it and a restore has brought it back.
 Result<void> ChangeApplier::enqueueLostDeletion(Transaction &transaction, const RemoteEntry &remote)
 {
-    const auto operations = m_context.queue.operationsOf(remote.id);
-    if (!operations)
-        return operations.error();
-    const auto tombstone = tombstoneOf(*operations);
+    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(remote.id));
+    const auto tombstone = tombstoneOf(operations);
     if (!tombstone || remote.server.version >= tombstone->version)
         return {};
     const EntryFields &fields = remote.server.fields;
-    if (const auto hidden = m_context.entries.updateLocalState(transaction, remote.id, fields, true); !hidden)
-        return hidden;
+    TRY(m_context.entries.updateLocalState(transaction, remote.id, fields, true));
     return enqueueLostRecord(transaction, {remote.id, fields, true, remote.server, {}});
 }
 
@@ -191,8 +179,7 @@ Result<void> ChangeApplier::enqueueLostRecord(Transaction &transaction, const En
     Operation operation = makeOperation(entry, m_context.random, m_context.clock.now());
     operation.state = OperationState::PermanentFailed;
     operation.lastErrorCode = clientcode::lostByServer;
-    if (const auto appended = m_context.queue.append(transaction, operation); !appended)
-        return appended;
+    TRY(m_context.queue.append(transaction, operation));
     return m_context.updateSyncStatus(transaction, operation);
 }
 
@@ -202,28 +189,24 @@ Result<bool> ChangeApplier::scanForLostEntries(Transaction &transaction, qint64 
 {
     if (std::exchange(m_scanEpoch, epoch) != epoch)
         m_scanPosition = std::numeric_limits<qint64>::min();
-    const auto scanned =
-        selectAll(*m_context.connection,
-                  QStringLiteral("SELECT position, local_id, account_id = ? AND server_epoch < ? "
-                                 "AND version > 0 FROM entries NOT INDEXED WHERE position > ? "
-                                 "ORDER BY position LIMIT ?"),
-                  readScannedEntry, m_context.account.id, epoch, m_scanPosition, entriesPerScan);
-    if (!scanned)
-        return scanned.error();
+    TRY_ASSIGN(const auto scanned,
+               selectAll(*m_context.connection,
+                         QStringLiteral("SELECT position, local_id, account_id = ? AND server_epoch < ? "
+                                        "AND version > 0 FROM entries NOT INDEXED WHERE position > ? "
+                                        "ORDER BY position LIMIT ?"),
+                         readScannedEntry, m_context.account.id, epoch, m_scanPosition, entriesPerScan));
     qsizetype lostCount = 0;
-    for (const ScannedEntry &entry : *scanned) {
+    for (const ScannedEntry &entry : scanned) {
         if (entry.isLost && ++lostCount > entriesPerTransaction) // Writing is much slower than scanning.
             return true;
         m_scanPosition = entry.position;
         if (!entry.isLost)
             continue;
-        if (const auto cleared = m_context.entries.clearServerState(transaction, entry.id); !cleared)
-            return cleared.error();
-        if (const auto updated = updateLocalState(transaction, entry.id, true); !updated)
-            return updated.error();
+        TRY(m_context.entries.clearServerState(transaction, entry.id));
+        TRY(updateLocalState(transaction, entry.id, true));
         changed.append(entry.id);
     }
-    if (scanned->size() == entriesPerScan)
+    if (scanned.size() == entriesPerScan)
         return true;
     m_scanEpoch.reset();
     const auto compared = execute(

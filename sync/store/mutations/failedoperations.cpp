@@ -55,23 +55,18 @@ Result<void> checkDiscardable(const PendingOperations &pending)
 
 Result<void> FailedOperations::retry(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto head = m_context.queue.head(id);
-    if (!head)
-        return head.error();
-    if (!*head || !isRetryable(**head))
+    TRY_ASSIGN(const auto head, m_context.queue.head(id));
+    if (!head || !isRetryable(*head))
         return staleError(QStringLiteral("the entry has no change to retry"));
-    if (const auto sent = m_writer.requeue(transaction, **head); !sent)
-        return sent;
+    TRY(m_writer.requeue(transaction, *head));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
 Result<bool> FailedOperations::retryRejected(Transaction &transaction, const ClientEntryId &id,
                                              const QString &errorCode)
 {
-    const auto head = m_context.queue.head(id);
-    if (!head)
-        return head.error();
-    if (!*head || !isRetryable(**head) || (*head)->lastErrorCode != errorCode)
+    TRY_ASSIGN(const auto head, m_context.queue.head(id));
+    if (!head || !isRetryable(*head) || head->lastErrorCode != errorCode)
         return false;
     const auto retried = retry(transaction, id);
     return retried ? Result<bool>(true) : Result<bool>(retried.error());
@@ -79,30 +74,22 @@ Result<bool> FailedOperations::retryRejected(Transaction &transaction, const Cli
 
 Result<void> FailedOperations::discard(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto pending = m_writer.pendingOperations(id);
-    if (!pending)
-        return pending.error();
-    if (const auto checked = checkDiscardable(*pending); !checked)
-        return checked;
-    const auto entry = m_context.entries.find(id);
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
+    TRY(checkDiscardable(pending));
+    TRY_ASSIGN(const auto entry, m_context.entries.find(id));
     if (!entry)
-        return entry.error();
-    if (!*entry)
         return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
-    const Operation &head = *pending->head();
+    const Operation &head = *pending.head();
     // A quarantined operation cannot be leased for cancellation. If the server executed it, the next pull
     // delivers the change.
-    if (pending->mayHaveArrived && !pending->isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
-        return discardPossiblyDelivered(transaction, head, **entry);
-    if (const auto discarded =
-            m_context.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now());
-        !discarded)
-        return discarded;
-    const auto lost = lostMergeBase(head, **entry);
+    if (pending.mayHaveArrived && !pending.isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
+        return discardPossiblyDelivered(transaction, head, *entry);
+    TRY(m_context.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now()));
+    const auto lost = lostMergeBase(head, *entry);
     if (!lost)
         return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
     const auto updated =
-        m_context.updateLocalState(transaction, **entry, lost->fields, RevisionReason::Discarded);
+        m_context.updateLocalState(transaction, *entry, lost->fields, RevisionReason::Discarded);
     return updated ? ChangeApplier(m_context).enqueueLostRecord(transaction, *lost) : updated;
 }
 
@@ -123,98 +110,77 @@ Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction
              : m_context.revertLocalState(transaction, head, entry, RevisionReason::Discarded);
     if (!updated)
         return updated;
-    if (const auto discarded =
-            m_context.queue.discardUnsent(transaction, head.entryId, m_context.clock.now());
-        !discarded)
-        return discarded;
-    if (const auto canceled = m_writer.requestCancel(transaction, head); !canceled)
-        return canceled;
+    TRY(m_context.queue.discardUnsent(transaction, head.entryId, m_context.clock.now()));
+    TRY(m_writer.requestCancel(transaction, head));
     if (lost) // Resend the lost state after the canceled operation.
-        if (const auto queued = m_context.queue.append(
-                transaction, makeOperation(*lost, m_context.random, m_context.clock.now()));
-            !queued)
-            return queued;
+        TRY(m_context.queue.append(transaction,
+                                   makeOperation(*lost, m_context.random, m_context.clock.now())));
     return m_context.updateSyncStatus(transaction, head.entryId, RevisionReason::Discarded);
 }
 
 Result<void> FailedOperations::sendAsNew(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto pending = m_writer.pendingOperations(id);
-    if (!pending)
-        return pending.error();
-    if (!pending->isRejected() && !pending->hasConflict())
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
+    if (!pending.isRejected() && !pending.hasConflict())
         return staleError(QStringLiteral("the entry is no longer rejected or in conflict"));
-    const auto stored = m_context.entries.find(id);
+    TRY_ASSIGN(const auto stored, m_context.entries.find(id));
     if (!stored)
-        return stored.error();
-    if (!*stored)
         return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
-    const Entry &entry = **stored;
-    Mutation mutation{entry.deleted ? std::nullopt : std::optional(fieldsToResend(entry, *pending)),
-                      entry.fields, serverVersion(entry), false, pending->hasConflict()};
+    const Entry &entry = *stored;
+    Mutation mutation{entry.deleted ? std::nullopt : std::optional(fieldsToResend(entry, pending)),
+                      entry.fields, serverVersion(entry), false, pending.hasConflict()};
     // If the server already has an imported entry, edits queued behind its create need a merge base.
-    if (!entry.deleted && pending->head()->type == OperationType::CreateEntry)
-        if (const auto created = payloadFields(*pending->head()))
+    if (!entry.deleted && pending.head()->type == OperationType::CreateEntry)
+        if (const auto created = payloadFields(*pending.head()))
             mutation.base = *created;
-    return m_writer.write(transaction, entry, mutation, *pending);
+    return m_writer.write(transaction, entry, mutation, pending);
 }
 
 Result<void> FailedOperations::replaceCanceled(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto pending = m_writer.pendingOperations(id);
-    if (!pending)
-        return pending.error();
-    return pending->operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
+    return pending.operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
 }
 
 Result<void> FailedOperations::cancelIfSuperseded(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto operations = m_context.queue.unfinishedOperations(id);
-    if (!operations)
-        return operations.error();
-    if (operations->size() < 2 || operations->first().cancelRequested)
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
+    if (operations.size() < 2 || operations.first().cancelRequested)
         return {};
-    const auto marked = m_writer.requestCancel(transaction, operations->first());
+    const auto marked = m_writer.requestCancel(transaction, operations.first());
     return marked ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : marked;
 }
 
 Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto pending = m_writer.pendingOperations(id);
-    if (!pending)
-        return pending.error();
-    if (pending->operations.size() < 2 || pending->operations.last().type != OperationType::DeleteEntry)
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
+    if (pending.operations.size() < 2 || pending.operations.last().type != OperationType::DeleteEntry)
         return {};
-    if (pending->isRejected())
+    if (pending.isRejected())
         return sendAsNew(transaction, id);
     // The deletion targets the server's entry, so only the user may discard it.
-    if (pending->head()->mayExistOnServer)
+    if (pending.head()->mayExistOnServer)
         return {};
-    const bool isFailedCreate = pending->head()->type == OperationType::CreateEntry &&
-                                (pending->hasConflict() || pending->isQuarantined());
+    const bool isFailedCreate = pending.head()->type == OperationType::CreateEntry &&
+                                (pending.hasConflict() || pending.isQuarantined());
     // If the create may have been executed, discarding the deletion would bring the entry back.
-    return isFailedCreate && !pending->mayHaveArrived ? discard(transaction, id) : Result<void>();
+    return isFailedCreate && !pending.mayHaveArrived ? discard(transaction, id) : Result<void>();
 }
 
 Result<void> FailedOperations::recheckBlocked()
 {
-    const auto quarantined = m_context.queue.quarantined();
-    if (!quarantined)
-        return quarantined.error();
-    const auto blockers = m_context.queue.deletionBlockers();
-    if (!blockers)
-        return blockers.error();
+    TRY_ASSIGN(const auto quarantined, m_context.queue.quarantined());
+    TRY_ASSIGN(const auto blockers, m_context.queue.deletionBlockers());
     QList<ClientEntryId> ids;
-    for (const Operation &operation : *blockers)
+    for (const Operation &operation : blockers)
         ids.append(operation.entryId);
-    for (const Operation &operation : *quarantined)
+    for (const Operation &operation : quarantined)
         if (isReadable(operation))
             ids.append(operation.entryId);
     const auto recheckBatch = [this](Transaction &transaction,
                                      const QList<ClientEntryId> &batch) -> Result<bool> {
         for (const ClientEntryId &id : batch)
-            if (const auto done = recheck(transaction, id); !done)
-                return done.error();
+            TRY(recheck(transaction, id));
         return true;
     };
     return inBatches(*m_context.connection, ids, recheckBatch, [](const QList<ClientEntryId> &, bool) {});
@@ -223,12 +189,10 @@ Result<void> FailedOperations::recheckBlocked()
 Result<void> FailedOperations::recheck(Transaction &transaction, const ClientEntryId &id)
 {
     // Read again under the write lock, because another process may be starting at the same time.
-    const auto head = m_context.queue.head(id);
-    if (!head)
-        return head.error();
-    if (!*head || (*head)->state != OperationState::Quarantined || !isReadable(**head))
+    TRY_ASSIGN(const auto head, m_context.queue.head(id));
+    if (!head || head->state != OperationState::Quarantined || !isReadable(*head))
         return unblockDeletion(transaction, id);
-    const auto requeued = m_writer.requeue(transaction, **head);
+    const auto requeued = m_writer.requeue(transaction, *head);
     return requeued ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : requeued;
 }
 

@@ -54,88 +54,70 @@ Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &
 
 Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const EntryEdit &edit)
 {
-    const auto before = visibleEntry(edit.id);
-    if (!before)
-        return before.error();
-    const auto pending = pendingOperations(edit.id);
-    if (!pending)
-        return pending.error();
+    TRY_ASSIGN(const auto before, visibleEntry(edit.id));
+    TRY_ASSIGN(const auto pending, pendingOperations(edit.id));
     // The entry may have changed while the editor was open. Fields that the user did not touch keep their
     // current values.
-    const MergeResult merged = mergeFields(edit.base, edit.fields, before->fields);
+    const MergeResult merged = mergeFields(edit.base, edit.fields, before.fields);
     // Saving unchanged values resends a rejected operation. It does not resolve a conflict, because the
     // editor does not show the server's side.
-    const bool isUnchanged = merged.fields == before->fields;
+    const bool isUnchanged = merged.fields == before.fields;
     const bool shouldResend =
-        isUnchanged && pending->isRejected() && edit.baseVersion == serverVersion(*before);
+        isUnchanged && pending.isRejected() && edit.baseVersion == serverVersion(before);
     if ((isUnchanged || edit.fields == edit.base) && !shouldResend)
         return UndoableChange();
     // For fields that both sides changed, the base is the editor's initial value. For all others, it is the
     // current value.
     const EntryFields base =
-        merged.isConflictFree() ? before->fields : mergeFields(edit.fields, edit.base, before->fields).fields;
+        merged.isConflictFree() ? before.fields : mergeFields(edit.fields, edit.base, before.fields).fields;
     Mutation mutation{merged.fields, base, edit.baseVersion};
-    mutation.unseenFields = remotelyWrittenFields(merged.conflicts, *before);
-    if (const auto written = write(transaction, *before, mutation, *pending); !written)
-        return written.error();
-    return isUnchanged || pending->hasConflict() ? UndoableChange()
-                                                 : EntryChange{edit.id, before->fields, merged.fields};
+    mutation.unseenFields = remotelyWrittenFields(merged.conflicts, before);
+    TRY(write(transaction, before, mutation, pending));
+    return isUnchanged || pending.hasConflict() ? UndoableChange()
+                                                : EntryChange{edit.id, before.fields, merged.fields};
 }
 
 Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction,
                                                               const ClientEntryId &id)
 {
-    const auto before = visibleEntry(id);
-    if (!before)
-        return before.error();
-    const auto pending = pendingOperations(id);
-    if (!pending)
-        return pending.error();
-    const Mutation mutation{std::nullopt, before->fields, serverVersion(*before)};
-    if (const auto written = write(transaction, *before, mutation, *pending); !written)
-        return written.error();
-    return pending->hasConflict() ? UndoableChange() : EntryChange{id, before->fields, std::nullopt};
+    TRY_ASSIGN(const auto before, visibleEntry(id));
+    TRY_ASSIGN(const auto pending, pendingOperations(id));
+    const Mutation mutation{std::nullopt, before.fields, serverVersion(before)};
+    TRY(write(transaction, before, mutation, pending));
+    return pending.hasConflict() ? UndoableChange() : EntryChange{id, before.fields, std::nullopt};
 }
 
 Result<void> MutationWriter::resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
                                              const ClientEntryId &copyId)
 {
-    const auto stored = m_context.entries.find(resolution.id);
-    if (!stored)
-        return stored.error();
-    const auto pending = pendingOperations(resolution.id);
-    if (!pending)
-        return pending.error();
-    if (!*stored || !pending->hasConflict())
+    TRY_ASSIGN(const auto stored, m_context.entries.find(resolution.id));
+    TRY_ASSIGN(const auto pending, pendingOperations(resolution.id));
+    if (!stored || !pending.hasConflict())
         return staleError(QStringLiteral("the entry is no longer in conflict"));
-    const Entry &before = **stored;
+    const Entry &before = *stored;
     if (serverVersion(before) != resolution.serverVersion)
         return staleError(QStringLiteral("the entry has changed on the server since it was displayed"));
     const EntryFields base = existsOnServer(before.server) ? before.server->fields : before.fields;
     if (resolution.duplicate)
-        if (const auto added = add(transaction, copyId, *resolution.duplicate); !added)
-            return added;
+        TRY(add(transaction, copyId, *resolution.duplicate));
     return write(transaction, before, {resolution.fields, base, resolution.serverVersion, false, true},
-                 *pending);
+                 pending);
 }
 
 // --- Writing ---------------------------------------------------------------------------------------------
 
 Result<Entry> MutationWriter::visibleEntry(const ClientEntryId &id) const
 {
-    const auto stored = m_context.entries.find(id);
-    if (!stored)
-        return stored.error();
-    if (!*stored || (*stored)->deleted)
+    TRY_ASSIGN(const auto stored, m_context.entries.find(id));
+    if (!stored || stored->deleted)
         return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
-    return **stored;
+    return *stored;
 }
 
 Result<void> MutationWriter::write(Transaction &transaction, const Entry &before, const Mutation &mutation,
                                    const PendingOperations &pending)
 {
-    if (const auto kept = saveRevisions(transaction, before, mutation, pending); !kept)
-        return kept;
+    TRY(saveRevisions(transaction, before, mutation, pending));
     const bool localOnly = m_context.account.isLocalOnly();
     if (localOnly && mutation.isDeletion())
         return m_context.entries.remove(transaction, before.id);
@@ -145,8 +127,7 @@ Result<void> MutationWriter::write(Transaction &transaction, const Entry &before
         !done || localOnly)
         return done;
     failpoint(Failpoint::EntryInserted);
-    if (const auto queued = enqueue(transaction, before, mutation, pending); !queued)
-        return queued;
+    TRY(enqueue(transaction, before, mutation, pending));
     failpoint(Failpoint::OperationInserted);
     return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
 }
@@ -160,10 +141,7 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry
     const bool isResolution = overridesConflict(mutation, pending);
     if (isResolution && existsOnServer(before.server) && before.server->fields != mutation.fields) {
         const Entry remote{before.id, before.server->fields, false, before.server, {}};
-        if (const auto kept =
-                m_context.history.append(transaction, remote, RevisionReason::ConflictResolved, now);
-            !kept)
-            return kept;
+        TRY(m_context.history.append(transaction, remote, RevisionReason::ConflictResolved, now));
     }
     if (before.deleted || mutation.fields == before.fields)
         return {};
@@ -188,15 +166,12 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &befo
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
     if (operation && pending.isRejected())
-        if (const auto canceled = requestCancel(transaction, *pending.head()); !canceled)
-            return canceled;
+        TRY(requestCancel(transaction, *pending.head()));
     if (plan.supersedes == CoalescingPlan::Supersedes::LastOperation) {
         const OperationId successorId = operation ? operation->id : OperationId();
-        const auto superseded =
-            m_context.queue.supersedeUnsent(transaction, pending.operations.last().id, successorId, now);
+        TRY_ASSIGN(const auto superseded, m_context.queue.supersedeUnsent(
+                                              transaction, pending.operations.last().id, successorId, now));
         if (!superseded)
-            return superseded.error();
-        if (!*superseded)
             return staleError(QStringLiteral("the operation has already been sent"));
         failpoint(Failpoint::OperationsSuperseded);
     }
@@ -211,16 +186,13 @@ Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &
         requeued.lastErrorCode.clear();
         requeued.lastErrorDetail.clear();
     }
-    const auto moved = m_context.queue.transition(transaction, operation, requeued);
-    if (!moved)
-        return moved.error();
-    return *moved ? Result<void>() : staleError(QStringLiteral("the entry has no change to retry"));
+    TRY_ASSIGN(const auto moved, m_context.queue.transition(transaction, operation, requeued));
+    return moved ? Result<void>() : staleError(QStringLiteral("the entry has no change to retry"));
 }
 
 Result<void> MutationWriter::requestCancel(Transaction &transaction, const Operation &head)
 {
-    if (const auto marked = m_context.queue.setCancelRequested(transaction, head.id); !marked)
-        return marked;
+    TRY(m_context.queue.setCancelRequested(transaction, head.id));
     if (head.state != OperationState::PermanentFailed && head.state != OperationState::RetryWaiting)
         return {};
     Operation canceled = head;
@@ -237,10 +209,8 @@ Result<PendingOperations> MutationWriter::pendingOperations(const ClientEntryId 
     PendingOperations pending{*std::move(operations), false};
     if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
         return pending;
-    const auto delivery = m_context.attempts.deliveryStatus(pending.head()->id);
-    if (!delivery)
-        return delivery.error();
-    pending.mayHaveArrived = delivery->mayHaveArrived;
+    TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(pending.head()->id));
+    pending.mayHaveArrived = delivery.mayHaveArrived;
     return pending;
 }
 

@@ -70,13 +70,10 @@ Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<Serve
 
 Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments)
 {
-    const auto syncedIds = acknowledgeUnchanged(transaction, acknowledgments);
-    if (!syncedIds)
-        return syncedIds.error();
+    TRY_ASSIGN(const auto syncedIds, acknowledgeUnchanged(transaction, acknowledgments));
     for (const Acknowledgment &acknowledgment : acknowledgments)
-        if (!syncedIds->contains(acknowledgment.lease.operation.entryId))
-            if (const auto acknowledged = acknowledge(transaction, acknowledgment); !acknowledged)
-                return acknowledged;
+        if (!syncedIds.contains(acknowledgment.lease.operation.entryId))
+            TRY(acknowledge(transaction, acknowledgment));
     return {};
 }
 
@@ -104,8 +101,7 @@ Result<QSet<ClientEntryId>> Reconciler::acknowledgeUnchanged(Transaction &transa
         operations.append(acknowledgment.lease.operation);
     }
     const Instant now = m_context.clock.now();
-    if (const auto closed = m_context.attempts.finish(transaction, applied, now); !closed)
-        return closed.error();
+    TRY(m_context.attempts.finish(transaction, applied, now));
     const auto finished = m_context.queue.markDone(transaction, operations, now);
     return finished ? syncedIds : finished.error();
 }
@@ -115,23 +111,17 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     const auto &[lease, outcome, server] = acknowledgment;
     Operation operation = lease.operation;
     const ClientEntryId id = operation.entryId;
-    if (const auto closed = m_context.attempts.finish(transaction, operation.id, lease.attemptNumber, outcome,
-                                                      m_context.clock.now());
-        !closed)
-        return closed;
-    const auto finished = operation.cancelRequested
-                              ? Result<bool>(false)
-                              : transition(transaction, operation, OperationState::Done);
-    if (!finished)
-        return finished.error();
-    if (!*finished) {
+    TRY(m_context.attempts.finish(transaction, operation.id, lease.attemptNumber, outcome,
+                                  m_context.clock.now()));
+    TRY_ASSIGN(const auto finished, operation.cancelRequested
+                                        ? Result<bool>(false)
+                                        : transition(transaction, operation, OperationState::Done));
+    if (!finished) {
         const auto stored = m_context.queue.find(operation.id);
         return stored ? acknowledgeLate(transaction, acknowledgment, *stored) : stored.error();
     }
-    if (const auto updated = updateServerState(transaction, id, versionedState(server)); !updated)
-        return updated;
-    if (const auto based = m_context.queue.setBaseVersion(transaction, id, server.version); !based)
-        return based;
+    TRY(updateServerState(transaction, id, versionedState(server)));
+    TRY(m_context.queue.setBaseVersion(transaction, id, server.version));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
@@ -141,27 +131,21 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
 {
     const auto &[lease, outcome, server] = acknowledgment;
     const ClientEntryId id = lease.operation.entryId;
-    const auto stored = m_context.entries.find(id);
-    if (!stored)
-        return stored.error();
+    TRY_ASSIGN(const auto stored, m_context.entries.find(id));
     // Status 200 instead of 201 means that the create found an existing entry, so there is nothing to revert.
     const bool existedBefore =
         lease.operation.mayExistOnServer && outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
-    const bool shouldCompensate = !existedBefore && needsCompensation(operation, *stored, server);
+    const bool shouldCompensate = !existedBefore && needsCompensation(operation, stored, server);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
-    const Entry local = stored->value_or(Entry{id, server.fields, true, {}, {}});
-    if (!*stored && shouldCompensate && !server.deleted)
-        if (const auto inserted = m_context.entries.insert(transaction, local); !inserted)
-            return inserted;
-    if (const auto updated = updateServerState(transaction, id, versionedState(server)); !updated)
-        return updated;
+    const Entry local = stored.value_or(Entry{id, server.fields, true, {}, {}});
+    if (!stored && shouldCompensate && !server.deleted)
+        TRY(m_context.entries.insert(transaction, local));
+    TRY(updateServerState(transaction, id, versionedState(server)));
     if (operation)
-        if (const auto finished = markDone(transaction, *operation, server.version); !finished)
-            return finished;
+        TRY(markDone(transaction, *operation, server.version));
     if (shouldCompensate)
-        if (const auto compensated = compensate(transaction, local, server); !compensated)
-            return compensated;
+        TRY(compensate(transaction, local, server));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
@@ -171,35 +155,25 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
 {
     // A fresh response with a version below the base version comes from a restored server.
     if (server && !outcome.replayed && server->version < operation.baseVersion)
-        if (const auto cleared = m_context.entries.clearServerState(transaction, operation.entryId); !cleared)
-            return cleared;
+        TRY(m_context.entries.clearServerState(transaction, operation.entryId));
     // A replayed 404 may be stale, so keep the cached server state.
     if (server || !outcome.replayed)
-        if (const auto updated = updateServerState(transaction, operation.entryId, server); !updated)
-            return updated;
-    const auto entry = m_context.entries.find(operation.entryId);
+        TRY(updateServerState(transaction, operation.entryId, server));
+    TRY_ASSIGN(const auto entry, m_context.entries.find(operation.entryId));
     if (!entry)
-        return entry.error();
-    if (!*entry)
         return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
-    const std::optional<ServerState> &remote = (*entry)->server;
-    const auto satisfied = isSatisfiedBy(operation, remote);
-    if (!satisfied)
-        return satisfied.error();
-    if (*satisfied) {
+    const std::optional<ServerState> &remote = entry->server;
+    TRY_ASSIGN(const auto satisfied, isSatisfiedBy(operation, remote));
+    if (satisfied) {
         const qint64 version = remote ? remote->version : 0;
-        if (const auto finished = markDone(transaction, operation, version); !finished)
-            return finished;
+        TRY(markDone(transaction, operation, version));
         return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::ChangedRemotely);
     }
     Operation conflicting = withState(operation, OperationState::Conflict);
     conflicting.lastErrorCode = outcome.errorCode;
     conflicting.lastErrorDetail = outcome.errorDetail;
-    const auto moved = m_context.queue.transition(transaction, operation, conflicting);
-    if (!moved)
-        return moved.error();
-    if (const auto merged = merge(transaction, conflicting, **entry); !merged)
-        return merged;
+    TRY(m_context.queue.transition(transaction, operation, conflicting));
+    TRY(merge(transaction, conflicting, *entry));
     return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::Merged);
 }
 
@@ -232,10 +206,9 @@ Result<void> Reconciler::markDone(Transaction &transaction, Operation operation,
     if (operation.state == OperationState::Done || operation.state == OperationState::Quarantined)
         return {};
     while (operation.state != OperationState::Done) {
-        const auto moved = transition(transaction, operation, nextStateTowardDone(operation.state));
+        TRY_ASSIGN(const auto moved,
+                   transition(transaction, operation, nextStateTowardDone(operation.state)));
         if (!moved)
-            return moved.error();
-        if (!*moved)
             return Error{ErrorKind::Internal,
                          QStringLiteral("an operation changed while the write lock was held")};
     }
@@ -292,11 +265,9 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     const bool isBaseLost = entry.server->version < conflicting.baseVersion && remote != conflicting.base;
     if (isBaseLost)
         return {};
-    const auto operations = m_context.queue.unfinishedOperations(entry.id);
-    if (!operations)
-        return operations.error();
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(entry.id));
     // A later operation has another base.
-    if (const auto base = mergeBase(*operations); base != conflicting.base) {
+    if (const auto base = mergeBase(operations); base != conflicting.base) {
         const Operation combined = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
                                                  noVersion, base, m_context.random, m_context.clock.now());
         return m_context.replaceOperations(transaction, entry.id, &combined);
@@ -307,14 +278,8 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (mergeResult.fields == remote)
         return m_context.replaceOperations(transaction, entry.id, nullptr);
     if (mergeResult.fields != entry.fields) {
-        if (const auto kept =
-                m_context.history.append(transaction, entry, RevisionReason::Merged, m_context.clock.now());
-            !kept)
-            return kept;
-        if (const auto shown =
-                m_context.entries.updateLocalState(transaction, entry.id, mergeResult.fields, false);
-            !shown)
-            return shown;
+        TRY(m_context.history.append(transaction, entry, RevisionReason::Merged, m_context.clock.now()));
+        TRY(m_context.entries.updateLocalState(transaction, entry.id, mergeResult.fields, false));
     }
     const Operation merged =
         makeOperation(OperationType::UpdateEntry, entry.id, &mergeResult.fields, entry.server->version,
@@ -327,10 +292,8 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
 Result<void> Reconciler::restoreDeleted(Transaction &transaction, const Operation &conflicting,
                                         const Entry &entry)
 {
-    const auto operations = m_context.queue.operationsOf(entry.id);
-    if (!operations)
-        return operations.error();
-    const auto tombstone = tombstoneOf(*operations);
+    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(entry.id));
+    const auto tombstone = tombstoneOf(operations);
     if (!tombstone || conflicting.baseVersion != tombstone->version)
         return {};
     const Operation operation =

@@ -61,52 +61,42 @@ Result<UndoResult> UndoWriter::revert(Transaction &transaction, const QList<Entr
 {
     UndoResult result;
     for (const EntryChange &change : changes)
-        if (const auto done = revert(transaction, change, result); !done)
-            return done.error();
+        TRY(revert(transaction, change, result));
     return result;
 }
 
 Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const ClientEntryId &id)
 {
-    const auto entry = m_context.entries.find(id);
-    if (!entry)
-        return entry.error();
-    const auto operations = m_context.queue.unfinishedOperations(id);
-    if (!operations)
-        return operations.error();
-    if (!*entry || operations->isEmpty() || !isPendingDeletion(operations->last()))
+    TRY_ASSIGN(const auto entry, m_context.entries.find(id));
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
+    if (!entry || operations.isEmpty() || !isPendingDeletion(operations.last()))
         return staleError(QStringLiteral("the entry has no pending deletion"));
-    return revert(transaction, {EntryChange{id, (*entry)->fields, std::nullopt}});
+    return revert(transaction, {EntryChange{id, entry->fields, std::nullopt}});
 }
 
 Result<void> UndoWriter::revert(Transaction &transaction, const EntryChange &change, UndoResult &result)
 {
-    const auto stored = m_context.entries.find(change.id);
-    if (!stored)
-        return stored.error();
+    TRY_ASSIGN(const auto stored, m_context.entries.find(change.id));
     if (!change.after)
-        return *stored ? restoreDeleted(transaction, change, **stored, result)
-                       : recreate(transaction, change, result);
-    if (!*stored || (*stored)->deleted)
+        return stored ? restoreDeleted(transaction, change, *stored, result)
+                      : recreate(transaction, change, result);
+    if (!stored || stored->deleted)
         return {};
-    const Entry &entry = **stored;
+    const Entry &entry = *stored;
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
         mergeFields(*change.after, change.before.value_or(*change.after), entry.fields);
     const std::optional<EntryFields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
     const bool isChangedSince = !merged.isConflictFree() || (!restored && entry.fields != change.after);
-    const auto pending = m_writer.pendingOperations(change.id);
-    if (!pending)
-        return pending.error();
-    const bool isSynced = entry.server && pending->operations.isEmpty();
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(change.id));
+    const bool isSynced = entry.server && pending.operations.isEmpty();
     if (restored == entry.fields || (isChangedSince && !isSynced))
         return {};
     const Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, change, entry) : undoMutation(restored, entry);
-    if (pending->hasConflict() && !cancelsLastOperation(mutation, entry.server, *pending))
-        return acceptServerState(transaction, change, entry, *pending, result);
-    if (const auto written = m_writer.write(transaction, entry, mutation, *pending); !written)
-        return written;
+    if (pending.hasConflict() && !cancelsLastOperation(mutation, entry.server, pending))
+        return acceptServerState(transaction, change, entry, pending, result);
+    TRY(m_writer.write(transaction, entry, mutation, pending));
     result.changes.append({change.id, entry.fields, restored});
     return {};
 }
@@ -121,8 +111,7 @@ Result<void> UndoWriter::acceptServerState(Transaction &transaction, const Entry
                          change.before != pending.head()->base;
     if (result.hasConflict)
         return {};
-    if (const auto replaced = m_context.replaceOperations(transaction, change.id, nullptr); !replaced)
-        return replaced;
+    TRY(m_context.replaceOperations(transaction, change.id, nullptr));
     result.changes.append({change.id, change.after, change.before});
     return m_context.updateSyncStatus(transaction, change.id, RevisionReason::Edited);
 }
@@ -131,23 +120,18 @@ Result<void> UndoWriter::acceptServerState(Transaction &transaction, const Entry
 Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryChange &deletion,
                                         const Entry &entry, UndoResult &result)
 {
-    const auto pending = m_writer.pendingOperations(deletion.id);
-    if (!pending)
-        return pending.error();
-    if (!entry.deleted || entry.fields != *deletion.before || pending->operations.isEmpty())
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(deletion.id));
+    if (!entry.deleted || entry.fields != *deletion.before || pending.operations.isEmpty())
         return {};
     const Mutation mutation = undoMutation(deletion.before, entry);
-    if (!cancelsLastOperation(mutation, entry.server, *pending)) {
-        if (pending->hasConflict())
-            return acceptServerState(transaction, deletion, entry, *pending, result);
+    if (!cancelsLastOperation(mutation, entry.server, pending)) {
+        if (pending.hasConflict())
+            return acceptServerState(transaction, deletion, entry, pending, result);
         // MutationWriter cancels a rejected head itself.
-        if (isDeletionInFlight(mutation, *pending) && !pending->isRejected())
-            if (const auto canceled = m_writer.requestCancel(transaction, pending->operations.last());
-                !canceled)
-                return canceled;
+        if (isDeletionInFlight(mutation, pending) && !pending.isRejected())
+            TRY(m_writer.requestCancel(transaction, pending.operations.last()));
     }
-    if (const auto written = m_writer.write(transaction, entry, mutation, *pending); !written)
-        return written;
+    TRY(m_writer.write(transaction, entry, mutation, pending));
     result.changes.append({deletion.id, std::nullopt, deletion.before});
     return {};
 }
@@ -156,22 +140,16 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryCha
 /// tombstone's version. If that version is unknown, the entry gets a new id.
 Result<void> UndoWriter::recreate(Transaction &transaction, const EntryChange &deletion, UndoResult &result)
 {
-    const auto operations = m_context.queue.operationsOf(deletion.id);
-    if (!operations)
-        return operations.error();
-    if (const auto tombstone = tombstoneOf(*operations)) {
+    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(deletion.id));
+    if (const auto tombstone = tombstoneOf(operations)) {
         const Entry deleted{deletion.id, *deletion.before, true, tombstone, {}};
-        if (const auto inserted = m_context.entries.insert(transaction, deleted); !inserted)
-            return inserted;
+        TRY(m_context.entries.insert(transaction, deleted));
         result.changes.append({deletion.id, std::nullopt, deletion.before});
         return m_writer.write(transaction, deleted, undoMutation(deletion.before, deleted), {});
     }
-    const auto needsNewId = mayBeKnownToServer(deletion.id);
-    if (!needsNewId)
-        return needsNewId.error();
-    const ClientEntryId id = *needsNewId ? ClientEntryId::random(m_context.random) : deletion.id;
-    if (const auto added = m_writer.add(transaction, id, *deletion.before); !added)
-        return added;
+    TRY_ASSIGN(const auto needsNewId, mayBeKnownToServer(deletion.id));
+    const ClientEntryId id = needsNewId ? ClientEntryId::random(m_context.random) : deletion.id;
+    TRY(m_writer.add(transaction, id, *deletion.before));
     result.changes.append({id, std::nullopt, deletion.before});
     if (id != deletion.id)
         result.renamed.append({deletion.id, id});
@@ -182,18 +160,14 @@ Result<bool> UndoWriter::mayBeKnownToServer(const ClientEntryId &id) const
 {
     if (m_context.account.isLocalOnly())
         return false;
-    const auto operations = m_context.queue.operationsOf(id);
-    if (!operations)
-        return operations.error();
-    for (const Operation &operation : *operations) {
-        const auto delivery = m_context.attempts.deliveryStatus(operation.id);
-        if (!delivery)
-            return delivery.error();
-        if (delivery->hasFinalResponse || delivery->mayHaveArrived)
+    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(id));
+    for (const Operation &operation : operations) {
+        TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(operation.id));
+        if (delivery.hasFinalResponse || delivery.mayHaveArrived)
             return true;
     }
     // If the create has been purged, the server may have acknowledged it.
-    return operations->isEmpty() || operations->first().type != OperationType::CreateEntry;
+    return operations.isEmpty() || operations.first().type != OperationType::CreateEntry;
 }
 
 } // namespace daybook
