@@ -21,8 +21,9 @@ set(DAYBOOK_SANITIZE "" CACHE STRING "Sanitizers, in the syntax of -fsanitize=")
 option(CMAKE_UNITY_BUILD "Compile several source files as one translation unit" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 10 CACHE STRING "Source files per translation unit")
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core LinguistTools Network Sql Widgets)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent Core LinguistTools Network Sql Widgets)
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json)
+find_package(CLI11 2.1 CONFIG REQUIRED)
 
 include(resources/cmake/CompilerOptions.cmake)
 include(resources/cmake/BuildSpeed.cmake)

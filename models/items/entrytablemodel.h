@@ -103,5 +103,3 @@ private:
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::EntryKey)
