@@ -1,4 +1,4 @@
-# Debian packages of the three programs: `cpack --preset deb` after the preset `programs` is built, or packaging/run.
+# Install rules and Debian packages. Run resources/packaging/run, or build the programs preset and run `cpack --preset deb`.
 include(GNUInstallDirs)
 
 function(install_program program component section)
@@ -33,31 +33,31 @@ endif()
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
-set(CPACK_PACKAGE_CONTACT "The authors of Daybook <daybook@localhost>")
+set(CPACK_PACKAGE_CONTACT "The Daybook authors <daybook@localhost>")
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
-set(CPACK_COMPONENT_APP_DESCRIPTION "record numbers with a time, offline or not
- Weights, glucose values, meter readings, expenses: an entry that was saved
- is never lost, never appears twice and never shows up in somebody else's
- account, with or without a network, on one computer or several.")
+set(CPACK_COMPONENT_APP_DESCRIPTION "offline-first tracker for measurements and expenses
+ Daybook records timestamped values such as weight, blood glucose, meter
+ readings and expenses. Entries are saved locally and synced between devices
+ when a network is available. This package contains the desktop application.")
 set(CPACK_DEBIAN_APP_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "libqt6sql6-sqlite, libqt6svg6")
 set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-wayland")
 
-set(CPACK_COMPONENT_CLI_DESCRIPTION "record and sync Daybook's entries from the command line
- Works on the same entries as the window, also while the window is open;
- prints JSON and Prometheus text for scripts.")
+set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook
+ Adds, edits, imports, exports and syncs Daybook entries. It can run alongside
+ the desktop application, and prints JSON and Prometheus metrics for scripts.")
 set(CPACK_DEBIAN_CLI_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "libqt6sql6-sqlite")
 set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS ca-certificates)
 
-set(CPACK_COMPONENT_SERVER_DESCRIPTION "sync server of Daybook
- Keeps the entries of several people and brings them to all their computers.
- Stores them in one SQLite file, or in a PostgreSQL that any number of its
- processes share.")
+set(CPACK_COMPONENT_SERVER_DESCRIPTION "sync server for Daybook
+ Syncs the entries of each user between their devices. The server stores its
+ data in an SQLite file, or in a PostgreSQL database that several server
+ processes can share.")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "adduser, libqt6sql6-sqlite")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "libqt6sql6-psql, postgresql")

@@ -2,20 +2,21 @@
 <component type="desktop-application">
   <id>org.daybook.Daybook</id>
   <name>Daybook</name>
-  <summary>Record numbers with a time, offline or not</summary>
-  <summary xml:lang="ko">온라인이든 오프라인이든 수치를 시각과 함께 기록합니다</summary>
+  <summary>Track measurements and expenses, online or offline</summary>
+  <summary xml:lang="ko">온라인과 오프라인에서 측정값과 지출을 기록합니다</summary>
   <metadata_license>FSFAP</metadata_license>
-  <project_license>LicenseRef-proprietary</project_license>
+  <project_license>MIT</project_license>
+  <developer_name>The Daybook authors</developer_name>
   <description>
     <p>
-      Daybook records numbers with a time: a weight, a glucose value, a meter reading, an expense. It works the same with and
-      without a network, on one computer or several.
+      Daybook records timestamped values such as weight, blood glucose, meter readings and expenses. Entries are saved on your
+      device first, and are synced to your other devices when a network is available.
     </p>
-    <p>An entry you saved is never lost, never appears twice and never shows up in somebody else's account.</p>
     <ul>
-      <li>Every entry says in words whether the server has it, and if not, why</li>
-      <li>What you record on one computer appears on the others</li>
-      <li>Your values as a chart, and import and export of tables</li>
+      <li>Works offline, without losing or duplicating entries</li>
+      <li>Shows the sync status of each entry and explains sync errors</li>
+      <li>Charts your values over time</li>
+      <li>Imports and exports CSV and JSON files</li>
     </ul>
   </description>
   <launchable type="desktop-id">org.daybook.Daybook.desktop</launchable>
