@@ -49,11 +49,14 @@ add_library(daybook_store STATIC
   sql/statement.cpp sql/statement.h
   sql/transaction.cpp sql/transaction.h
   queue/attemptlog.cpp queue/attemptlog.h
+  queue/backoffstate.h
+  queue/lease.h
   queue/operationleases.cpp queue/operationleases.h
   queue/operationqueue.cpp queue/operationqueue.h
   queue/payload.cpp queue/payload.h
   queue/queuemetrics.cpp queue/queuemetrics.h
   queue/retention.cpp queue/retention.h
+  queue/statesql.h
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
   store/ftsquery.cpp store/ftsquery.h
@@ -61,6 +64,8 @@ add_library(daybook_store STATIC
   store/revisionlog.cpp store/revisionlog.h
   store/schema.cpp store/schema.h
   store/storecontext.cpp store/storecontext.h
+  store/pulltypes.h
+  store/secureerase.cpp store/secureerase.h
   store/syncstore.cpp store/syncstore.h
   store/integrity/btreescanner.cpp store/integrity/btreescanner.h
   store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h

@@ -65,8 +65,8 @@ TextEncoding EncodingDetector::encoding()
     if (m_prefix.startsWith("\xFE\xFF") || zeros[0] * 4 > m_prefix.size())
         return TextEncoding::Utf16BigEndian;
     add("\n"); // Flush the last run.
-    if (m_invalidUtf8Runs * 20 <=
-        m_validUtf8Runs) // Some applications truncate text in the middle of a character.
+    // Tolerate a few errors, because some applications truncate text in the middle of a character.
+    if (m_invalidUtf8Runs * 20 <= m_validUtf8Runs)
         return TextEncoding::Utf8;
     return m_bytePairs > m_singleBytes ? TextEncoding::Windows949 : TextEncoding::Windows1252;
 }

@@ -12,7 +12,7 @@ namespace daybook {
 /// A table of one account's entries, newest first, that caches a bounded number of rows.
 ///
 /// The first page is available immediately. Shortly after the first access, the remaining rows are counted
-/// and appended in the background. Lives on the thread of its source.
+/// and appended incrementally. Lives on the thread of its source.
 class EntryTableModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -93,8 +93,8 @@ private:
     mutable EntryPageCache m_cache;
     std::optional<EntryKey> m_seekKey;
     mutable bool m_isStale = false; ///< An unreported change was detected. No page loads until a recount.
-    mutable bool m_countOnFirstAccess =
-        false; ///< Defers counting, so that it does not delay the first paint.
+    /// Defers counting, so that it does not delay the first paint.
+    mutable bool m_countOnFirstAccess = false;
     RowCounter *m_counter;
     QList<ClientEntryId> m_pendingChanges;
     QTimer *m_changeTimer;

@@ -89,8 +89,8 @@ void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPage
 {
     const int cachedCount = to.rows - from.rows;
     const int actualCount = static_cast<int>(chunk.count);
-    if (actualCount ==
-        2 * chunkSize) { // The chunk ended before the next anchor, so its exact size is unknown.
+    if (actualCount == 2 * chunkSize) {
+        // The query hit its limit before the next anchor, so the exact size of the range is unknown.
         const EntryPageCache::Anchor reached{from.rows + actualCount, chunk.last};
         Q_EMIT countMismatch(from, cachedCount, std::max(cachedCount, actualCount));
         m_cache.addAnchor(reached);

@@ -13,14 +13,9 @@ constexpr qint64 entriesPerPage = 500;
 
 Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const QString &databasePath, AccountId account)
 {
-    auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
-    auto snapshot = ReadTransaction::begin(**connection);
-    if (!snapshot)
-        return snapshot.error();
-    return std::unique_ptr<EntryCursor>(
-        new EntryCursor(*std::move(connection), *std::move(snapshot), account));
+    TRY_ASSIGN(auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(auto snapshot, ReadTransaction::begin(*connection));
+    return std::unique_ptr<EntryCursor>(new EntryCursor(std::move(connection), std::move(snapshot), account));
 }
 
 EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account)

@@ -140,8 +140,8 @@ Result<bool> EntryQuery::matchesFewEntries(const EntryFilter &filter) const
         return false;
     SqlFragment query{QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM entries WHERE ")};
     query.add(syncFilter(filter, m_account)).add(QStringLiteral(" LIMIT ?)"), maxEntriesForLookup + 1);
-    const auto count = selectOne(m_connection, query.sql, readNumber, query.values);
-    return count ? Result<bool>(*count <= maxEntriesForLookup) : Result<bool>(count.error());
+    TRY_ASSIGN(const auto count, selectOne(m_connection, query.sql, readNumber, query.values));
+    return count <= maxEntriesForLookup;
 }
 
 Result<QList<Entry>> EntryQuery::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
@@ -222,25 +222,27 @@ Result<QStringList> EntryQuery::sampleCategories(int limit, Instant now) const
 {
     // The recursive query emulates a loose index scan, which SQLite lacks. It compares positions because the
     // index does not contain the timestamp.
-    const auto names = selectAll(
-        m_connection,
-        QStringLiteral("WITH RECURSIVE used (category) AS ("
-                       "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
-                       "UNION ALL SELECT (SELECT min(entries.category) FROM entries "
-                       "WHERE account_id = @account AND deleted = 0 AND entries.category > used.category) "
-                       "FROM used WHERE used.category IS NOT NULL LIMIT @most) "
-                       "SELECT category FROM used WHERE category <> '' ORDER BY "
-                       "(SELECT max(position) FROM entries WHERE account_id = @account AND deleted = 0 "
-                       "AND entries.category = used.category AND position < (@now + 1) * 32768) DESC, "
-                       "category LIMIT @limit"),
-        readText, m_account, maxSampledCategories, now, limit);
-    return names ? Result<QStringList>(QStringList(*names)) : Result<QStringList>(names.error());
+    TRY_ASSIGN(
+        const auto names,
+        selectAll(m_connection,
+                  QStringLiteral(
+                      "WITH RECURSIVE used (category) AS ("
+                      "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
+                      "UNION ALL SELECT (SELECT min(entries.category) FROM entries "
+                      "WHERE account_id = @account AND deleted = 0 AND entries.category > used.category) "
+                      "FROM used WHERE used.category IS NOT NULL LIMIT @sampleSize) "
+                      "SELECT category FROM used WHERE category <> '' ORDER BY "
+                      "(SELECT max(position) FROM entries WHERE account_id = @account AND deleted = 0 "
+                      "AND entries.category = used.category AND position < (@now + 1) * 32768) DESC, "
+                      "category LIMIT @limit"),
+                  readText, m_account, maxSampledCategories, now, limit));
+    return QStringList(names);
 }
 
 Result<QStringList> EntryQuery::categories(int limit, Instant now) const
 {
-    const auto sample = sampleCategories(limit, now);
-    if (!sample || sample->size() < limit)
+    TRY_ASSIGN(const auto sample, sampleCategories(limit, now));
+    if (sample.size() < limit)
         return sample;
     TRY_ASSIGN(
         const auto recent,
@@ -250,7 +252,7 @@ Result<QStringList> EntryQuery::categories(int limit, Instant now) const
                       "AND deleted = 0 AND position < (? + 1) * 32768 ORDER BY position DESC LIMIT ?) "
                       "WHERE category <> '' GROUP BY category ORDER BY max(position) DESC, category LIMIT ?"),
                   readText, m_account, now, maxRecentEntries, limit));
-    QStringList merged = recent + *sample;
+    QStringList merged = recent + sample;
     merged.removeDuplicates();
     return merged.first(limit);
 }

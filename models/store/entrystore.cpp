@@ -52,13 +52,11 @@ struct EntryStore::Private
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
                                                      Clock &clock, Random &random)
 {
-    auto context = StoreContext::open(databasePath, account, clock, random);
-    if (!context)
-        return context.error();
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
     // A full disk or a busy database must not prevent reading. The next start checks again.
-    if (const auto rechecked = FailedOperations(**context).recheckBlocked(); !rechecked)
+    if (const auto rechecked = FailedOperations(*context).recheckBlocked(); !rechecked)
         qCWarning(lcStore) << "cannot recheck blocked operations:" << rechecked.error().detail;
-    return std::unique_ptr<EntryStore>(new EntryStore(std::make_unique<Private>(*std::move(context))));
+    return std::unique_ptr<EntryStore>(new EntryStore(std::make_unique<Private>(std::move(context))));
 }
 
 EntryStore::EntryStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
@@ -130,11 +128,9 @@ Result<void> EntryStore::resolveConflict(const ConflictResolution &resolution)
     for (const auto &fields : {resolution.fields, resolution.duplicate})
         TRY(fields ? checkFields(*fields) : Result<void>());
     const auto copyId = ClientEntryId::random(d->context->random);
-    const auto resolved = runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) {
         return d->writer.resolveConflict(transaction, resolution, copyId);
-    });
-    if (!resolved)
-        return resolved;
+    }));
     takeUndoHistory(); // A resolution cannot be undone, and Undo must not skip to an earlier mutation.
     notifyChanged(resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id});
     return {};
@@ -178,7 +174,8 @@ Result<qint64> EntryStore::retryRejected(const QString &errorCode)
         [&retried](const Ids &, const Ids &batch) { retried += batch; }, d->shouldContinue);
     if (!retried.isEmpty())
         notifyChanged(retried);
-    return result ? Result<qint64>(retried.size()) : Result<qint64>(result.error());
+    TRY(result);
+    return retried.size();
 }
 
 template<typename Work>
@@ -317,6 +314,23 @@ Result<QList<Attempt>> EntryStore::attempts(const OperationId &id) const
 }
 
 Result<EntryDetails> EntryStore::details(const ClientEntryId &id) const { return d->context->details(id); }
+
+Result<QList<Revision>> EntryStore::revisions(const ClientEntryId &id) const
+{
+    return d->context->history.revisionsOf(id, std::numeric_limits<int>::max());
+}
+
+Result<QList<ClientEntryId>> EntryStore::idsInRange(const ClientEntryId &first, const ClientEntryId &last,
+                                                    int limit) const
+{
+    return selectAll(
+        *d->context->connection,
+        QStringLiteral("SELECT local_id FROM entries WHERE account_id = ? AND local_id BETWEEN ? AND ? UNION "
+                       "SELECT local_id FROM entry_history WHERE account_id = ? AND local_id BETWEEN ? AND ? "
+                       "ORDER BY local_id LIMIT ?"),
+        [](const Statement &row) -> Result<ClientEntryId> { return row.id<ClientEntryId>(0); }, account().id,
+        first, last, account().id, first, last, limit);
+}
 
 Result<EntryCounts> EntryStore::entryCounts() const { return d->query.counts(); }
 

@@ -126,6 +126,12 @@ public:
     Result<QList<Operation>> operations(const ClientEntryId &id) const; ///< in queue order
     Result<QList<Attempt>> attempts(const OperationId &id) const;       ///< oldest first
     Result<EntryDetails> details(const ClientEntryId &id) const;
+    /// Returns all earlier revisions of entry \p id, newest first. The entry may have been deleted.
+    Result<QList<Revision>> revisions(const ClientEntryId &id) const;
+    /// Returns up to \p limit ids from \p first to \p last inclusive, in ascending order. Includes deleted
+    /// entries that still have revisions.
+    Result<QList<ClientEntryId>> idsInRange(const ClientEntryId &first, const ClientEntryId &last,
+                                            int limit) const;
     Result<EntryCounts> entryCounts() const;
     Result<bool> hasPulled() const;                      ///< true once a page of changes has been applied
     Result<QList<FailureGroup>> attentionCauses() const; ///< most frequent first

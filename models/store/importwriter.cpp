@@ -26,12 +26,10 @@ size_t importedContentHash(const EntryFields &fields)
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
                                                          bool skipDuplicates, Clock &clock, Random &random)
 {
-    auto context = StoreContext::open(databasePath, account, clock, random);
-    if (!context)
-        return context.error();
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
     // An fsync after every batch would dominate the import time and delay other writers.
-    TRY(execute(*(*context)->connection, QStringLiteral("PRAGMA synchronous = NORMAL")));
-    return std::unique_ptr<ImportWriter>(new ImportWriter(*std::move(context), skipDuplicates));
+    TRY(execute(*context->connection, QStringLiteral("PRAGMA synchronous = NORMAL")));
+    return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(context), skipDuplicates));
 }
 
 ImportWriter::ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates)
@@ -50,7 +48,8 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
     });
     MutationWriter writer(*m_context);
     QList<EntryChange> changes;
-    const auto added =
+    TRY_ASSIGN(
+        const auto added,
         runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
             qint64 notUndoable = 0;
             for (const ImportedEntry &entry : std::as_const(entries)) {
@@ -78,9 +77,7 @@ Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
                     ++notUndoable;
             }
             return changes.size() + notUndoable;
-        });
-    if (!added)
-        return added;
+        }));
     m_editCount += std::count_if(changes.begin(), changes.end(),
                                  [](const EntryChange &change) { return change.before.has_value(); });
     if (m_undoableChanges.size() <= UndoHistory::maxChanges)
@@ -120,10 +117,10 @@ Result<std::optional<Entry>> ImportWriter::entryToEdit(const ImportedEntry &entr
 {
     if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
         return std::optional<Entry>();
-    auto stored = m_context->entries.find(*entry.id);
-    if (!stored || !*stored)
+    TRY_ASSIGN(auto stored, m_context->entries.find(*entry.id));
+    if (!stored)
         return stored;
-    const Entry &current = **stored;
+    const Entry &current = *stored;
     const bool isUnchanged = !current.deleted && current.server &&
                              current.server->version == *entry.baseVersion &&
                              current.server->fields == current.fields && current.fields != entry.fields;
@@ -184,8 +181,8 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId
     TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
     Mutation mutation{fields, deleted->fields, serverVersion(*deleted)};
     mutation.isUndo = true;
-    const auto written = writer.write(transaction, *deleted, mutation, pending);
-    return written ? Result<bool>(true) : Result<bool>(written.error());
+    TRY(writer.write(transaction, *deleted, mutation, pending));
+    return true;
 }
 
 /// Counts \p entry as read and returns true if it is a duplicate. The nth row with the same content is a
@@ -198,20 +195,23 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
     // The position range allows for overflow into later milliseconds. An edited entry also matches by its
     // revisions, except for a discarded change that this row is meant to apply again.
     const auto excludedReason = entry.baseVersion ? std::optional(RevisionReason::Discarded) : std::nullopt;
-    const auto matches = selectOne(
-        *m_context->connection,
-        QStringLiteral(
-            "SELECT (SELECT count(*) FROM entries WHERE position BETWEEN @at * 32768 "
-            "AND (@at + 32) * 32768 AND recorded_at = @at AND account_id = @account AND deleted = 0 "
-            "AND value = @value AND category = @category AND note = @note) + "
-            "(SELECT count(DISTINCT past.local_id) FROM entry_history past JOIN entries now "
-            "ON now.account_id = past.account_id AND now.local_id = past.local_id "
-            "WHERE past.account_id = @account AND past.recorded_at = @at AND past.value = @value "
-            "AND past.category = @category AND past.note = @note AND now.deleted = 0 "
-            "AND past.reason IS NOT @givenUp "
-            "AND (now.recorded_at, now.value, now.category, now.note) <> (@at, @value, @category, @note))"),
-        readNumber, at, m_context->account.id, fields.value, fields.category, fields.note, excludedReason);
-    return matches ? Result<bool>(*matches >= occurrence) : Result<bool>(matches.error());
+    TRY_ASSIGN(
+        const auto matches,
+        selectOne(
+            *m_context->connection,
+            QStringLiteral(
+                "SELECT (SELECT count(*) FROM entries WHERE position BETWEEN @at * 32768 "
+                "AND (@at + 32) * 32768 AND recorded_at = @at AND account_id = @account AND deleted = 0 "
+                "AND value = @value AND category = @category AND note = @note) + "
+                "(SELECT count(DISTINCT r.local_id) FROM entry_history r JOIN entries e "
+                "ON e.account_id = r.account_id AND e.local_id = r.local_id "
+                "WHERE r.account_id = @account AND r.recorded_at = @at AND r.value = @value "
+                "AND r.category = @category AND r.note = @note AND e.deleted = 0 "
+                "AND r.reason IS NOT @excludedReason "
+                "AND (e.recorded_at, e.value, e.category, e.note) <> (@at, @value, @category, @note))"),
+            readNumber, at, m_context->account.id, fields.value, fields.category, fields.note,
+            excludedReason));
+    return matches >= occurrence;
 }
 
 } // namespace daybook

@@ -32,16 +32,14 @@ Result<Trend> readTrend(Connection &connection, AccountId account, const TrendRa
     const QVariantList parameters{toColumn(account), toColumn(range.category),
                                   range.from ? positionOf(*range.from) : Position::min(),
                                   range.until ? positionOf(*range.until) - 1 : Position::max()};
-    const auto first =
-        selectFirst(connection, selectTrendSql("recorded_at", "LIMIT 1"), readInstant, parameters);
-    const auto last =
-        selectFirst(connection, selectTrendSql("recorded_at", "DESC LIMIT 1"), readInstant, parameters);
+    TRY_ASSIGN(const auto first,
+               selectFirst(connection, selectTrendSql("recorded_at", "LIMIT 1"), readInstant, parameters));
+    TRY_ASSIGN(const auto last, selectFirst(connection, selectTrendSql("recorded_at", "DESC LIMIT 1"),
+                                            readInstant, parameters));
     if (!first || !last)
-        return first ? last.error() : first.error();
-    if (!*first || !*last)
         return Trend();
 
-    M4Downsampler downsampler(**first, **last);
+    M4Downsampler downsampler(*first, *last);
     Statement values(connection, selectTrendSql("position, recorded_at, recorded_offset, value", ""));
     values.bind(parameters);
     for (qint64 count = 1; count % cancelCheckInterval != 0 || shouldContinue(); ++count) {

@@ -81,16 +81,13 @@ Result<ChangedEntries> recordAttempts(QList<FinishedAttempt> &attempts, int prob
                 acknowledgments.append({lease, response.outcome, *response.serverState});
                 continue;
             }
-            TRY_ASSIGN(const auto delay, backoffAfterAttempt(response, lease.operation.id,
-                                                             attempts.size() > 1, probeStep, store, random));
-            backoff = delay;
-            const auto changed = recordFailedAttempt(lease, response, backoff, store);
-            if (!changed)
-                return changed;
-            allChanged += *changed;
+            TRY_ASSIGN(backoff, backoffAfterAttempt(response, lease.operation.id, attempts.size() > 1,
+                                                    probeStep, store, random));
+            TRY_ASSIGN(const auto changed, recordFailedAttempt(lease, response, backoff, store));
+            allChanged += changed;
         }
-        const auto acknowledged = store.recordAcknowledged(acknowledgments);
-        return acknowledged ? allChanged + *acknowledged : acknowledged;
+        TRY_ASSIGN(const auto acknowledged, store.recordAcknowledged(acknowledgments));
+        return allChanged + acknowledged;
     });
 }
 

@@ -58,18 +58,16 @@ Result<void> Puller::fetch(const QString &accessToken)
 {
     if (timeUntilDue() != Milliseconds(0))
         return {};
-    const auto checkpoint = m_store.pullCheckpoint();
-    if (!checkpoint)
-        return checkpoint.error();
+    TRY_ASSIGN(const auto checkpoint, m_store.pullCheckpoint());
     m_isLongPoll = !m_isCatchingUp && m_longPollTimeout.count() > 0;
     m_requestStartedAt = m_clock.steady();
     const PullOutcome pending{{}, {}, m_clock.now(), accessToken, ChangedEntries()};
     const auto timeout = m_isLongPoll ? m_longPollTimeout : std::chrono::seconds(0);
-    m_call = m_transport.sendForAccount(
-        changesRequest(m_store.account(), checkpoint->cursor, timeout, accessToken),
-        [this, checkpoint = *checkpoint, pending](const TransportReply &reply) {
-            handleReply(checkpoint, pending, reply);
-        });
+    m_call =
+        m_transport.sendForAccount(changesRequest(m_store.account(), checkpoint.cursor, timeout, accessToken),
+                                   [this, checkpoint, pending](const TransportReply &reply) {
+                                       handleReply(checkpoint, pending, reply);
+                                   });
     return {};
 }
 
@@ -148,8 +146,8 @@ Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
     }
     qCWarning(lcSync) << "the server rejected the cursor; starting a full resync";
     restart();
-    const auto started = m_store.beginFullResync(checkpoint);
-    return started ? Result<ChangedEntries>(ChangedEntries()) : Result<ChangedEntries>(started.error());
+    TRY(m_store.beginFullResync(checkpoint));
+    return ChangedEntries();
 }
 
 /// Schedules the next request. If a long poll ended early without changes, for example because the server is

@@ -124,13 +124,13 @@ void Pusher::commitResults(const InFlightRequest &request, const QList<Classifie
         attempts.append({request.leases[i], withoutGatewayThrottling(responses[i])});
     QList<Lease> nextLeases;
     const auto changed = m_store.inTransaction([&]() -> Result<ChangedEntries> {
-        const auto recorded =
-            recordAttempts(attempts, m_stateMachine.backoffState().probeStep, m_store, m_random);
-        if (!recorded || !isBatchFullyAcknowledged(responses))
+        TRY_ASSIGN(const auto recorded,
+                   recordAttempts(attempts, m_stateMachine.backoffState().probeStep, m_store, m_random));
+        if (!isBatchFullyAcknowledged(responses))
             return recorded;
         TRY_ASSIGN(const auto leased, m_store.leaseBatch(m_batchSize, m_trigger));
         nextLeases = leased.leases;
-        return *recorded + leased.changed;
+        return recorded + leased.changed;
     });
     if (changed) {
         distribute(freeSlots(), nextLeases, request.accessToken);

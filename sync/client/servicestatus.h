@@ -33,6 +33,8 @@ struct ServiceStatus
     std::optional<ServerCertificate> untrustedCertificate; ///< set if it prevented the last request
     std::optional<Milliseconds> clockOffset; ///< how far the server's clock is ahead of the local clock
     bool isPullComplete = false;             ///< the change feed has been read to its end
+    qint64 totalSent = 0;     ///< operations that the server acknowledged since the service started
+    qint64 totalReceived = 0; ///< entry changes that pulls applied since the service started
 
     bool operator==(const ServiceStatus &) const = default;
 };

@@ -79,8 +79,8 @@ QLatin1StringView name(SyncPhase phase)
     case Sending: return QLatin1StringView("sending");
     case Unreachable: return QLatin1StringView("unreachable");
     case Probing: return QLatin1StringView("probing");
-    case Throttled: return QLatin1StringView("blocked");
-    case RefreshingSession: return QLatin1StringView("throttled");
+    case Throttled: return QLatin1StringView("throttled");
+    case RefreshingSession: return QLatin1StringView("refreshing session");
     case SignInNeeded: return QLatin1StringView("sign-in needed");
     case Paused: return QLatin1StringView("paused");
     case StoreFailed: return QLatin1StringView("store failed");

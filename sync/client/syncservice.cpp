@@ -211,8 +211,8 @@ void SyncService::resumeAfterSignIn()
 
 /// Queues \p task for the sync thread. Tasks posted before start() run after it. Tasks posted after stop()
 /// are dropped.
-template<typename Step>
-void SyncService::post(Step task)
+template<typename Task>
+void SyncService::post(Task task)
 {
     if (!m_isStopping)
         QMetaObject::invokeMethod(

@@ -77,8 +77,8 @@ Q_SIGNALS:
 private:
     class WorkerHost;
 
-    template<typename Step>
-    void post(Step task);
+    template<typename Task>
+    void post(Task task);
     void setStatus(const ServiceStatus &status);
     void handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration);
 

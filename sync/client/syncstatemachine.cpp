@@ -55,8 +55,8 @@ void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now
     case ClassifiedResponse::Kind::ServerError:
     case ClassifiedResponse::Kind::Unknown: return handleEntryFailure(attempt.lease.operation.entryId, now);
     case ClassifiedResponse::Kind::NotReachable:
-    case ClassifiedResponse::Kind::DependencyFailed: // Invalid for a single request. Back off to avoid a busy
-                                                     // loop.
+    // A single request has no dependency that could fail. Back off to avoid a busy loop.
+    case ClassifiedResponse::Kind::DependencyFailed:
     case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
     case ClassifiedResponse::Kind::Throttled:
         return handleThrottled(attempt.backoff, attempt.response.outcome.errorCode, now);

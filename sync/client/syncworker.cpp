@@ -139,6 +139,8 @@ void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
 {
     emitChanges(outcome.changed);
     for (const FinishedAttempt &attempt : outcome.attempts) {
+        if (attempt.response.kind == ClassifiedResponse::Kind::Acknowledged)
+            ++m_totalSent;
         const bool isServerResponse =
             m_connectionMonitor.recordResponse(attempt.response, outcome.reply, outcome.sentAt, now());
         processAttempt(attempt, outcome.accessToken, isServerResponse);
@@ -180,6 +182,8 @@ bool SyncWorker::canPull() const
 
 void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
 {
+    if (outcome.changed)
+        m_totalReceived += outcome.changed->size();
     const bool isServerUp = m_outageDetector.recordPull(outcome.response);
     if (m_pullsDuringBackoff && isServerUp) {
         m_tokenProvider.markAccepted(outcome.accessToken);
@@ -199,9 +203,9 @@ void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
         throttleBackoff(outcome.response, m_stateMachine.backoffState().probeStep, m_dependencies.random)};
     const bool isServerResponse = m_connectionMonitor.recordResponse(
         outcome.response, outcome.reply, outcome.sentAt, now(), ConnectionMonitor::Direction::Pull);
+    // A pull has no backoff of its own, so the account backs off.
     if (attempt.response.kind == ClassifiedResponse::Kind::Unknown ||
         attempt.response.kind == ClassifiedResponse::Kind::ServerError)
-        // A pull has no backoff of its own, so the account backs off.
         attempt.response.kind = ClassifiedResponse::Kind::Unexpected;
     processAttempt(attempt, outcome.accessToken, isServerResponse);
     emitChanges(outcome.changed);
@@ -302,6 +306,8 @@ void SyncWorker::publishStatus(std::optional<Instant> runAt)
     ServiceStatus status = m_connectionMonitor.status(m_stateMachine.phase());
     status.isBusy = !m_pusher.isIdle() || m_puller.isFetching();
     status.isPullComplete = m_puller.isComplete();
+    status.totalSent = m_totalSent;
+    status.totalReceived = m_totalReceived;
     status.receivedCount = m_puller.receivedCount();
     if (!status.isBusy && m_stateMachine.phase() != SyncPhase::RefreshingSession)
         status.nextAttemptAt = runAt;

@@ -107,6 +107,8 @@ private:
 
     ConnectionMonitor m_connectionMonitor;
     ServiceStatus m_status; ///< the last published status
+    qint64 m_totalSent = 0;
+    qint64 m_totalReceived = 0;
     bool m_isIdleSignalPending = false;
     bool m_mayHaveOrphanedLeases = false; ///< a store failure may have left finished attempts leased
 };

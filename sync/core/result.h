@@ -3,6 +3,7 @@
 #include <QString>
 
 #include <cstdlib>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -41,8 +42,8 @@ struct Error
 
 /// Holds either a value or an Error, like std::expected.
 ///
-/// Accessing the wrong alternative aborts the process. The rvalue accessors return by value, so `for (x :
-/// *read())` does not iterate over a destroyed temporary.
+/// Accessing the wrong alternative aborts the process. The rvalue accessors return by value, so a range-based
+/// `for` loop over `*read()` does not iterate over a destroyed temporary.
 template<typename T>
 class [[nodiscard]] Result
 {
@@ -97,7 +98,8 @@ private:
 } // namespace daybook
 
 /// Evaluates an expression of type Result<T>. If it holds an error, returns that error from the enclosing
-/// function; otherwise discards the value.
+/// function; otherwise discards the value. Does not compile for a move-only value, such as a transaction,
+/// because discarding it would end its effect immediately.
 ///
 ///     TRY(transaction.commit());
 #define TRY(...) DAYBOOK_TRY_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), __VA_ARGS__)
@@ -115,7 +117,10 @@ private:
 #define DAYBOOK_CONCAT(a, b) DAYBOOK_CONCAT_IMPL(a, b)
 #define DAYBOOK_TRY_IMPL(result, ...)                                                                        \
     do {                                                                                                     \
-        if (const auto &result = (__VA_ARGS__); !result.has_value())                                         \
+        const auto &result = (__VA_ARGS__);                                                                  \
+        static_assert(std::is_copy_constructible_v<std::remove_cvref_t<decltype(result)>>,                   \
+                      "Use TRY_ASSIGN");                                                                     \
+        if (!result.has_value())                                                                             \
             return result.error();                                                                           \
     } while (false)
 #define DAYBOOK_TRY_ASSIGN_IMPL(result, target, ...)                                                         \

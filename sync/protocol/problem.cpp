@@ -125,10 +125,10 @@ Problem readProblem(ObjectReader &members, int status)
     const QString name = members.text("code"_L1);
     const auto code = problemCodeFromName(name);
     if (!code || members.text("type"_L1) != typePrefix + name)
-        members.reject("is not a Daybook error code"_L1, QStringLiteral("is not one of this protocol"));
+        members.reject("code"_L1, QStringLiteral("is not a Daybook error code"));
     problem.code = code.value_or(InternalError);
     if (status != problem.status() || members.integer("status"_L1) != status)
-        members.reject("does not match the error code"_L1, QStringLiteral("is not the status of this code"));
+        members.reject("status"_L1, QStringLiteral("does not match the error code"));
     problem.detail = members.optionalText("detail"_L1);
     if (members.has("errors"_L1))
         problem.errors = readErrors(members, "errors"_L1);

@@ -1,9 +1,9 @@
 #include "sync/queue/attemptlog.h"
 
 #include "sync/protocol/problem.h"
+#include "sync/queue/lease.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/sql/statement.h"
-#include "sync/store/syncstore.h"
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook {

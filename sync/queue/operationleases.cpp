@@ -1,5 +1,6 @@
 #include "sync/queue/operationleases.h"
 
+#include "sync/queue/backoffstate.h"
 #include "sync/queue/payload.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/syncstate.h"
@@ -58,11 +59,10 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
         }
         (recovered.contains(operation.entryId) ? abandoned : others).append(operation);
     }
-    const auto reclaimed = leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now);
-    const auto acquired = leaseOperations(transaction, others, trigger, now);
-    if (!reclaimed || !acquired)
-        return reclaimed ? acquired.error() : reclaimed.error();
-    return LeaseResult{*reclaimed + *acquired, changed.values()};
+    TRY_ASSIGN(const auto reclaimed,
+               leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
+    TRY_ASSIGN(const auto acquired, leaseOperations(transaction, others, trigger, now));
+    return LeaseResult{reclaimed + acquired, changed.values()};
 }
 
 Result<bool> OperationLeases::isPaused(Instant now) const
@@ -76,23 +76,21 @@ Result<bool> OperationLeases::isPaused(Instant now) const
 Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
 {
     const Instant now = m_context.clock.now();
-    const auto readyAt = daybook::nextReadyAt(*m_context.connection, m_context.account.id, now);
-    if (!readyAt || !*readyAt)
+    TRY_ASSIGN(const auto readyAt, daybook::nextReadyAt(*m_context.connection, m_context.account.id, now));
+    if (!readyAt)
         return readyAt;
     const AccountRepository accounts(*m_context.connection);
-    const auto account = accounts.byId(m_context.account.id);
-    const auto backoff = accounts.backoffState(m_context.account.id);
-    if (!account || !backoff)
-        return account ? backoff.error() : account.error();
-    if (!account->signedIn)
+    TRY_ASSIGN(const auto account, accounts.byId(m_context.account.id));
+    TRY_ASSIGN(const auto backoff, accounts.backoffState(m_context.account.id));
+    if (!account.signedIn)
         return std::optional<Instant>();
-    Instant next = **readyAt;
+    Instant next = *readyAt;
     if (m_isOwnerDead) {
         TRY_ASSIGN(const auto owners, m_context.queue.leaseOwnersExcept(m_owner));
         if (!owners.isEmpty())
             next = std::min(next, now + ownerCheckInterval);
     }
-    return std::optional(backoff->isBlocked(now) ? std::max(next, backoff->block->endsAt()) : next);
+    return std::optional(backoff.isBlocked(now) ? std::max(next, backoff.block->endsAt()) : next);
 }
 
 /// Makes operations with an expired lease pending again. The outcome of their last attempt is unknown.
@@ -157,13 +155,13 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
 
 Result<std::optional<Operation>> OperationLeases::leasedOperation(const Lease &lease) const
 {
-    const auto stored = m_context.queue.find(lease.operation.id);
-    if (!stored || !*stored)
+    TRY_ASSIGN(const auto stored, m_context.queue.find(lease.operation.id));
+    if (!stored)
         return stored;
     const bool isSameLease =
-        (*stored)->leaseOwner == lease.operation.leaseOwner && (*stored)->attemptCount == lease.attemptNumber;
+        stored->leaseOwner == lease.operation.leaseOwner && stored->attemptCount == lease.attemptNumber;
     const bool isValid =
-        (*stored)->state == OperationState::Sending && (isSameLease || isMutant(Mutant::NoFencing));
+        stored->state == OperationState::Sending && (isSameLease || isMutant(Mutant::NoFencing));
     return isValid ? stored : std::optional<Operation>();
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/queue/lease.h"
 #include "sync/store/storecontext.h"
-#include "sync/store/syncstore.h"
 
 #include <QSet>
 

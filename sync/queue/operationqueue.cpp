@@ -1,17 +1,14 @@
 #include "sync/queue/operationqueue.h"
 
+#include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/store/syncstore.h"
 #include "sync/testhooks/mutant.h"
 
 namespace daybook {
 
 namespace {
-
-// SQLite uses a partial index only if the statement repeats its condition literally, so states cannot be
-// bound as parameters. The numbers are OperationState values: 0 is pending, 1 sending, 2 retry_waiting, and
-// up to 5 unfinished.
 
 constexpr QLatin1StringView operationColumns(
     "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, payload_fingerprint, "
@@ -117,26 +114,27 @@ Result<std::optional<Operation>> OperationQueue::find(const OperationId &id) con
 Result<QList<Operation>> OperationQueue::operationsOf(const ClientEntryId &id) const
 {
     const QString sql =
-        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5")) +
+        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED)) +
         QLatin1String(" UNION ALL ") +
-        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state > 5 ORDER BY seq"));
+        selectOperationsSql(
+            QLatin1StringView("local_entity_id = ? AND state " SQL_IS_FINISHED " ORDER BY seq"));
     return selectAll(m_connection, sql, readOperation, m_account, id, m_account, id);
 }
 
 Result<QList<Operation>> OperationQueue::unfinishedOperations(const ClientEntryId &id) const
 {
-    return selectAll(
-        m_connection,
-        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq")),
-        readOperation, m_account, id);
+    return selectAll(m_connection,
+                     selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED
+                                                           " ORDER BY seq")),
+                     readOperation, m_account, id);
 }
 
 Result<std::optional<Operation>> OperationQueue::head(const ClientEntryId &id) const
 {
-    return selectFirst(
-        m_connection,
-        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state <= 5 ORDER BY seq LIMIT 1")),
-        readOperation, m_account, id);
+    return selectFirst(m_connection,
+                       selectOperationsSql(QLatin1StringView(
+                           "local_entity_id = ? AND state " SQL_IS_UNFINISHED " ORDER BY seq LIMIT 1")),
+                       readOperation, m_account, id);
 }
 
 Result<void> OperationQueue::append(Transaction &, const Operation &operation)
@@ -153,7 +151,7 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
                        "base_json, state, last_error_code, created_at, is_head) "
                        "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, "
                        "NOT EXISTS (SELECT 1 FROM offline_operations "
-                       "WHERE account_id = ? AND local_entity_id = ? AND state <= 5))"),
+                       "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED "))"),
         operation.id, m_account, operation.entryId, operation.type, operation.payloadVersion,
         operation.payload, operation.fingerprint, operation.baseVersion, base, operation.state,
         operation.lastErrorCode, operation.createdAt, m_account, operation.entryId);
@@ -213,8 +211,8 @@ Result<void> OperationQueue::closeAll(Transaction &, const ClientEntryId &id, Op
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, "
                                   "completed_at = ?, wait_started_at = NULL, wait_length = 0 "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state <= 5 "
-                                  "AND state IN (%1)")
+                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
+                                  " AND state IN (%1)")
                        .arg(sourceStatesSql(state)),
                    state, nullIfEmpty(successor), now, m_account, id);
 }
@@ -234,7 +232,8 @@ Result<void> OperationQueue::discardUnsent(Transaction &, const ClientEntryId &i
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET state = ?, completed_at = ? "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state <= 5 AND state = ? "
+                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
+                                  " AND state = ? "
                                   "AND first_attempt_at IS NULL"),
                    OperationState::Discarded, now, m_account, id, OperationState::Pending);
 }
@@ -252,7 +251,8 @@ Result<void> OperationQueue::promoteHead(Transaction &, const ClientEntryId &id)
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET is_head = 1 WHERE is_head = 0 AND seq = "
                                   "(SELECT min(seq) FROM offline_operations "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state <= 5)"),
+                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
+                                  ")"),
                    m_account, id);
 }
 
@@ -261,8 +261,8 @@ Result<void> OperationQueue::setBaseVersion(Transaction &, const ClientEntryId &
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET base_version = ? WHERE seq = "
                                   "(SELECT min(seq) FROM offline_operations "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state <= 5) "
-                                  "AND base_version IS NULL AND operation_type <> ?"),
+                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
+                                  ") AND base_version IS NULL AND operation_type <> ?"),
                    version, m_account, id, OperationType::CreateEntry);
 }
 
@@ -270,15 +270,16 @@ Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
 {
     // Each branch is a short scan of its own index, so only the few results have to be sorted.
     const QString sql =
-        QStringLiteral("SELECT %1 FROM offline_operations WHERE seq IN ("
-                       "SELECT * FROM (SELECT seq FROM offline_operations "
-                       "WHERE account_id = ? AND state = 0 AND is_head = 1 ORDER BY seq LIMIT ?) "
-                       "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
-                       "WHERE account_id = ? AND state = 2 AND wait_started_at + wait_length <= ? "
-                       "ORDER BY wait_started_at + wait_length LIMIT ?) "
-                       "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
-                       "WHERE account_id = ? AND state = 2 AND wait_started_at > ? LIMIT ?)) "
-                       "ORDER BY state, wait_started_at + wait_length, seq LIMIT ?")
+        QStringLiteral(
+            "SELECT %1 FROM offline_operations WHERE seq IN ("
+            "SELECT * FROM (SELECT seq FROM offline_operations "
+            "WHERE account_id = ? AND state " SQL_IS_PENDING " AND is_head = 1 ORDER BY seq LIMIT ?) "
+            "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
+            "WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING " AND wait_started_at + wait_length <= ? "
+            "ORDER BY wait_started_at + wait_length LIMIT ?) "
+            "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
+            "WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > ? LIMIT ?)) "
+            "ORDER BY state, wait_started_at + wait_length, seq LIMIT ?")
             .arg(operationColumns);
     return selectAll(m_connection, isMutant(Mutant::WrongAccountSent) ? withoutAccountFilter(sql) : sql,
                      readOperation, m_account, limit, m_account, now, limit, m_account, now, limit, limit);
@@ -287,14 +288,15 @@ Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
 Result<QList<Operation>> OperationQueue::withExpiredLease(Instant now) const
 {
     return selectAll(m_connection,
-                     selectOperationsSql(
-                         QLatin1StringView("state = 1 AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
+                     selectOperationsSql(QLatin1StringView(
+                         "state " SQL_IS_SENDING " AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
                      readOperation, m_account, now, now + leaseDuration);
 }
 
 Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
 {
-    return selectAll(m_connection, selectOperationsSql(QLatin1StringView("state = 1 AND lease_owner = ?")),
+    return selectAll(m_connection,
+                     selectOperationsSql(QLatin1StringView("state " SQL_IS_SENDING " AND lease_owner = ?")),
                      readOperation, m_account, owner);
 }
 
@@ -303,32 +305,33 @@ Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) c
     const auto readOwner = [](const Statement &row) -> Result<QString> { return row.text(0); };
     return selectAll(m_connection,
                      QStringLiteral("SELECT DISTINCT lease_owner FROM offline_operations "
-                                    "WHERE account_id = ? AND state = 1 AND lease_owner <> ?"),
+                                    "WHERE account_id = ? AND state " SQL_IS_SENDING " AND lease_owner <> ?"),
                      readOwner, m_account, owner);
 }
 
 Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) const
 {
-    return selectAll(
-        m_connection,
-        selectOperationsSql(QLatin1StringView("state = 2 AND wait_started_at + wait_length > ? LIMIT ?")),
-        readOperation, m_account, now, limit);
+    return selectAll(m_connection,
+                     selectOperationsSql(QLatin1StringView("state " SQL_IS_RETRY_WAITING
+                                                           " AND wait_started_at + wait_length > ? LIMIT ?")),
+                     readOperation, m_account, now, limit);
 }
 
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView("state BETWEEN 3 AND 5 AND state = 5")),
-                     readOperation, m_account);
+    return selectAll(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("state " SQL_IS_FAILED " AND state " SQL_IS_QUARANTINED)),
+        readOperation, m_account);
 }
 
 Result<QList<Operation>> OperationQueue::deletionBlockers() const
 {
     const QLatin1StringView condition(
-        "state BETWEEN 3 AND 5 AND (state = 3 OR operation_type = ?) AND EXISTS ("
+        "state " SQL_IS_FAILED " AND (state " SQL_IS_REJECTED " OR operation_type = ?) AND EXISTS ("
         "SELECT 1 FROM offline_operations later WHERE later.account_id = offline_operations.account_id "
-        "AND later.local_entity_id = offline_operations.local_entity_id AND later.state <= 5 "
-        "AND later.is_head = 0 AND later.operation_type = ?)");
+        "AND later.local_entity_id = offline_operations.local_entity_id AND later.state " SQL_IS_UNFINISHED
+        " AND later.is_head = 0 AND later.operation_type = ?)");
     return selectAll(m_connection, selectOperationsSql(condition), readOperation, m_account,
                      OperationType::CreateEntry, OperationType::DeleteEntry);
 }

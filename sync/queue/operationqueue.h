@@ -53,7 +53,7 @@ public:
     /// Supersedes an unsent operation. Returns false if it has been leased.
     Result<bool> supersedeUnsent(Transaction &, const OperationId &id, const OperationId &successor,
                                  Instant now);
-    /// skips sent operations
+    /// Discards the unsent operations of the entry \p id.
     Result<void> discardUnsent(Transaction &, const ClientEntryId &id, Instant now);
     /// Marks an operation that may have reached the server for cancellation.
     Result<void> setCancelRequested(Transaction &, const OperationId &id);

@@ -6,8 +6,8 @@
 
 namespace daybook {
 
-/// Creates an operation with a new id, request body and fingerprint. \p fields is null for a deletion, and \p
-/// base is empty for a create.
+/// Creates an operation with a new id, request body and fingerprint. \p fields is null for a deletion, and
+/// \p base is empty for a create.
 Operation makeOperation(OperationType type, const ClientEntryId &entryId, const EntryFields *fields,
                         const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base,
                         Random &random, Instant now);

@@ -1,7 +1,8 @@
 #include "sync/queue/queuemetrics.h"
 
+#include "sync/queue/lease.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/store/syncstore.h"
 
 #include <QFileInfo>
 
@@ -32,20 +33,20 @@ Result<QueueDeadlines> readQueueDeadlines(const Statement &row)
 
 Result<QueueDeadlines> queueDeadlines(Connection &connection, AccountId account, Instant now)
 {
-    auto deadlines =
-        selectOne(connection,
-                  QStringLiteral("SELECT EXISTS (SELECT 1 FROM offline_operations "
-                                 "WHERE account_id = @account AND state = 0 AND is_head = 1) "
-                                 "OR EXISTS (SELECT 1 FROM offline_operations "
-                                 "WHERE account_id = @account AND state = 2 AND wait_started_at > @now) "
-                                 "OR EXISTS (SELECT 1 FROM offline_operations "
-                                 "WHERE account_id = @account AND state = 1 "
-                                 "AND lease_expires_at > @farthest), "
-                                 "(SELECT min(wait_started_at + wait_length) FROM offline_operations "
-                                 "WHERE account_id = @account AND state = 2), "
-                                 "(SELECT min(lease_expires_at) FROM offline_operations "
-                                 "WHERE account_id = @account AND state = 1)"),
-                  readQueueDeadlines, account, now, now + leaseDuration);
+    auto deadlines = selectOne(
+        connection,
+        QStringLiteral(
+            "SELECT EXISTS (SELECT 1 FROM offline_operations "
+            "WHERE account_id = @account AND state " SQL_IS_PENDING " AND is_head = 1) "
+            "OR EXISTS (SELECT 1 FROM offline_operations "
+            "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > @now) "
+            "OR EXISTS (SELECT 1 FROM offline_operations "
+            "WHERE account_id = @account AND state " SQL_IS_SENDING " AND lease_expires_at > @maxLeaseEnd), "
+            "(SELECT min(wait_started_at + wait_length) FROM offline_operations "
+            "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING "), "
+            "(SELECT min(lease_expires_at) FROM offline_operations "
+            "WHERE account_id = @account AND state " SQL_IS_SENDING ")"),
+        readQueueDeadlines, account, now, now + leaseDuration);
     if (deadlines && deadlines->firstBackoffEnd && *deadlines->firstBackoffEnd <= now)
         deadlines->ready = true;
     return deadlines;
@@ -96,36 +97,39 @@ Result<qint64> databaseBytes(Connection &connection)
 
 Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Instant now)
 {
-    auto summary = selectOne(
-        connection,
-        QStringLiteral(
-            "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 0), "
-            "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 1), "
-            "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 2), "
-            "refused, contested, quarantined, "
-            // Among pending operations, the lowest sequence number is the oldest.
-            "(SELECT created_at FROM offline_operations WHERE account_id = @account AND state = 0 "
-            "AND is_head = 1 ORDER BY seq LIMIT 1), "
-            "(SELECT created_at FROM offline_operations WHERE account_id = @account AND state = 0 "
-            "AND is_head = 0 ORDER BY seq LIMIT 1), "
-            "(SELECT min(created_at) FROM offline_operations WHERE account_id = @account AND state = 1), "
-            // Force the covering index; the planner may choose one without created_at.
-            "(SELECT min(created_at) FROM offline_operations INDEXED BY operations_by_wait_end "
-            "WHERE account_id = @account AND state = 2), "
-            "(SELECT max(completed_at) FROM offline_operations WHERE account_id = @account AND state = 6 "
-            "AND completed_at IS NOT NULL), "
-            "(SELECT blocked_until FROM accounts WHERE account_id = @account "
-            "AND @now BETWEEN blocked_at AND blocked_until - 1) "
-            "FROM (SELECT count(*) FILTER (WHERE state = 3) AS refused, "
-            "count(*) FILTER (WHERE state = 4) AS contested, "
-            "count(*) FILTER (WHERE state = 5) AS quarantined "
-            "FROM offline_operations WHERE account_id = @account AND state BETWEEN 3 AND 5)"),
-        readSummary, account, now);
-    if (!summary)
-        return summary;
+    TRY_ASSIGN(
+        auto summary,
+        selectOne(connection,
+                  QStringLiteral(
+                      "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_PENDING "), "
+                      "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_SENDING "), "
+                      "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_RETRY_WAITING "), "
+                      "rejected, conflicting, quarantined, "
+                      // Among pending operations, the lowest sequence number is the oldest.
+                      "(SELECT created_at FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_PENDING " AND is_head = 1 ORDER BY seq LIMIT 1), "
+                      "(SELECT created_at FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_PENDING " AND is_head = 0 ORDER BY seq LIMIT 1), "
+                      "(SELECT min(created_at) FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_SENDING "), "
+                      // Force the covering index; the planner may choose one without created_at.
+                      "(SELECT min(created_at) FROM offline_operations INDEXED BY operations_by_wait_end "
+                      "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING "), "
+                      "(SELECT max(completed_at) FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_DONE " AND completed_at IS NOT NULL), "
+                      "(SELECT blocked_until FROM accounts WHERE account_id = @account "
+                      "AND @now BETWEEN blocked_at AND blocked_until - 1) "
+                      "FROM (SELECT count(*) FILTER (WHERE state " SQL_IS_REJECTED ") AS rejected, "
+                      "count(*) FILTER (WHERE state " SQL_IS_CONFLICT ") AS conflicting, "
+                      "count(*) FILTER (WHERE state " SQL_IS_QUARANTINED ") AS quarantined "
+                      "FROM offline_operations WHERE account_id = @account AND state " SQL_IS_FAILED ")"),
+                  readSummary, account, now));
     TRY_ASSIGN(const auto deadlines, queueDeadlines(connection, account, now));
     if (!deadlines.ready)
-        summary->nextAttemptAt = deadlines.firstBackoffEnd;
+        summary.nextAttemptAt = deadlines.firstBackoffEnd;
     return summary;
 }
 
@@ -135,10 +139,12 @@ Result<qint64> awaitingResponseCount(Connection &connection, AccountId account)
     return selectOne(
         connection,
         QStringLiteral(
-            "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND state = 1) + "
-            "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND state <= 5 "
-            "AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')) "
-            "AND state IN (0, 2))"),
+            "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+            "state " SQL_IS_SENDING ") + "
+            "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+            "state " SQL_IS_UNFINISHED
+            " AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')) "
+            "AND state " SQL_IS_PENDING_OR_RETRY_WAITING ")"),
         readNumber, account);
 }
 
@@ -165,13 +171,13 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
                    QStringLiteral("SELECT result, count(*) FROM operation_attempts "
                                   "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"),
                    account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
-    TRY_ASSIGN(
-        const auto failures,
-        countBy<QString>(
-            connection,
-            QStringLiteral("SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
-                           "AND state BETWEEN 3 AND 5 AND state = 3 GROUP BY last_error_code"),
-            account, [](const Statement &row) { return row.text(0); }));
+    TRY_ASSIGN(const auto failures,
+               countBy<QString>(
+                   connection,
+                   QStringLiteral(
+                       "SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
+                       "AND state " SQL_IS_FAILED " AND state " SQL_IS_REJECTED " GROUP BY last_error_code"),
+                   account, [](const Statement &row) { return row.text(0); }));
     TRY_ASSIGN(const auto replays,
                selectOne(connection,
                          QStringLiteral(

@@ -1,5 +1,6 @@
 #include "sync/queue/retention.h"
 
+#include "sync/queue/statesql.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -51,17 +52,18 @@ Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 /// The count limit uses sequence numbers, so that only the age limit depends on the clock.
 Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 {
-    return selectAll(
-        *m_context.connection,
-        QStringLiteral("SELECT seq, local_entity_id, attempt_count "
-                       "FROM offline_operations INDEXED BY operations_to_purge "
-                       "WHERE account_id = @account AND state > 5 AND seq > @position "
-                       "AND (completed_at <= @oldest OR seq <= "
-                       "(SELECT seq FROM offline_operations INDEXED BY operations_to_purge "
-                       "WHERE account_id = @account AND state > 5 ORDER BY seq DESC LIMIT 1 OFFSET @kept)) "
-                       "ORDER BY seq LIMIT @limit"),
-        readCandidate, m_context.account.id, m_position, m_context.clock.now() - operationRetention,
-        maxFinishedOperations, limit);
+    return selectAll(*m_context.connection,
+                     QStringLiteral("SELECT seq, local_entity_id, attempt_count "
+                                    "FROM offline_operations INDEXED BY operations_to_purge "
+                                    "WHERE account_id = @account AND state " SQL_IS_FINISHED
+                                    " AND seq > @position "
+                                    "AND (completed_at <= @oldest OR seq <= "
+                                    "(SELECT seq FROM offline_operations INDEXED BY operations_to_purge "
+                                    "WHERE account_id = @account AND state " SQL_IS_FINISHED
+                                    " ORDER BY seq DESC LIMIT 1 OFFSET @kept)) "
+                                    "ORDER BY seq LIMIT @limit"),
+                     readCandidate, m_context.account.id, m_position,
+                     m_context.clock.now() - operationRetention, maxFinishedOperations, limit);
 }
 
 /// Purges the operations of an entry oldest first, and only if none of them is unfinished. A successor is
@@ -72,13 +74,13 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
 {
     const QString deletion = QStringLiteral(
-        "DELETE FROM offline_operations WHERE seq = @seq AND state > 5 "
-        "AND seq = (SELECT min(seq) FROM offline_operations "
-        "WHERE account_id = @account AND local_entity_id = @entry AND state > 5) "
-        "AND NOT EXISTS (SELECT 1 FROM offline_operations "
-        "WHERE account_id = @account AND local_entity_id = @entry AND state <= 5) "
-        "AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND state = 6 "
-        "AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
+        "DELETE FROM offline_operations WHERE seq = @seq AND state " SQL_IS_FINISHED
+        " AND seq = (SELECT min(seq) FROM offline_operations "
+        "WHERE account_id = @account AND local_entity_id = @entry AND state " SQL_IS_FINISHED
+        ") AND NOT EXISTS (SELECT 1 FROM offline_operations "
+        "WHERE account_id = @account AND local_entity_id = @entry AND state " SQL_IS_UNFINISHED
+        ") AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND "
+        "state " SQL_IS_DONE " AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
         "OR (completed_at <= @expiry "
         "AND NOT EXISTS (SELECT 1 FROM entries WHERE account_id = @account AND local_id = @entry)))");
     qint64 position = m_position;
@@ -121,13 +123,13 @@ Result<bool> Retention::purgeHistory(int rows)
 /// and only reuse their free pages.
 Result<bool> Retention::reclaimSpace()
 {
-    const auto before = freePages(*m_context.connection);
-    if (!before || *before <= reservedFreePages)
-        return before ? Result<bool>(false) : Result<bool>(before.error());
+    TRY_ASSIGN(const auto before, freePages(*m_context.connection));
+    if (before <= reservedFreePages)
+        return false;
     // The pragma returns one row per freed page and runs only as far as it is stepped.
     TRY(selectAll(*m_context.connection, incrementalVacuumSql, readNumber));
-    const auto after = freePages(*m_context.connection);
-    return after ? Result<bool>(*after < *before) : Result<bool>(after.error());
+    TRY_ASSIGN(const auto after, freePages(*m_context.connection));
+    return after < before;
 }
 
 Result<void> purgeExpiredData(const QString &databasePath, const std::function<bool()> &shouldContinue)

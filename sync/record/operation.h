@@ -60,7 +60,7 @@ struct Operation
     int payloadVersion = 0;
     QByteArray payload;     ///< the request body, identical on every attempt; empty for a deletion
     QByteArray fingerprint; ///< 32 bytes, SHA-256
-    /// sent as If-Match; empty for a create, or until an earlier operation's response provides it
+    /// The If-Match version. Empty for a create, or until the response to an earlier operation provides it.
     std::optional<qint64> baseVersion;
     std::optional<EntryFields> base; ///< the merge base; empty for a create
     OperationState state = OperationState::Pending;

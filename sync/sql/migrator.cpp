@@ -20,8 +20,8 @@ Result<void> applySchemaChanges(Connection &connection, Transaction &, int versi
 Result<void> createSchema(Connection &connection, Transaction &transaction, int version)
 {
     const QString identify = QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId);
-    const auto identified = execute(connection, identify);
-    return identified ? applySchemaChanges(connection, transaction, version) : identified;
+    TRY(execute(connection, identify));
+    return applySchemaChanges(connection, transaction, version);
 }
 
 Result<void> applyWithLargeCache(Connection &connection, Transaction &transaction, int version)

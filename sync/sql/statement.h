@@ -123,63 +123,60 @@ Result<int> executeUpdate(Connection &connection, const QString &sql, const Valu
 template<typename... Values>
 Result<bool> updateOne(Connection &connection, const QString &sql, const Values &...values)
 {
-    const Result<int> changed = executeUpdate(connection, sql, values...);
-    return changed ? Result<bool>(*changed == 1) : Result<bool>(changed.error());
+    TRY_ASSIGN(const int changed, executeUpdate(connection, sql, values...));
+    return changed == 1;
 }
 
 /// Executes \p sql and ignores the number of changed rows.
 template<typename... Values>
 Result<void> execute(Connection &connection, const QString &sql, const Values &...values)
 {
-    const Result<int> changed = executeUpdate(connection, sql, values...);
-    return changed ? Result<void>() : Result<void>(changed.error());
+    TRY(executeUpdate(connection, sql, values...));
+    return {};
 }
 
-/// Returns all rows, each converted by \p read, which has the signature `Result<T>(const Statement &)`.
+/// The type `T` of a row converter with the signature `Result<T>(const Statement &)`.
+template<typename Read>
+using RowType = std::decay_t<decltype(*std::declval<const Read &>()(std::declval<const Statement &>()))>;
+
+/// Returns all rows, each converted by \p read.
 template<typename Read, typename... Values>
-auto selectAll(Connection &connection, const QString &sql, const Read &read, const Values &...values)
+Result<QList<RowType<Read>>> selectAll(Connection &connection, const QString &sql, const Read &read,
+                                       const Values &...values)
 {
-    using Row = std::decay_t<decltype(*read(std::declval<const Statement &>()))>;
     Statement statement(connection, sql);
     statement.bind(values...);
-    QList<Row> rows;
+    QList<RowType<Read>> rows;
     for (;;) {
-        const Result<bool> hasRow = statement.next();
+        TRY_ASSIGN(const bool hasRow, statement.next());
         if (!hasRow)
-            return Result<QList<Row>>(hasRow.error());
-        if (!*hasRow)
-            return Result<QList<Row>>(rows);
-        auto row = read(statement);
-        if (!row)
-            return Result<QList<Row>>(row.error());
-        rows.append(*std::move(row));
+            return rows;
+        TRY_ASSIGN(auto row, read(statement));
+        rows.append(std::move(row));
     }
 }
 
 /// Returns the first row, or an empty value if there is none.
 template<typename Read, typename... Values>
-auto selectFirst(Connection &connection, const QString &sql, const Read &read, const Values &...values)
+Result<std::optional<RowType<Read>>> selectFirst(Connection &connection, const QString &sql, const Read &read,
+                                                 const Values &...values)
 {
-    using Row = std::decay_t<decltype(*read(std::declval<const Statement &>()))>;
-    using FirstRow = Result<std::optional<Row>>;
     Statement statement(connection, sql);
     statement.bind(values...);
-    const Result<bool> hasRow = statement.next();
+    TRY_ASSIGN(const bool hasRow, statement.next());
     if (!hasRow)
-        return FirstRow(hasRow.error());
-    if (!*hasRow)
-        return FirstRow(std::optional<Row>());
-    auto row = read(statement);
-    return row ? FirstRow(std::optional<Row>(*std::move(row))) : FirstRow(row.error());
+        return std::optional<RowType<Read>>();
+    TRY_ASSIGN(auto row, read(statement));
+    return std::optional<RowType<Read>>(std::move(row));
 }
 
 /// Returns the first row of a query that always has one, such as a count.
 template<typename Read, typename... Values>
-auto selectOne(Connection &connection, const QString &sql, const Read &read, const Values &...values)
+Result<RowType<Read>> selectOne(Connection &connection, const QString &sql, const Read &read,
+                                const Values &...values)
 {
-    using Row = std::decay_t<decltype(*read(std::declval<const Statement &>()))>;
-    const auto first = selectFirst(connection, sql, read, values...);
-    return first ? Result<Row>(first->value_or(Row())) : Result<Row>(first.error());
+    TRY_ASSIGN(const auto first, selectFirst(connection, sql, read, values...));
+    return first.value_or(RowType<Read>());
 }
 
 // Row converters for a single column.

@@ -5,6 +5,7 @@
 #include <QList>
 
 #include <functional>
+#include <type_traits>
 #include <utility>
 
 namespace daybook {
@@ -57,17 +58,13 @@ private:
 /// Calls `Result<T> work(Transaction &)` in a transaction and returns its result. Commits on success and
 /// rolls back on failure.
 template<typename Work>
-auto runInTransaction(Connection &connection, const Work &work)
+std::invoke_result_t<const Work &, Transaction &> runInTransaction(Connection &connection, const Work &work)
 {
-    using Outcome = decltype(work(std::declval<Transaction &>()));
-    auto transaction = Transaction::begin(connection);
-    if (!transaction)
-        return Outcome(transaction.error());
-    Outcome outcome = work(*transaction);
-    if (!outcome)
-        return outcome;
-    const Result<void> committed = transaction->commit();
-    return committed ? outcome : Outcome(committed.error());
+    TRY_ASSIGN(auto transaction, Transaction::begin(connection));
+    auto result = work(transaction);
+    if (result)
+        TRY(transaction.commit());
+    return result;
 }
 
 /// A batch of this size holds the write lock for a few milliseconds.
@@ -77,9 +74,9 @@ inline constexpr qsizetype entriesPerTransaction = 50;
 ///
 /// Calls `work(transaction, batch)` and, after the commit, `onCommitted(batch, result)`. Stops at the first
 /// error. Fails with Stale if \p shouldContinue returns false before a batch.
-template<typename Item, typename Work, typename Keep>
+template<typename Item, typename Work, typename OnCommitted>
 Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
-                       const Keep &onCommitted, const std::function<bool()> &shouldContinue = {})
+                       const OnCommitted &onCommitted, const std::function<bool()> &shouldContinue = {})
 {
     for (qsizetype offset = 0; offset < items.size(); offset += entriesPerTransaction) {
         if (shouldContinue && !shouldContinue())

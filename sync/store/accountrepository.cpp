@@ -1,7 +1,8 @@
 #include "sync/store/accountrepository.h"
 
+#include "sync/queue/backoffstate.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/store/syncstore.h"
 
 namespace daybook {
 
@@ -83,31 +84,29 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      QStringLiteral("cannot sign in to an account without a server")};
-    // A user who is still signed in can already see the old account's entries and may transfer them. A
-    // matching username alone does not grant access.
+    // Only an account that is still signed in is marked as replaced, which allows transferring its entries.
+    // A matching username alone must not grant access to them.
     TRY(execute(m_connection,
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
                                "AND server_account_id <> ?"),
                 replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId));
     TRY(signOutWhere(QStringLiteral("signed_in = 1")));
-    TRY(executeUpdate(m_connection,
-                      QStringLiteral("INSERT INTO accounts (server_origin, server_account_id, username, "
-                                     "display_name, signed_in, sign_in_number) "
-                                     "VALUES (?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
-                                     "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
-                                     "username = excluded.username, display_name = excluded.display_name, "
-                                     "signed_in = 1, sign_in_number = excluded.sign_in_number"),
-                      account.serverOrigin, account.serverAccountId, account.username, account.displayName));
-    const auto stored =
-        selectAccount(m_connection, QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
-                      account.serverOrigin, account.serverAccountId);
-    if (!stored)
-        return stored;
-    const auto cleared =
-        execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
-                pendingRevocationKeyPrefix, stored->id, replacedAccountKeyPrefix, stored->id);
-    return cleared ? stored : Result<Account>(cleared.error());
+    TRY(execute(m_connection,
+                QStringLiteral("INSERT INTO accounts (server_origin, server_account_id, username, "
+                               "display_name, signed_in, sign_in_number) "
+                               "VALUES (?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
+                               "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
+                               "username = excluded.username, display_name = excluded.display_name, "
+                               "signed_in = 1, sign_in_number = excluded.sign_in_number"),
+                account.serverOrigin, account.serverAccountId, account.username, account.displayName));
+    TRY_ASSIGN(const auto stored,
+               selectAccount(m_connection,
+                             QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
+                             account.serverOrigin, account.serverAccountId));
+    TRY(execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?)"),
+                pendingRevocationKeyPrefix, stored.id, replacedAccountKeyPrefix, stored.id));
+    return stored;
 }
 
 Result<void> AccountRepository::signOut(Transaction &, AccountId id)
@@ -118,13 +117,11 @@ Result<void> AccountRepository::signOut(Transaction &, AccountId id)
 
 Result<void> AccountRepository::signOutWhere(const QString &condition)
 {
-    const auto marked = execute(m_connection,
-                                QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || "
-                                               "account_id, '' FROM accounts WHERE %1")
-                                    .arg(condition),
-                                pendingRevocationKeyPrefix);
-    if (!marked)
-        return marked;
+    TRY(execute(m_connection,
+                QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || "
+                               "account_id, '' FROM accounts WHERE %1")
+                    .arg(condition),
+                pendingRevocationKeyPrefix));
     return execute(m_connection, QStringLiteral("UPDATE accounts SET signed_in = 0 WHERE %1").arg(condition));
 }
 
@@ -156,7 +153,8 @@ Result<QList<UnsyncedAccountSummary>> AccountRepository::unsyncedSummaries() con
                                     "AND later.username = accounts.username COLLATE NOCASE "
                                     "AND later.sign_in_number > accounts.sign_in_number) "
                                     "FROM accounts JOIN offline_operations USING (account_id) "
-                                    "WHERE signed_in = 0 AND state <= 5 AND discard_wanted = 0 "
+                                    "WHERE signed_in = 0 AND state " SQL_IS_UNFINISHED
+                                    " AND discard_wanted = 0 "
                                     "AND ? || account_id NOT IN (SELECT key FROM meta) "
                                     "GROUP BY account_id ORDER BY sign_in_number DESC"),
                      readSummary, replacedAccountKeyPrefix);
@@ -176,9 +174,8 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
 
 Result<qint64> AccountRepository::localEntryCount() const
 {
-    const auto target = current();
-    TRY_ASSIGN(const auto accounts,
-               target ? transferSources(target->id) : Result<QList<AccountId>>(target.error()));
+    TRY_ASSIGN(const auto target, current());
+    TRY_ASSIGN(const auto accounts, transferSources(target.id));
     qint64 total = 0;
     for (const AccountId source : accounts) {
         TRY_ASSIGN(

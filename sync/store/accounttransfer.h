@@ -13,9 +13,9 @@ namespace daybook {
 class Transaction;
 struct StoreContext;
 
-/// Moves entries into an account after sign-in, and discards unsynced changes at sign-out.
+/// Moves entries from the local-only account, or from a replaced account, into a signed-in account.
 ///
-/// Both work in short transactions that do not delay saves. Use it only in the thread that created it.
+/// Works in short transactions that do not delay saves. Use it only in the thread that created it.
 class AccountTransfer
 {
 public:
@@ -31,27 +31,6 @@ public:
     /// \returns the number of transferred entries; 0 if none is left or the account is signed out.
     Result<qint64> transferBatch();
 
-    /// Returns the entries that have unsynced changes, including deletions, oldest first. Canceled changes
-    /// are excluded.
-    ///
-    /// The server version of each entry is set to the base version of its change.
-    Result<QList<Entry>> unsyncedEntries() const;
-    /// Selects how discard() treats an operation that may have reached the server.
-    enum class InFlightPolicy {
-        Cancel, ///< cancels it like EntryStore::discardChange()
-        Keep    ///< keeps it queued, so that an exported change is not reverted on the server
-    };
-    /// Discards the unsynced changes of \p entries and erases their data from the database file. Entries that
-    /// have changed since they were listed are skipped.
-    ///
-    /// Their words remain in the search index until purgeSearchIndex() has finished.
-    /// \returns the number of discarded entries.
-    Result<qint64> discard(const QList<Entry> &entries, InFlightPolicy policy = InFlightPolicy::Cancel);
-    /// Performs one step of removing discarded words from the search index. A step takes a few milliseconds.
-    /// \returns true if more steps are needed, which includes the case that a reader prevents truncating the
-    /// WAL.
-    Result<bool> purgeSearchIndex();
-
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
@@ -59,10 +38,8 @@ private:
     explicit AccountTransfer(std::unique_ptr<StoreContext> context);
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
     Result<void> transferEntry(Transaction &transaction, AccountId source, const Entry &entry);
-    Result<void> eraseUnsentData(Transaction &transaction, const ClientEntryId &id);
 
     std::unique_ptr<StoreContext> m_context;
-    QString m_purgeRequestId; ///< the request that purgeSearchIndex() is working on
 };
 
 } // namespace daybook

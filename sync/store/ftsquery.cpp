@@ -40,10 +40,11 @@ Result<QStringList> tokenizeSearch(Connection &connection, QString text)
     for (const char16_t character : {accountMark, byteOrderMark})
         text.replace(QChar(character), QLatin1Char(' '));
     TRY(execute(connection, QStringLiteral("REPLACE INTO temp.searched (rowid, words) VALUES (1, ?)"), text));
-    const auto words =
-        selectAll(connection, QStringLiteral("SELECT term FROM temp.searched_words WHERE term <> '' LIMIT ?"),
-                  readText, maxSearchWords);
-    return words ? Result<QStringList>(QStringList(*words)) : Result<QStringList>(words.error());
+    TRY_ASSIGN(const auto words,
+               selectAll(connection,
+                         QStringLiteral("SELECT term FROM temp.searched_words WHERE term <> '' LIMIT ?"),
+                         readText, maxSearchWords));
+    return QStringList(words);
 }
 
 /// Rewrites \p prefix as an OR of whole terms and indexed prefixes, unless there are too many.
@@ -62,19 +63,18 @@ Result<QString> expandPrefix(Connection &connection, const QString &prefix)
     // bounds.
     TRY_ASSIGN(
         const auto terms,
-        selectAll(
-            connection,
-            QStringLiteral(
-                "WITH RECURSIVE known (word) AS ("
-                "SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
-                "WHERE term >= @beginning AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
-                "UNION ALL SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
-                "WHERE term >= word || char(iif(length(word) = @length, 0x10FFFF, 1)) "
-                "AND term < @beginning || char(0x10FFFF) ORDER BY term LIMIT 1) "
-                "FROM known WHERE word IS NOT NULL) "
-                "SELECT '\"' || word || iif(length(word) = @length, '\"*', '\"') "
-                "FROM known WHERE word IS NOT NULL LIMIT @most"),
-            readText, length, prefix, maxPrefixAlternatives + 1));
+        selectAll(connection,
+                  QStringLiteral(
+                      "WITH RECURSIVE known (word) AS ("
+                      "SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
+                      "WHERE term >= @prefix AND term < @prefix || char(0x10FFFF) ORDER BY term LIMIT 1) "
+                      "UNION ALL SELECT (SELECT substr(term, 1, @length) FROM temp.known_words "
+                      "WHERE term >= word || char(iif(length(word) = @length, 0x10FFFF, 1)) "
+                      "AND term < @prefix || char(0x10FFFF) ORDER BY term LIMIT 1) "
+                      "FROM known WHERE word IS NOT NULL) "
+                      "SELECT '\"' || word || iif(length(word) = @length, '\"*', '\"') "
+                      "FROM known WHERE word IS NOT NULL LIMIT @limit"),
+                  readText, length, prefix, maxPrefixAlternatives + 1));
     const bool canExpand = !terms.isEmpty() && terms.size() <= maxPrefixAlternatives;
     return canExpand ? QLatin1Char('(') + QStringList(terms).join(QLatin1String(" OR ")) + QLatin1Char(')')
                      : prefixQuery;
@@ -89,17 +89,15 @@ QString accountExpression(AccountId account)
 
 Result<QString> searchExpression(Connection &connection, AccountId account, const EntryFilter &filter)
 {
-    const auto prefixes = tokenizeSearch(connection, filter.search);
-    if (!prefixes || prefixes->isEmpty())
-        return prefixes ? Result<QString>(QString()) : Result<QString>(prefixes.error());
+    TRY_ASSIGN(const auto prefixes, tokenizeSearch(connection, filter.search));
+    if (prefixes.isEmpty())
+        return QString();
     TRY_ASSIGN(const auto categoryWords, tokenizeSearch(connection, filter.category.value_or(QString())));
     const QLatin1StringView andOperator(" AND ");
     QString expression = accountExpression(account);
-    for (const QString &prefix : *prefixes) {
-        const auto expanded = expandPrefix(connection, prefix);
-        if (!expanded)
-            return expanded;
-        expression += andOperator + *expanded;
+    for (const QString &prefix : prefixes) {
+        TRY_ASSIGN(const auto expanded, expandPrefix(connection, prefix));
+        expression += andOperator + expanded;
     }
     for (const QString &word : categoryWords)
         expression += andOperator + quoted(word);

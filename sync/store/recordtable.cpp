@@ -1,9 +1,10 @@
 #include "sync/store/recordtable.h"
 
+#include "sync/queue/lease.h"
 #include "sync/queue/operationqueue.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
-#include "sync/store/syncstore.h"
 #include "sync/testhooks/mutant.h"
 
 #include <limits>
@@ -111,7 +112,7 @@ Result<QList<ClientEntryId>> RecordTable::rejectedWith(const QString &errorCode)
 
 Result<void> RecordTable::insert(Transaction &transaction, const Entry &entry)
 {
-    const auto inserted = execute(
+    TRY(execute(
         m_connection,
         QStringLiteral("INSERT INTO entries (position, recorded_at, account_id, local_id, value, "
                        "recorded_offset, category, note, deleted, sync_state, sync_error, next_attempt_at) "
@@ -120,11 +121,11 @@ Result<void> RecordTable::insert(Transaction &transaction, const Entry &entry)
             .arg(freePositionSql()),
         entry.fields.recordedAt.instant, m_account, entry.id, entry.fields.value,
         entry.fields.recordedAt.utcOffset, entry.fields.category, entry.fields.note, entry.deleted,
-        entry.sync.state, entry.sync.errorCode, entry.sync.nextAttemptAt);
-    if (!inserted || !entry.server)
-        return inserted;
-    const auto updated = updateServerState(transaction, entry.id, *entry.server);
-    return updated ? Result<void>() : updated.error();
+        entry.sync.state, entry.sync.errorCode, entry.sync.nextAttemptAt));
+    if (!entry.server)
+        return {};
+    TRY(updateServerState(transaction, entry.id, *entry.server));
+    return {};
 }
 
 Result<bool> RecordTable::insertSynced(Transaction &, const ClientEntryId &id, const ServerState &server)
@@ -189,26 +190,27 @@ Result<QSet<ClientEntryId>> RecordTable::markSynced(Transaction &,
     for (const auto &[lease, outcome, server] : acknowledgments)
         rows.append(
             QJsonArray{lease.operation.sequence, lease.attemptNumber, server.version, server.entryId});
-    const auto ids = selectAll(
-        m_connection,
-        QStringLiteral("UPDATE entries SET server_id = ifnull(nullif(known_id, ''), server_id), "
-                       "version = known_version, server_value = NULL, server_recorded_at = NULL, "
-                       "server_recorded_offset = NULL, server_category = NULL, server_note = NULL, "
-                       "server_deleted = NULL, server_epoch = %1, sync_state = 0, sync_error = '', "
-                       "next_attempt_at = NULL "
-                       "FROM (SELECT local_entity_id, item.value ->> 2 AS known_version, "
-                       "item.value ->> 3 AS known_id FROM json_each(?) AS item JOIN offline_operations "
-                       "ON seq = item.value ->> 0 AND attempt_count = item.value ->> 1 "
-                       "WHERE state = 1 AND discard_wanted = 0) "
-                       "WHERE account_id = ? AND local_id = local_entity_id AND deleted = 0 "
-                       "AND (ifnull(version, -1) < known_version OR server_epoch < %1) AND NOT EXISTS "
-                       "(SELECT 1 FROM offline_operations AS other WHERE other.account_id = ? "
-                       "AND other.local_entity_id = local_id AND other.state <= 5 AND other.state <> 1) "
-                       "RETURNING local_id")
-            .arg(currentEpochSql),
-        readId, rows, m_account, m_account);
-    return ids ? Result<QSet<ClientEntryId>>(QSet(ids->begin(), ids->end()))
-               : Result<QSet<ClientEntryId>>(ids.error());
+    TRY_ASSIGN(const auto ids,
+               selectAll(m_connection,
+                         QStringLiteral(
+                             "UPDATE entries SET server_id = ifnull(nullif(known_id, ''), server_id), "
+                             "version = known_version, server_value = NULL, server_recorded_at = NULL, "
+                             "server_recorded_offset = NULL, server_category = NULL, server_note = NULL, "
+                             "server_deleted = NULL, server_epoch = %1, sync_state = 0, sync_error = '', "
+                             "next_attempt_at = NULL "
+                             "FROM (SELECT local_entity_id, item.value ->> 2 AS known_version, "
+                             "item.value ->> 3 AS known_id FROM json_each(?) AS item JOIN offline_operations "
+                             "ON seq = item.value ->> 0 AND attempt_count = item.value ->> 1 "
+                             "WHERE state " SQL_IS_SENDING " AND discard_wanted = 0) "
+                             "WHERE account_id = ? AND local_id = local_entity_id AND deleted = 0 "
+                             "AND (ifnull(version, -1) < known_version OR server_epoch < %1) AND NOT EXISTS "
+                             "(SELECT 1 FROM offline_operations AS other WHERE other.account_id = ? "
+                             "AND other.local_entity_id = local_id AND other.state " SQL_IS_UNFINISHED
+                             " AND other.state " SQL_IS_NOT_SENDING ") "
+                             "RETURNING local_id")
+                             .arg(currentEpochSql),
+                         readId, rows, m_account, m_account));
+    return QSet(ids.begin(), ids.end());
 }
 
 Result<void> RecordTable::clearServerState(Transaction &, const ClientEntryId &id)

@@ -21,14 +21,10 @@ constexpr int maxRevisionsInDetails = 100;
 Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &databasePath, AccountId account,
                                                          Clock &clock, Random &random)
 {
-    auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
-    auto owner = AccountRepository(**connection).byId(account);
-    if (!owner)
-        return owner.error();
+    TRY_ASSIGN(auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(auto owner, AccountRepository(*connection).byId(account));
     return std::unique_ptr<StoreContext>(
-        new StoreContext(*std::move(connection), *std::move(owner), clock, random));
+        new StoreContext(std::move(connection), std::move(owner), clock, random));
 }
 
 StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Account owner, Clock &clock_,
@@ -61,12 +57,10 @@ Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Clie
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Operation &head)
 {
     failpoint(Failpoint::OperationsMoved);
-    const auto backoffAttempts = head.state == OperationState::RetryWaiting
-                                     ? attempts.backoffAttemptCount(head.id)
-                                     : Result<qint64>(0);
-    return backoffAttempts
-               ? entries.setStatus(transaction, head.entryId, syncStatusOf(head, *backoffAttempts))
-               : backoffAttempts.error();
+    TRY_ASSIGN(const auto backoffAttempts, head.state == OperationState::RetryWaiting
+                                               ? attempts.backoffAttemptCount(head.id)
+                                               : Result<qint64>(0));
+    return entries.setStatus(transaction, head.entryId, syncStatusOf(head, backoffAttempts));
 }
 
 Result<void> StoreContext::applyServerState(Transaction &transaction, const Entry &entry,
@@ -106,7 +100,7 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Cli
 
 Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
 {
-    TRY(ReadTransaction::begin(*connection));
+    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     TRY_ASSIGN(const auto entry, entries.find(id));
     if (!entry)
         return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};

@@ -76,12 +76,10 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, 
                                                    const QString &leaseOwner, Clock &clock, Random &random,
                                                    DeadOwnerCheck isOwnerDead)
 {
-    auto context = StoreContext::open(databasePath, account, clock, random);
-    if (!context)
-        return context.error();
-    TRY_ASSIGN(const auto installId, AccountRepository(*(*context)->connection).installId());
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
+    TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
-        *std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
+        std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
 }
 
 SyncStore::SyncStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
@@ -131,8 +129,8 @@ Result<ChangedEntries> SyncStore::recordAcknowledged(const QList<Acknowledgment>
         changed.append(lease.operation.entryId);
     }
     return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
-        const auto acknowledged = Reconciler(*d->context).acknowledge(transaction, acknowledgments);
-        return acknowledged ? Result<ChangedEntries>(changed) : Result<ChangedEntries>(acknowledged.error());
+        TRY(Reconciler(*d->context).acknowledge(transaction, acknowledgments));
+        return changed;
     });
 }
 
@@ -188,8 +186,8 @@ Result<ChangedEntries> SyncStore::Private::finishCanceled(Transaction &transacti
                                                           const AttemptOutcome &outcome)
 {
     TRY(leases.finishAttempt(transaction, operation, outcome, OperationState::PermanentFailed));
-    const auto resolved = FailedOperations(*context).replaceCanceled(transaction, operation.entryId);
-    return resolved ? Result<ChangedEntries>({operation.entryId}) : Result<ChangedEntries>(resolved.error());
+    TRY(FailedOperations(*context).replaceCanceled(transaction, operation.entryId));
+    return ChangedEntries{operation.entryId};
 }
 
 Result<ChangedEntries> SyncStore::Private::handleConflict(Transaction &transaction, const Lease &lease,
@@ -250,8 +248,8 @@ Result<bool> SyncStore::setBackoffState(const BackoffState &expected, const Back
         TRY_ASSIGN(const auto stored, accounts.backoffState(account().id));
         if (stored != expected)
             return false;
-        const auto written = accounts.setBackoffState(transaction, account().id, state);
-        return written ? Result<bool>(true) : Result<bool>(written.error());
+        TRY(accounts.setBackoffState(transaction, account().id, state));
+        return true;
     });
 }
 
@@ -262,8 +260,8 @@ Result<BackoffState> SyncStore::backoffState() const
 
 Result<int> SyncStore::backoffAttemptCount(const OperationId &id) const
 {
-    const auto count = d->context->attempts.backoffAttemptCount(id);
-    return count ? Result<int>(static_cast<int>(*count)) : Result<int>(count.error());
+    TRY_ASSIGN(const auto count, d->context->attempts.backoffAttemptCount(id));
+    return static_cast<int>(count);
 }
 
 Result<std::optional<Instant>> SyncStore::nextReadyAt() const { return d->leases.nextReadyAt(); }

@@ -4,8 +4,9 @@
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/core/result.h"
-#include "sync/record/attempt.h"
-#include "sync/record/operation.h"
+#include "sync/queue/backoffstate.h"
+#include "sync/queue/lease.h"
+#include "sync/store/pulltypes.h"
 
 #include <QList>
 
@@ -13,96 +14,6 @@
 #include <memory>
 
 namespace daybook {
-
-constexpr Milliseconds leaseDuration = std::chrono::seconds(90);
-
-/// Returns true if the given lease owner has provably ended.
-using DeadOwnerCheck = std::function<bool(const QString &owner)>;
-
-/// The exclusive right to send one operation for a limited time.
-struct Lease
-{
-    Operation operation; ///< in state Sending, with this attempt counted
-    int attemptNumber = 0;
-};
-
-/// The classified result of an attempt, as stored in the attempt log.
-struct AttemptOutcome
-{
-    AttemptResult result = AttemptResult::Unknown;
-    int httpStatus = 0;
-    QString errorCode;   ///< also stored as the operation's last error if the attempt failed
-    QString errorDetail; ///< may be displayed; never contains user data
-    bool replayed = false;
-    bool countsTowardBackoff = true;
-    std::optional<int> receiptStatus{}; ///< the operation's original HTTP status, if a receipt confirmed it
-};
-
-/// Reports that the server has executed an operation.
-struct Acknowledgment
-{
-    Lease lease;
-    AttemptOutcome outcome;
-    ServerState server; ///< the resulting server state
-};
-
-/// The entries that a write has changed and that views must reload. Empty if an outcome was ignored because
-/// its lease was lost.
-using ChangedEntries = QList<ClientEntryId>;
-
-/// The result of acquiring leases.
-struct LeaseResult
-{
-    QList<Lease> leases;
-    ChangedEntries changed; ///< includes entries with reclaimed or quarantined operations
-};
-
-/// An item of the server's change feed.
-struct RemoteEntry
-{
-    ClientEntryId id;
-    ServerState server;
-};
-
-/// The position from which the next page of changes is requested.
-struct PullCheckpoint
-{
-    QString cursor;           ///< opaque; empty for the start of the feed
-    qint64 deletionCount = 0; ///< number of responses so far that reported a deletion
-
-    bool operator==(const PullCheckpoint &) const = default;
-};
-
-/// The result of applying a page of changes.
-struct PullResult
-{
-    ChangedEntries changed;
-    bool isApplied = true;   ///< false if the page was ignored because the checkpoint had changed
-    bool isUpToDate = false; ///< true if no further page or scan step is needed
-};
-
-/// A waiting period. It also expires if the clock is set back to before its start.
-struct BackoffPeriod
-{
-    Instant startedAt;
-    Milliseconds length{};
-
-    Instant endsAt() const { return startedAt + length; }
-    bool hasExpired(Instant now) const { return now < startedAt || now >= endsAt(); }
-    bool operator==(const BackoffPeriod &) const = default;
-};
-
-/// The persistent backoff state of an account.
-struct BackoffState
-{
-    std::optional<BackoffPeriod> block; ///< imposed by the server on the whole account
-    QString blockedReason;              ///< a protocol code, or empty
-    int probeStep = 0;                  ///< number of consecutive probes that could not reach the server
-
-    bool isBlocked(Instant now) const { return block && !block->hasExpired(now); }
-
-    bool operator==(const BackoffState &) const = default;
-};
 
 /// Provides the sync worker with access to the operation queue and the change cursor of one account.
 ///
@@ -180,8 +91,8 @@ public:
     /// changes are kept. \p isLast is true if the server has no further changes.
     Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
                                     const QString &cursor, bool isLast);
-    /// Resets the cursor and starts a new server epoch. Call this if the server rejects the cursor of \p
-    /// checkpoint because its database was restored.
+    /// Resets the cursor and starts a new server epoch. Call this if the server rejects the
+    /// checkpoint's cursor because its database was restored.
     Result<void> beginFullResync(const PullCheckpoint &checkpoint);
 
     /// Runs one Retention step over about \p rows operations and attempts. Returns true if more work remains.

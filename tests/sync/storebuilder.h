@@ -111,7 +111,7 @@ inline void buildAccounts(StoreBuilder &store)
 VALUES (2, 'https://a.example', 'a2', 'ann', '', 1, 'c1'), (3, 'https://a.example', 'a3', 'bob', '', 0, ''))"));
     store.addEntry(1, 1, "local", SyncState::LocalOnly, {});
     store.addEntry(3, 2, "other", SyncState::Synced, 1);
-    store.addEntry(3, 3, "others-waiting", SyncState::Pending, {});
+    store.addEntry(3, 3, "other-waiting", SyncState::Pending, {});
 }
 
 /// Adds an entry in every sync state to account 2.
@@ -150,7 +150,7 @@ SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHER
     store.run(QStringLiteral(
         "UPDATE entries SET sync_error = 'RATE_LIMITED', next_attempt_at = 15 WHERE category = 'retry'"));
 
-    store.addEntry(2, 15, "refused", SyncState::NeedsAttention, {});
+    store.addEntry(2, 15, "rejected", SyncState::NeedsAttention, {});
     store.addOperation(7, 2, 15, CreateEntry, PermanentFailed);
     store.addAttempt(7, AttemptResult::Rejected);
 
@@ -168,7 +168,7 @@ SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHER
     store.run(QStringLiteral(
         "UPDATE offline_operations SET payload_version = 9, payload_json = x'00' WHERE seq = 10"));
 
-    store.addEntry(2, 19, "given-up", SyncState::Synced, 1);
+    store.addEntry(2, 19, "discarded", SyncState::Synced, 1);
     store.addOperation(11, 2, 19, UpdateEntry, Discarded, 1);
     store.addAttempt(11, AttemptResult::Rejected);
 

@@ -25,8 +25,9 @@ Q_SIGNALS:
 
 /// Runs the job that \p makeJob creates on the main thread. \p readSecret extracts the secret from a
 /// successful job.
-template<typename MakeJob, typename Read>
-void runKeychainJob(QObject *context, const KeychainCallback &callback, MakeJob makeJob, Read readSecret)
+template<typename MakeJob, typename ReadSecret>
+void runKeychainJob(QObject *context, const KeychainCallback &callback, MakeJob makeJob,
+                    ReadSecret readSecret)
 {
     const auto relay = std::make_shared<KeychainRelay>();
     QObject::connect(relay.get(), &KeychainRelay::finished, context, callback);

@@ -41,8 +41,8 @@ TokenProvider::TokenProvider(Account account, Transport &transport, TokenStore &
 
 TokenProvider::~TokenProvider() = default;
 
-template<typename Step>
-auto TokenProvider::guarded(Step callback)
+template<typename Callback>
+auto TokenProvider::guarded(Callback callback)
 {
     return [callback = std::move(callback), generation = *m_generation,
             weakGeneration = std::weak_ptr(m_generation)](auto &&...arguments) {
@@ -215,14 +215,14 @@ void TokenProvider::fail(TokenResultKind kind, const Error &error, std::optional
     finish({kind, {}, retryAfter, error});
 }
 
-void TokenProvider::finish(const TokenResult &finish)
+void TokenProvider::finish(const TokenResult &result)
 {
     m_isBusy = false;
     m_lock.reset();
     m_call.reset();
     const std::vector<Handler> handlers = std::exchange(m_pendingHandlers, {});
     for (const Handler &handler : handlers)
-        handler(finish);
+        handler(result);
 }
 
 } // namespace daybook

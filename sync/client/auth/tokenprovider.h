@@ -82,10 +82,10 @@ private:
     void useTokens(const TokenPair &tokens, std::optional<Instant> refreshedAt);
     void endSession();
     void fail(TokenResult::Kind kind, const Error &error, std::optional<Milliseconds> retryAfter = {});
-    void finish(const TokenResult &finish);
+    void finish(const TokenResult &result);
     /// Wraps \p callback so that it does nothing after this object is destroyed or reset.
-    template<typename Step>
-    auto guarded(Step callback);
+    template<typename Callback>
+    auto guarded(Callback callback);
 
     Account m_account;
     Transport &m_transport;

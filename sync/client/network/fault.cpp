@@ -86,8 +86,9 @@ Result<Fault> parseFaultKind(QStringView text)
             continue;
         Fault fault;
         fault.kind = candidate.kind;
-        const auto applied = hasParameter ? applyFaultParameter(fault, kind) : Result<void>();
-        return applied ? Result<Fault>(fault) : Result<Fault>(applied.error());
+        if (hasParameter)
+            TRY(applyFaultParameter(fault, kind));
+        return fault;
     }
     return invalidFaultError(QStringLiteral("fault: unknown kind \"%1\"; use lose-request, lose-reply, "
                                             "cut-reply, endless-reply, latency=MS, status=CODE, html or mix")
@@ -123,14 +124,14 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
 Result<Fault> Fault::fromText(const QString &text)
 {
     const QList<QStringView> parts = QStringView(text).split(QLatin1Char(','));
-    Result<Fault> fault = parseFaultKind(parts.first());
+    TRY_ASSIGN(Fault fault, parseFaultKind(parts.first()));
     QList<QStringView> seen;
-    for (qsizetype i = 1; fault && i < parts.size(); ++i) {
+    for (qsizetype i = 1; i < parts.size(); ++i) {
         const QStringView name = splitFaultOption(parts[i]).name;
         if (seen.contains(name))
             return invalidFaultError(
                 QStringLiteral("fault: duplicate option \"%1\"").arg(parts[i].toString()));
-        TRY(applyFaultOption(*fault, parts[i]));
+        TRY(applyFaultOption(fault, parts[i]));
         seen.append(name);
     }
     return fault;

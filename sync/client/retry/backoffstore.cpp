@@ -4,9 +4,8 @@ namespace daybook {
 
 Result<void> BackoffStore::load()
 {
-    TRY_ASSIGN(const auto backoff, m_store.backoffState());
-    m_storedState = backoff;
-    m_stateMachine.restoreBackoff(backoff, m_clock.now());
+    TRY_ASSIGN(m_storedState, m_store.backoffState());
+    m_stateMachine.restoreBackoff(m_storedState, m_clock.now());
     return {};
 }
 

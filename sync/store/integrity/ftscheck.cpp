@@ -9,11 +9,11 @@ namespace {
 
 /// Uses the same tokenizer as the schema, but no prefix indexes.
 constexpr const char *referenceIndexSql[] = {
-    R"(CREATE VIRTUAL TABLE temp.indexed_anew USING fts5 (words, content = '', detail = none, columnsize = 0,
+    R"(CREATE VIRTUAL TABLE temp.reference_index USING fts5 (words, content = '', detail = none, columnsize = 0,
     tokenize = "unicode61 remove_diacritics 2 categories 'L* M* N* Co So'"))",
-    R"(INSERT INTO temp.indexed_anew (rowid, words) SELECT position, words FROM entry_words ORDER BY position)",
-    R"(CREATE VIRTUAL TABLE temp.words_anew USING fts5vocab ('temp', 'indexed_anew', 'row'))",
-    R"(CREATE VIRTUAL TABLE temp.words_found USING fts5vocab ('main', 'entries_search', 'row'))",
+    R"(INSERT INTO temp.reference_index (rowid, words) SELECT position, words FROM entry_words ORDER BY position)",
+    R"(CREATE VIRTUAL TABLE temp.reference_terms USING fts5vocab ('temp', 'reference_index', 'row'))",
+    R"(CREATE VIRTUAL TABLE temp.actual_terms USING fts5vocab ('main', 'entries_search', 'row'))",
 };
 
 /// Reports only the number of differing terms, because the terms are user data.
@@ -21,15 +21,14 @@ Result<void> compareIndexTerms(Connection &connection, IntegrityReport &report)
 {
     for (const char *statement : referenceIndexSql)
         TRY(execute(connection, QString::fromLatin1(statement)));
-    const auto differing = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
-    SELECT term, doc FROM temp.words_found UNION ALL SELECT term, doc FROM temp.words_anew)
+    TRY_ASSIGN(const auto differing,
+               selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM (SELECT term FROM (
+    SELECT term, doc FROM temp.actual_terms UNION ALL SELECT term, doc FROM temp.reference_terms)
 GROUP BY term, doc HAVING count(*) = 1))"),
-                                     readNumber);
-    if (!differing)
-        return differing.error();
-    if (*differing > 0)
+                         readNumber));
+    if (differing > 0)
         report.add(7,
-                   QStringLiteral("search: %1 terms of the index do not match the entries").arg(*differing));
+                   QStringLiteral("search: %1 terms of the index do not match the entries").arg(differing));
     return {};
 }
 
@@ -40,24 +39,20 @@ Result<void> compareIndexedEntries(Connection &connection, AccountId account, In
     const auto readId = [](const Statement &row) -> Result<ClientEntryId> {
         return row.id<ClientEntryId>(0);
     };
-    const auto missing =
-        selectAll(connection, QStringLiteral(R"(SELECT local_id FROM entries WHERE account_id = ?
+    TRY_ASSIGN(const auto missing,
+               selectAll(connection, QStringLiteral(R"(SELECT local_id FROM entries WHERE account_id = ?
 AND position NOT IN (SELECT rowid FROM entries_search WHERE entries_search MATCH ?))"),
-                  readId, account, expression);
-    if (!missing)
-        return missing.error();
-    for (const ClientEntryId &id : *missing)
+                         readId, account, expression));
+    for (const ClientEntryId &id : missing)
         report.add(7, QStringLiteral("entry %1 of account %2: is missing from the search index")
                           .arg(id.toString(), QString::number(account.key())));
-    const auto orphans = selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
+    TRY_ASSIGN(const auto orphans, selectOne(connection, QStringLiteral(R"(SELECT count(*) FROM entries_search
 WHERE entries_search MATCH ? AND NOT EXISTS (
     SELECT 1 FROM entries WHERE position = entries_search.rowid AND account_id = ?))"),
-                                   readNumber, expression, account);
-    if (!orphans)
-        return orphans.error();
-    if (*orphans > 0)
+                                             readNumber, expression, account));
+    if (orphans > 0)
         report.add(7, QStringLiteral("search: the index contains %1 nonexistent entries of account %2")
-                          .arg(QString::number(*orphans), QString::number(account.key())));
+                          .arg(QString::number(orphans), QString::number(account.key())));
     return {};
 }
 

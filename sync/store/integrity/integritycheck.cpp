@@ -215,7 +215,7 @@ void IntegrityReport::add(int invariant, const QString &detail)
 
 Result<IntegrityReport> checkIntegrity(Connection &connection)
 {
-    TRY(ReadTransaction::begin(connection));
+    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(connection));
     IntegrityReport report;
     TRY(checkDatabaseFile(connection, report));
     if (!report.isClean())

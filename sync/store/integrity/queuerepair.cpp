@@ -66,19 +66,15 @@ Result<void> enqueueLocalState(StoreContext &context, Transaction &transaction, 
 
 Result<void> repairEntry(StoreContext &context, Transaction &transaction, const ClientEntryId &id)
 {
-    const auto operations = context.queue.unfinishedOperations(id);
-    const auto entry = context.entries.find(id);
-    if (!operations || !entry)
-        return operations ? entry.error() : operations.error();
-    const bool isBaseLost =
-        operations->isEmpty() ||
-        (operations->first().type != OperationType::CreateEntry && !operations->first().baseVersion);
-    Result<void> done;
-    if (!*entry)
-        done = restoreEntryFromOperation(context, transaction, operations->last());
+    TRY_ASSIGN(const auto operations, context.queue.unfinishedOperations(id));
+    TRY_ASSIGN(const auto entry, context.entries.find(id));
+    const bool isBaseLost = operations.isEmpty() || (operations.first().type != OperationType::CreateEntry &&
+                                                     !operations.first().baseVersion);
+    if (!entry)
+        TRY(restoreEntryFromOperation(context, transaction, operations.last()));
     else if (isBaseLost)
-        done = enqueueLocalState(context, transaction, **entry);
-    return done ? context.updateSyncStatus(transaction, id, RevisionReason::Discarded) : done;
+        TRY(enqueueLocalState(context, transaction, *entry));
+    return context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
 }
 
 Result<void> repairAccount(StoreContext &context)

@@ -200,10 +200,8 @@ struct RecoveredDatabase
 };
 Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, bool isSchemaIntact)
 {
-    auto created = createEmptyDatabase(path, 0);
-    if (!created)
-        return created.error();
-    Connection &connection = **created;
+    TRY_ASSIGN(auto created, createEmptyDatabase(path, 0));
+    Connection &connection = *created;
     TRY_ASSIGN(const auto version, attachDamagedDatabase(connection, damaged));
     for (const auto &setting :
          {QStringLiteral("PRAGMA main.synchronous = NORMAL"), QStringLiteral("PRAGMA foreign_keys = OFF")})
@@ -217,7 +215,7 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
         TRY(copyTable(connection, table, *source));
     TRY(copyAttempts(connection));
     TRY(reassignOrphans(connection));
-    return RecoveredDatabase{path, std::move(source), *std::move(created), lost};
+    return RecoveredDatabase{path, std::move(source), std::move(created), lost};
 }
 
 /// Copies a file page by page. Unreadable pages are filled with zeros, so that the other pages keep their
@@ -243,7 +241,9 @@ bool copyPages(const QString &from, const QString &to)
 Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
 {
     const QString newPath = copy + QLatin1StringView(".new");
-    TRY(createEmptyDatabase(newPath, latestSchemaVersion()));
+    // The connection closes after this statement, which moves the new pages from the WAL into the file.
+    if (const auto connection = createEmptyDatabase(newPath, latestSchemaVersion()); !connection)
+        return connection.error();
     const Error diskFull{ErrorKind::DiskFull, QStringLiteral("cannot copy %1").arg(damaged)};
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
@@ -279,10 +279,9 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
     copied = copyReadable(directory.filePath(QStringLiteral("second")), copyPath, false);
     if (copied || !isCorruptionError(copied.error()))
         return copied;
-    const QString emptyPath = directory.filePath(QStringLiteral("nothing"));
-    auto empty = createEmptyDatabase(emptyPath, latestSchemaVersion());
-    return empty ? Result<RecoveredDatabase>(RecoveredDatabase{emptyPath, nullptr, *std::move(empty), {}})
-                 : Result<RecoveredDatabase>(empty.error());
+    const QString emptyPath = directory.filePath(QStringLiteral("empty"));
+    TRY_ASSIGN(auto empty, createEmptyDatabase(emptyPath, latestSchemaVersion()));
+    return RecoveredDatabase{emptyPath, nullptr, std::move(empty), {}};
 }
 
 /// Moves the recovered database to \p path and returns the path of the kept damaged file.

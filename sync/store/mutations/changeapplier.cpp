@@ -119,47 +119,42 @@ Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEnt
 {
     RecordTable &entries = m_context.entries;
     if (!remote.server.deleted) {
-        const auto isNew = entries.insertSynced(transaction, remote.id, remote.server);
-        if (!isNew || (*isNew && !isResyncing))
-            return isNew;
-        if (*isNew) {
-            const auto enqueued = enqueueLostDeletion(transaction, remote);
-            return enqueued ? isNew : Result<bool>(enqueued.error());
+        TRY_ASSIGN(const auto isNew, entries.insertSynced(transaction, remote.id, remote.server));
+        if (isNew) {
+            if (isResyncing)
+                TRY(enqueueLostDeletion(transaction, remote));
+            return true;
         }
     }
     TRY_ASSIGN(const auto previous,
                isResyncing ? entries.find(remote.id) : Result<std::optional<Entry>>(std::nullopt));
-    const auto isNewer = entries.updateServerState(transaction, remote.id, remote.server);
-    if (!isNewer || !*isNewer)
-        return isNewer;
-    const auto updated =
-        updateLocalState(transaction, remote.id, hasServerLostChange(remote.server, previous));
-    return updated ? Result<bool>(true) : Result<bool>(updated.error());
+    TRY_ASSIGN(const auto isNewer, entries.updateServerState(transaction, remote.id, remote.server));
+    if (!isNewer)
+        return false;
+    TRY(updateLocalState(transaction, remote.id, hasServerLostChange(remote.server, previous)));
+    return true;
 }
 
 /// Updates the local state and the queue after the entry's server state has changed.
 Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const ClientEntryId &id, bool isLost)
 {
-    const auto operations = m_context.queue.unfinishedOperations(id);
-    const auto entry = m_context.entries.find(id);
-    if (!operations || !entry)
-        return operations ? entry.error() : operations.error();
-    if (operations->isEmpty() || isMutant(Mutant::PullOverwritesUnsynced))
-        return isLost ? enqueueLostRecord(transaction, **entry)
-                      : m_context.applyServerState(transaction, **entry, RevisionReason::ChangedRemotely);
-    if (isResolvedElsewhere(operations->first(), **entry)) {
-        const auto replaced = m_context.replaceOperations(transaction, id, nullptr);
-        return replaced ? m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely)
-                        : replaced;
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
+    TRY_ASSIGN(const auto entry, m_context.entries.find(id));
+    if (operations.isEmpty() || isMutant(Mutant::PullOverwritesUnsynced))
+        return isLost ? enqueueLostRecord(transaction, *entry)
+                      : m_context.applyServerState(transaction, *entry, RevisionReason::ChangedRemotely);
+    if (isResolvedElsewhere(operations.first(), *entry)) {
+        TRY(m_context.replaceOperations(transaction, id, nullptr));
+        return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
     }
-    const Operation &last = operations->last();
+    const Operation &last = operations.last();
     if (!last.cancelRequested)
         return {};
     // The server has lost the state before the canceled operation, so send that state after the cancellation.
-    if (isLost && !(*entry)->deleted && !(*entry)->server)
+    if (isLost && !entry->deleted && !entry->server)
         return m_context.queue.append(transaction,
-                                      makeOperation(**entry, m_context.random, m_context.clock.now()));
-    return m_context.revertLocalState(transaction, last, **entry, RevisionReason::ChangedRemotely);
+                                      makeOperation(*entry, m_context.random, m_context.clock.now()));
+    return m_context.revertLocalState(transaction, last, *entry, RevisionReason::ChangedRemotely);
 }
 
 /// Keeps an entry deleted if this device deleted it and a restore has brought it back.
@@ -209,10 +204,10 @@ Result<bool> ChangeApplier::scanForLostEntries(Transaction &transaction, qint64 
     if (scanned.size() == entriesPerScan)
         return true;
     m_scanEpoch.reset();
-    const auto compared = execute(
-        *m_context.connection, QStringLiteral("UPDATE accounts SET compared_epoch = ? WHERE account_id = ?"),
-        epoch, m_context.account.id);
-    return compared ? Result<bool>(false) : Result<bool>(compared.error());
+    TRY(execute(*m_context.connection,
+                QStringLiteral("UPDATE accounts SET compared_epoch = ? WHERE account_id = ?"), epoch,
+                m_context.account.id));
+    return false;
 }
 
 } // namespace daybook

@@ -75,8 +75,8 @@ std::optional<EntryFields> mergeBase(const QList<Operation> &operations);
 /// Returns the server state without the effect of the \p canceled operation, which that state may already
 /// include.
 ///
-/// An empty result means that the entry is deleted, for example if the operation restored it from \p
-/// tombstone.
+/// An empty result means that the entry is deleted, for example if the operation restored it from
+/// \p tombstone.
 std::optional<EntryFields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
                                         const std::optional<ServerState> &tombstone = {});
 

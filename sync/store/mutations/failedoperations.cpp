@@ -68,8 +68,8 @@ Result<bool> FailedOperations::retryRejected(Transaction &transaction, const Cli
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
     if (!head || !isRetryable(*head) || head->lastErrorCode != errorCode)
         return false;
-    const auto retried = retry(transaction, id);
-    return retried ? Result<bool>(true) : Result<bool>(retried.error());
+    TRY(retry(transaction, id));
+    return true;
 }
 
 Result<void> FailedOperations::discard(Transaction &transaction, const ClientEntryId &id)
@@ -88,15 +88,14 @@ Result<void> FailedOperations::discard(Transaction &transaction, const ClientEnt
     const auto lost = lostMergeBase(head, *entry);
     if (!lost)
         return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
-    const auto updated =
-        m_context.updateLocalState(transaction, *entry, lost->fields, RevisionReason::Discarded);
-    return updated ? ChangeApplier(m_context).enqueueLostRecord(transaction, *lost) : updated;
+    TRY(m_context.updateLocalState(transaction, *entry, lost->fields, RevisionReason::Discarded));
+    return ChangeApplier(m_context).enqueueLostRecord(transaction, *lost);
 }
 
 Result<bool> FailedOperations::mayHaveArrived(const ClientEntryId &id) const
 {
-    const auto pending = m_writer.pendingOperations(id);
-    return pending ? Result<bool>(pending->mayHaveArrived) : Result<bool>(pending.error());
+    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
+    return pending.mayHaveArrived;
 }
 
 /// Reverts the local state immediately and requests cancellation. If the server has executed the operation,
@@ -105,11 +104,8 @@ Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction
                                                         const Entry &entry)
 {
     const auto lost = lostMergeBase(head, entry);
-    const auto updated =
-        lost ? m_context.updateLocalState(transaction, entry, lost->fields, RevisionReason::Discarded)
-             : m_context.revertLocalState(transaction, head, entry, RevisionReason::Discarded);
-    if (!updated)
-        return updated;
+    TRY(lost ? m_context.updateLocalState(transaction, entry, lost->fields, RevisionReason::Discarded)
+             : m_context.revertLocalState(transaction, head, entry, RevisionReason::Discarded));
     TRY(m_context.queue.discardUnsent(transaction, head.entryId, m_context.clock.now()));
     TRY(m_writer.requestCancel(transaction, head));
     if (lost) // Resend the lost state after the canceled operation.
@@ -147,8 +143,8 @@ Result<void> FailedOperations::cancelIfSuperseded(Transaction &transaction, cons
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     if (operations.size() < 2 || operations.first().cancelRequested)
         return {};
-    const auto marked = m_writer.requestCancel(transaction, operations.first());
-    return marked ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : marked;
+    TRY(m_writer.requestCancel(transaction, operations.first()));
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
 Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
@@ -192,8 +188,8 @@ Result<void> FailedOperations::recheck(Transaction &transaction, const ClientEnt
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
     if (!head || head->state != OperationState::Quarantined || !isReadable(*head))
         return unblockDeletion(transaction, id);
-    const auto requeued = m_writer.requeue(transaction, *head);
-    return requeued ? m_context.updateSyncStatus(transaction, id, RevisionReason::Edited) : requeued;
+    TRY(m_writer.requeue(transaction, *head));
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
 } // namespace daybook

@@ -44,8 +44,9 @@ Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &
     operation.mayExistOnServer = mayExistOnServer;
     const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
     const Entry entry{id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
-    if (const auto inserted = m_context.entries.insert(transaction, entry); !inserted || localOnly)
-        return inserted;
+    TRY(m_context.entries.insert(transaction, entry));
+    if (localOnly)
+        return {};
     failpoint(Failpoint::EntryInserted);
     const auto appended = m_context.queue.append(transaction, operation);
     failpoint(Failpoint::OperationInserted);
@@ -122,10 +123,9 @@ Result<void> MutationWriter::write(Transaction &transaction, const Entry &before
     if (localOnly && mutation.isDeletion())
         return m_context.entries.remove(transaction, before.id);
     const EntryFields &fields = mutation.fields ? *mutation.fields : before.fields;
-    if (const auto done =
-            m_context.entries.updateLocalState(transaction, before.id, fields, mutation.isDeletion());
-        !done || localOnly)
-        return done;
+    TRY(m_context.entries.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
+    if (localOnly)
+        return {};
     failpoint(Failpoint::EntryInserted);
     TRY(enqueue(transaction, before, mutation, pending));
     failpoint(Failpoint::OperationInserted);
@@ -203,10 +203,8 @@ Result<void> MutationWriter::requestCancel(Transaction &transaction, const Opera
 /// Only the first operation can have been sent, so only its attempts are examined.
 Result<PendingOperations> MutationWriter::pendingOperations(const ClientEntryId &id) const
 {
-    auto operations = m_context.queue.unfinishedOperations(id);
-    if (!operations)
-        return operations.error();
-    PendingOperations pending{*std::move(operations), false};
+    TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperations(id));
+    PendingOperations pending{std::move(operations), false};
     if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
         return pending;
     TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(pending.head()->id));

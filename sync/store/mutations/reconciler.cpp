@@ -1,12 +1,12 @@
 #include "sync/store/mutations/reconciler.h"
 
+#include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
 #include "sync/record/merge.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/mutations/changeapplier.h"
 #include "sync/store/mutations/coalescing.h"
-#include "sync/store/syncstore.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>
@@ -62,8 +62,8 @@ Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<Serve
         return !existsOnServer(server);
     if (operation.type == OperationType::UpdateEntry || !existsOnServer(server))
         return false;
-    const auto local = payloadFields(operation);
-    return local ? Result<bool>(*local == server->fields) : Result<bool>(local.error());
+    TRY_ASSIGN(const auto local, payloadFields(operation));
+    return local == server->fields;
 }
 
 } // namespace
@@ -88,22 +88,22 @@ Result<QSet<ClientEntryId>> Reconciler::acknowledgeUnchanged(Transaction &transa
                  matchesPayload);
     if (candidates.isEmpty())
         return QSet<ClientEntryId>();
-    const auto syncedIds = m_context.entries.markSynced(transaction, candidates);
-    if (!syncedIds || syncedIds->isEmpty())
+    TRY_ASSIGN(const auto syncedIds, m_context.entries.markSynced(transaction, candidates));
+    if (syncedIds.isEmpty())
         return syncedIds;
     failpoint(Failpoint::ReconcileHalfDone);
     QList<Acknowledgment> applied;
     QList<Operation> operations;
     for (const Acknowledgment &acknowledgment : candidates) {
-        if (!syncedIds->contains(acknowledgment.lease.operation.entryId))
+        if (!syncedIds.contains(acknowledgment.lease.operation.entryId))
             continue;
         applied.append(acknowledgment);
         operations.append(acknowledgment.lease.operation);
     }
     const Instant now = m_context.clock.now();
     TRY(m_context.attempts.finish(transaction, applied, now));
-    const auto finished = m_context.queue.markDone(transaction, operations, now);
-    return finished ? syncedIds : finished.error();
+    TRY(m_context.queue.markDone(transaction, operations, now));
+    return syncedIds;
 }
 
 Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment)
@@ -117,8 +117,8 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
                                         ? Result<bool>(false)
                                         : transition(transaction, operation, OperationState::Done));
     if (!finished) {
-        const auto stored = m_context.queue.find(operation.id);
-        return stored ? acknowledgeLate(transaction, acknowledgment, *stored) : stored.error();
+        TRY_ASSIGN(const auto stored, m_context.queue.find(operation.id));
+        return acknowledgeLate(transaction, acknowledgment, stored);
     }
     TRY(updateServerState(transaction, id, versionedState(server)));
     TRY(m_context.queue.setBaseVersion(transaction, id, server.version));
@@ -220,19 +220,17 @@ Result<void> Reconciler::markDone(Transaction &transaction, Operation operation,
 Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local,
                                     const ServerState &acknowledged)
 {
-    const auto unfinished = m_context.queue.unfinishedOperations(local.id);
-    const auto entry = m_context.entries.find(local.id);
-    if (!unfinished || !entry)
-        return unfinished ? entry.error() : unfinished.error();
-    if (!*entry || !(*entry)->server)
+    TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(local.id));
+    TRY_ASSIGN(const auto entry, m_context.entries.find(local.id));
+    if (!entry || !entry->server)
         return {};
-    const Operation *head = unfinished->isEmpty() ? nullptr : &unfinished->first();
+    const Operation *head = unfinished.isEmpty() ? nullptr : &unfinished.first();
     const bool wasSent = head != nullptr && head->firstAttemptAt;
     // A sent operation cannot be replaced, and its own response will reconcile the entry. This does not hold
     // if the last operation is canceled.
-    if (wasSent && !unfinished->last().cancelRequested)
+    if (wasSent && !unfinished.last().cancelRequested)
         return {};
-    if (matchesServerState({local.id, local.fields, local.deleted, (*entry)->server, {}}))
+    if (matchesServerState({local.id, local.fields, local.deleted, entry->server, {}}))
         return wasSent ? Result<void>() : m_context.replaceOperations(transaction, local.id, nullptr);
     // Keep an unsent operation only if it is based on the acknowledged state. With another base, a later
     // merge would restore the unwanted values.

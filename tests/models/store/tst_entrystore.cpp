@@ -182,7 +182,7 @@ void TestEntryStore::failedSaveIsRolledBack_data()
 void TestEntryStore::failedSaveIsRolledBack()
 {
     QFETCH(QString, trigger);
-    unwrap(execute(*fixture().connection, QStringLiteral("CREATE TRIGGER no_room %1 BEGIN "
+    unwrap(execute(*fixture().connection, QStringLiteral("CREATE TRIGGER fail_write %1 BEGIN "
                                                          "SELECT raise(ABORT, 'no'); END")
                                               .arg(trigger)));
     QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
@@ -190,7 +190,7 @@ void TestEntryStore::failedSaveIsRolledBack()
     QVERIFY(changed.isEmpty());
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 0);
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
-    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     QVERIFY(fixture().store->addEntry(fieldsWith(1)).has_value());
 }
 
@@ -234,10 +234,11 @@ void TestEntryStore::keepsCommittedBatchesAfterError()
     QList<ClientEntryId> ids;
     for (int i = 0; i < 60; ++i)
         ids.append(fixture().add(i));
-    unwrap(execute(*fixture().connection,
-                   QStringLiteral("CREATE TRIGGER no_room BEFORE INSERT ON entry_history WHEN new.local_id = "
-                                  "x'%1' BEGIN SELECT raise(ABORT, 'no'); END")
-                       .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
+    unwrap(
+        execute(*fixture().connection,
+                QStringLiteral("CREATE TRIGGER fail_write BEFORE INSERT ON entry_history WHEN new.local_id = "
+                               "x'%1' BEGIN SELECT raise(ABORT, 'no'); END")
+                    .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
     QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
     QVERIFY(!fixture().store->deleteEntries(ids).has_value());
     QCOMPARE(changed.size(), 1);

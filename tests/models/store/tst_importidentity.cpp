@@ -19,10 +19,10 @@ private Q_SLOTS:
     {
         addScenarioColumns();
         addScenarioRow("delete", "C:superseded C:pending", "100 waiting");
-        addScenarioRow("lease ok delete", "C:done D:superseded", "100 synced");
-        addScenarioRow("lease ok delete lease", "C:done D:sending U:pending", "100 sending");
-        addScenarioRow("lease ok delete lease ok", "C:done D:done U:pending", "100 waiting");
-        addScenarioRow("lease ok delete lease conflict", "C:done D:conflict", "deleted conflict");
+        addScenarioRow("lease ack delete", "C:done D:superseded", "100 synced");
+        addScenarioRow("lease ack delete lease", "C:done D:sending U:pending", "100 sending");
+        addScenarioRow("lease ack delete lease ack", "C:done D:done U:pending", "100 waiting");
+        addScenarioRow("lease ack delete lease conflict", "C:done D:conflict", "deleted conflict");
     }
     void restoresLocallyDeletedEntry()
     {
@@ -31,21 +31,21 @@ private Q_SLOTS:
         play(fixture(), id, steps);
         unwrap(writer(fixture().account)->add({{fieldsWith(100), id}}));
         QTEST(fixture().operations(id), "operations");
-        QTEST(describeEntry(fixture(), id), "shown");
+        QTEST(describeEntry(fixture(), id), "localState");
         QVERIFY(unwrap(fixture().store->entriesAfter({}, {}, 10)).size() <= 1);
     }
 
     void changeOfImportedEntryReachesServer_data()
     {
         addScenarioColumns();
-        addScenarioRow("delete lease ok", "C:done D:pending", "deleted waiting");
+        addScenarioRow("delete lease ack", "C:done D:pending", "deleted waiting");
         addScenarioRow("delete undo", "C:pending D:superseded", "100 waiting");
         addScenarioRow("edit edit", "C:pending U:superseded U:pending", "102 waiting");
         addScenarioRow("delete lease conflict", "C:conflict D:pending", "deleted conflict");
-        addScenarioRow("delete lease conflict mine lease ok", "C:superseded D:superseded D:done", "gone");
-        addScenarioRow("delete lease vanished", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease refuse delete", "C:superseded D:pending", "deleted waiting");
-        addScenarioRow("lease refuse edit delete", "C:superseded C:pending D:pending", "deleted waiting");
+        addScenarioRow("delete lease conflict mine lease ack", "C:superseded D:superseded D:done", "gone");
+        addScenarioRow("delete lease remote-delete", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease reject delete", "C:superseded D:pending", "deleted waiting");
+        addScenarioRow("lease reject edit delete", "C:superseded C:pending D:pending", "deleted waiting");
     }
     void changeOfImportedEntryReachesServer()
     {
@@ -59,13 +59,13 @@ private Q_SLOTS:
         }
         play(fixture(), id, steps);
         QTEST(fixture().operations(id), "operations");
-        QTEST(describeEntry(fixture(), id), "shown");
+        QTEST(describeEntry(fixture(), id), "localState");
     }
 
     void discardDeletesOnlyEntryCreatedByImport_data()
     {
         QTest::addColumn<int>("status");
-        QTest::addColumn<QString>("shown");
+        QTest::addColumn<QString>("localState");
         QTest::newRow("existed") << 200 << u"100 synced"_s;
         QTest::newRow("created") << 201 << u"deleted waiting"_s;
     }
@@ -73,13 +73,13 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         const ClientEntryId id = importEntry();
-        play(fixture(), id, u"lease no-answer discard"_s);
+        play(fixture(), id, u"lease timeout discard"_s);
         AttemptOutcome end = attemptOutcome(AttemptResult::Acknowledged);
         end.httpStatus = 200;
         end.receiptStatus = status;
         unwrap(fixture().syncStore->recordAcknowledged(
             {{fixture().lease(), end, makeServerState(1, fieldsWith(100))}}));
-        QTEST(describeEntry(fixture(), id), "shown");
+        QTEST(describeEntry(fixture(), id), "localState");
     }
 
     void keepsIdsOfEntriesWithEqualContent()

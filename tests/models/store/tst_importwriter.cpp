@@ -1,6 +1,6 @@
 #include "models/store/importwriter.h"
 
-#include "sync/store/accounttransfer.h"
+#include "sync/store/secureerase.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
 
@@ -23,7 +23,7 @@ private Q_SLOTS:
         for (const Entry &entry : entries)
             QCOMPARE(m_fixture->operations(entry.id), QStringLiteral("C:pending"));
         for (const Entry &entry : entries)
-            play(*m_fixture, entry.id, QStringLiteral("lease ok"));
+            play(*m_fixture, entry.id, QStringLiteral("lease ack"));
     }
 
     void skipsDuplicates_data()
@@ -119,9 +119,9 @@ private Q_SLOTS:
         unwrap(m_fixture->edit(id, fieldsWith(7)));
         const auto noReply = attemptOutcome(AttemptResult::Unknown, clientcode::noReply);
         unwrap(m_fixture->syncStore->recordRetry(m_fixture->lease(), noReply, std::chrono::seconds(10)));
-        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->account.id,
-                                                           m_fixture->clock, m_fixture->random));
-        unwrap(transfer->discard(unwrap(transfer->unsyncedEntries())));
+        const auto erase = unwrap(
+            SecureErase::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
+        unwrap(erase->discard(unwrap(erase->unsyncedEntries())));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(7)));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(3, fieldsWith(1)));
         const QList<ImportedEntry> file = {{fieldsWith(7), id, 1}};

@@ -133,7 +133,7 @@ void TestProblem::encodesProblemDetails()
     const Problem problem{
         .code = ProblemCode::VersionConflict, .detail = u"It is 4 now."_s, .current = liveEntry()};
     const QByteArray expected =
-        R"({"type":"urn:daybook:problem:VERSION_CONFLICT","title":"The entry has another version",)"
+        R"({"type":"urn:daybook:problem:VERSION_CONFLICT","title":"The entry version does not match",)"
         R"("status":412,"detail":"It is 4 now.","code":"VERSION_CONFLICT","retryable":false,)"
         R"("current":{"entryId":"e-1","clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)"
         R"("version":4,"value":120.5,"recordedAt":"2026-01-13T09:10:00+09:00",)"

@@ -38,7 +38,7 @@ void installViolationTriggers(Connection &connection)
         {"INSERT", QStringLiteral("new.state <> 0"), "'inserted in state ' || new.state"},
         {"DELETE", QStringLiteral("old.state <= 5"), "'deleted in state ' || old.state"},
         {"UPDATE", QStringLiteral("(old.state, new.state) NOT IN (VALUES %1)").arg(allowedTransitions()),
-         "old.state || ' became ' || new.state"},
+         "old.state || ' changed to ' || new.state"},
         {"UPDATE",
          QStringLiteral(
              "(old.seq, old.operation_id, old.account_id, old.local_entity_id, old.operation_type) "
@@ -53,13 +53,13 @@ void installViolationTriggers(Connection &connection)
              "new.base_version)"),
          "'modified after it was sent'"},
     };
-    unwrap(execute(connection, QStringLiteral("CREATE TABLE complaints (what TEXT)")));
+    unwrap(execute(connection, QStringLiteral("CREATE TABLE violations (message TEXT)")));
     int number = 0;
     for (const auto &[event, condition, message] : triggers)
         unwrap(execute(
             connection,
-            QStringLiteral("CREATE TRIGGER witness_%1 AFTER %2 ON offline_operations WHEN %3 "
-                           "BEGIN INSERT INTO complaints VALUES (%4); END")
+            QStringLiteral("CREATE TRIGGER violation_%1 AFTER %2 ON offline_operations WHEN %3 "
+                           "BEGIN INSERT INTO violations VALUES (%4); END")
                 .arg(QString::number(++number), QLatin1String(event), condition, QLatin1String(message))));
 }
 
@@ -87,7 +87,7 @@ public:
 
     QString violations() const
     {
-        const QString sql = QStringLiteral("SELECT group_concat(what, '; ') FROM complaints");
+        const QString sql = QStringLiteral("SELECT group_concat(message, '; ') FROM violations");
         return unwrap(selectFirst(*fixture.connection, sql, readText)).value_or(QString());
     }
 

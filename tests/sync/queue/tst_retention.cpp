@@ -95,12 +95,12 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek_data()
     const auto row = [](const char *name, const char *steps, const char *operations) {
         QTest::newRow(name) << QString::fromLatin1(steps) << QString::fromLatin1(operations);
     };
-    row("done", "lease ok", "C:done");
-    row("superseded", "edit edit lease ok", "C:superseded C:superseded C:done");
+    row("done", "lease ack", "C:done");
+    row("superseded", "edit edit lease ack", "C:superseded C:superseded C:done");
     row("never sent", "delete", "C:superseded");
-    row("deleted", "lease ok delete lease ok", "C:done D:done");
-    row("several attempts", "lease no-answer due later due ok", "C:done");
-    row("discarded", "lease ok edit lease refuse discard", "C:done U:discarded");
+    row("deleted", "lease ack delete lease ack", "C:done D:done");
+    row("several attempts", "lease timeout due defer due ack", "C:done");
+    row("discarded", "lease ack edit lease reject discard", "C:done U:discarded");
 }
 
 void TestRetention::purgesFinishedOperationsAfterOneWeek()
@@ -163,16 +163,16 @@ void TestRetention::keepsOperationsOfUnsyncedEntry_data()
     const auto row = [](const char *name, const char *steps, const char *operations) {
         QTest::newRow(name) << QString::fromLatin1(steps) << QString::fromLatin1(operations);
     };
-    row("pending", "edit lease ok edit", "C:superseded C:done U:pending");
+    row("pending", "edit lease ack edit", "C:superseded C:done U:pending");
     row("superseded chain", "edit edit edit", "C:superseded C:superseded C:superseded C:pending");
-    row("sending", "lease ok edit lease", "C:done U:sending");
-    row("waiting", "lease ok edit lease no-answer", "C:done U:retry_waiting");
-    row("rejected", "lease ok edit lease refuse", "C:done U:permanent_failed");
-    row("conflict", "lease ok edit lease conflict", "C:done U:conflict");
-    row("resolved conflict", "lease ok edit lease conflict edit", "C:done U:superseded U:pending");
-    row("blocked successor", "lease ok edit lease no-answer edit", "C:done U:retry_waiting U:pending");
-    row("pending deletion", "lease ok edit delete", "C:done U:superseded D:pending");
-    row("quarantined", "lease ok edit unknown", "C:done U:quarantined");
+    row("sending", "lease ack edit lease", "C:done U:sending");
+    row("waiting", "lease ack edit lease timeout", "C:done U:retry_waiting");
+    row("rejected", "lease ack edit lease reject", "C:done U:permanent_failed");
+    row("conflict", "lease ack edit lease conflict", "C:done U:conflict");
+    row("resolved conflict", "lease ack edit lease conflict edit", "C:done U:superseded U:pending");
+    row("blocked successor", "lease ack edit lease timeout edit", "C:done U:retry_waiting U:pending");
+    row("pending deletion", "lease ack edit delete", "C:done U:superseded D:pending");
+    row("quarantined", "lease ack edit unknown", "C:done U:quarantined");
 }
 
 void TestRetention::keepsOperationsOfUnsyncedEntry()
@@ -205,11 +205,11 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
 void TestRetention::purgesEntryOperationsInOrder()
 {
     const ClientEntryId id = fixture().add(1);
-    play(fixture(), id, QStringLiteral("lease no-answer due refuse"));
+    play(fixture(), id, QStringLiteral("lease timeout due reject"));
     fixture().clock.setNow(fixture().clock.now() + 3 * week);
-    play(fixture(), id, QStringLiteral("edit lease absent"));
+    play(fixture(), id, QStringLiteral("edit lease not-executed"));
     fixture().clock.setNow(fixture().clock.now() - 3 * week);
-    play(fixture(), id, QStringLiteral("lease ok"));
+    play(fixture(), id, QStringLiteral("lease ack"));
     fixture().addSynced(2);
     fixture().clock.advance(2 * week);
     purge();
@@ -227,7 +227,7 @@ void TestRetention::clockJumpKeepsUnfinishedOperations()
 {
     const ClientEntryId finished = fixture().addSynced(1);
     const ClientEntryId unfinished = fixture().addSynced(2);
-    play(fixture(), unfinished, QStringLiteral("edit lease no-answer"));
+    play(fixture(), unfinished, QStringLiteral("edit lease timeout"));
     const ClientEntryId last = fixture().addSynced(3);
     fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
@@ -281,7 +281,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
 void TestRetention::undoOfPurgedDeletionUsesNewId()
 {
     const ClientEntryId id = fixture().add(1);
-    play(fixture(), id, QStringLiteral("lease ok delete lease ok"));
+    play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
     fixture().clock.advance(1h);
     fixture().addSynced(2); // keeps the latest acknowledgment on another entry
     fixture().clock.advance(week);
@@ -319,7 +319,8 @@ void TestRetention::purgesInSmallSteps()
         fixture().addSynced(i);
     const ClientEntryId retried = fixture().add(1);
     play(fixture(), retried,
-         QStringLiteral("lease busy lease busy lease busy lease busy lease busy lease ok"));
+         QStringLiteral("lease unreachable lease unreachable lease unreachable lease unreachable lease "
+                        "unreachable lease ack"));
     fixture().addSynced(2);
     fixture().clock.advance(week);
     QList<qint64> purgedPerStep;

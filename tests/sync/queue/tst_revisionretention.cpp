@@ -18,9 +18,9 @@ private Q_SLOTS:
     {
         const ClientEntryId id = fixture().add(100);
         StoreScenario steps(fixture(), id);
-        steps.play(u"lease ok edit lease ok"_s);
+        steps.play(u"lease ack edit lease ack"_s);
         purgeAfter(std::chrono::days(100));
-        steps.play(u"delete lease ok"_s);
+        steps.play(u"delete lease ack"_s);
         purgeAfter(std::chrono::days(30) - Milliseconds(1));
         QCOMPARE(fixture().history(id).size(), 2);
         purgeAfter(Milliseconds(1));
@@ -31,7 +31,7 @@ private Q_SLOTS:
     void keepsHistoryWhileDeletionIsPending()
     {
         const ClientEntryId id = fixture().add(100);
-        play(fixture(), id, u"lease ok delete"_s);
+        play(fixture(), id, u"lease ack delete"_s);
         purgeAfter(std::chrono::days(800));
         QCOMPARE(fixture().history(id).size(), 1);
     }

@@ -31,7 +31,7 @@ private Q_SLOTS:
     void restoresRevision()
     {
         const ClientEntryId id = fixture().add(100);
-        play(fixture(), id, QStringLiteral("lease ok edit lease ok"));
+        play(fixture(), id, QStringLiteral("lease ack edit lease ack"));
         const EntryDetails details = unwrap(fixture().store->details(id));
         unwrap(fixture().store->editEntry(
             {id, details.entry.fields, details.entry.server->version, details.revisions.first().fields}));

@@ -109,15 +109,15 @@ void TestStoreCrash::everyStepIsAtomic_data()
     rows("edit", "edit undo");
     rows("delete", "undo");
     rows("edit undo", "redo");
-    rows("lease", "edit delete ok no-answer later busy refuse quit");
-    rows("lease later", "discard retry undo");
-    rows("lease later discard", "ok");
-    rows("lease refuse", "edit delete retry discard resend");
-    rows("lease refuse edit", "ok");
-    rows("lease ok edit lease", "ok merge conflict");
-    rows("lease ok edit lease conflict", "edit delete discard resend mine theirs both");
-    rows("lease ok delete lease", "ok conflict");
-    rows("lease ok delete lease ok", "undo");
+    rows("lease", "edit delete ack timeout defer unreachable reject release");
+    rows("lease defer", "discard retry undo");
+    rows("lease defer discard", "ack");
+    rows("lease reject", "edit delete retry discard resend");
+    rows("lease reject edit", "ack");
+    rows("lease ack edit lease", "ack merge conflict");
+    rows("lease ack edit lease conflict", "edit delete discard resend mine theirs both");
+    rows("lease ack delete lease", "ack conflict");
+    rows("lease ack delete lease ack", "undo");
 }
 
 void TestStoreCrash::everyStepIsAtomic()

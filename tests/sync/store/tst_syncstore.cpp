@@ -293,36 +293,36 @@ void TestSyncStore::recordsOutcome_data()
 {
     QTest::addColumn<QString>("kind");
     QTest::addColumn<OperationState>("state");
-    QTest::addColumn<SyncState>("badge");
+    QTest::addColumn<SyncState>("syncState");
     QTest::addColumn<bool>("countsTowardBackoff");
     using enum OperationState;
     QTest::newRow("retry") << "retry" << RetryWaiting << SyncState::RetryWaiting << true;
-    QTest::newRow("uncharged") << "uncharged" << Pending << SyncState::Pending << false;
-    QTest::newRow("refused") << "refused" << PermanentFailed << SyncState::NeedsAttention << true;
+    QTest::newRow("immediate retry") << "immediate retry" << Pending << SyncState::Pending << false;
+    QTest::newRow("rejected") << "rejected" << PermanentFailed << SyncState::NeedsAttention << true;
 }
 void TestSyncStore::recordsOutcome()
 {
     QFETCH(QString, kind);
     QFETCH(OperationState, state);
-    QFETCH(SyncState, badge);
+    QFETCH(SyncState, syncState);
     QFETCH(bool, countsTowardBackoff);
     const ClientEntryId id = fixture().add(1);
     const Lease lease = fixture().lease();
     AttemptOutcome outcome = attemptOutcome(AttemptResult::Deferred, QStringLiteral("SOME_CODE"));
     outcome.httpStatus = 503;
-    outcome.errorDetail = QStringLiteral("said so");
+    outcome.errorDetail = QStringLiteral("some detail");
     fixture().clock.advance(std::chrono::seconds(1));
     const auto changed =
-        kind == QLatin1String("retry")     ? fixture().syncStore->recordRetry(lease, outcome, tenSeconds)
-        : kind == QLatin1String("refused") ? fixture().syncStore->recordRejected(lease, outcome)
-                                           : fixture().syncStore->recordImmediateRetry(lease, outcome);
+        kind == QLatin1String("retry")      ? fixture().syncStore->recordRetry(lease, outcome, tenSeconds)
+        : kind == QLatin1String("rejected") ? fixture().syncStore->recordRejected(lease, outcome)
+                                            : fixture().syncStore->recordImmediateRetry(lease, outcome);
     QCOMPARE(unwrap(changed), ChangedEntries{id});
     const Operation operation = fixture().lastOperation(id);
     QCOMPARE(operation.state, state);
     QCOMPARE(operation.lastErrorCode, QStringLiteral("SOME_CODE"));
-    QCOMPARE(operation.lastErrorDetail, QStringLiteral("said so"));
+    QCOMPARE(operation.lastErrorDetail, QStringLiteral("some detail"));
     QVERIFY(operation.leaseOwner.isEmpty() && !operation.leaseExpiresAt);
-    QCOMPARE(entry(id).sync.state, badge);
+    QCOMPARE(entry(id).sync.state, syncState);
     QCOMPARE(entry(id).sync.errorCode, QStringLiteral("SOME_CODE"));
     const Attempt attempt = lastAttempt(operation.id);
     QCOMPARE(attempt.finishedAt, std::optional(fixture().clock.now()));

@@ -89,10 +89,10 @@ void TestSyncStoreBackoff::reportsNextReadyTime_data()
     QTest::newRow("waiting") << "add wait" << 10;
     QTest::newRow("waiting and pending") << "add wait add" << 0;
     QTest::newRow("leased") << "add lease" << 90;
-    QTest::newRow("leased, clock set back") << "add lease back" << 0;
+    QTest::newRow("leased, clock set back") << "add lease rewind" << 0;
     QTest::newRow("leased and waiting") << "add wait add lease" << 10;
-    QTest::newRow("rejected") << "add refuse" << -1;
-    QTest::newRow("behind a rejected operation") << "add lease edit refused" << -1;
+    QTest::newRow("rejected") << "add reject" << -1;
+    QTest::newRow("behind a rejected operation") << "add lease edit reject-leased" << -1;
     QTest::newRow("blocked") << "add block" << 30;
     QTest::newRow("blocked, waiting") << "add wait block" << 30;
 }
@@ -109,14 +109,14 @@ void TestSyncStoreBackoff::reportsNextReadyTime()
             lease = fixture().lease();
         else if (step == QLatin1String("wait"))
             unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
-        else if (step == QLatin1String("refuse"))
+        else if (step == QLatin1String("reject"))
             unwrap(fixture().syncStore->recordRejected(fixture().lease(),
                                                        attemptOutcome(AttemptResult::Rejected)));
-        else if (step == QLatin1String("refused"))
+        else if (step == QLatin1String("reject-leased"))
             unwrap(fixture().syncStore->recordRejected(*lease, attemptOutcome(AttemptResult::Rejected)));
         else if (step == QLatin1String("edit"))
             unwrap(fixture().edit(id, fieldsWith(2)));
-        else if (step == QLatin1String("back"))
+        else if (step == QLatin1String("rewind"))
             fixture().clock.setNow(fixture().clock.now() - tenSeconds);
         else
             fixture().setBackoffState(
@@ -147,7 +147,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention_data()
     QTest::addColumn<int>("backoffAttempts");
     QTest::addColumn<int>("immediateRetries");
     QTest::addColumn<int>("hours"); ///< from the first attempt to the last
-    QTest::addColumn<SyncState>("badge");
+    QTest::addColumn<SyncState>("syncState");
     QTest::newRow("eight attempts in 24 hours") << 8 << 0 << 24 << SyncState::NeedsAttention;
     QTest::newRow("seven attempts in 24 hours") << 7 << 5 << 24 << SyncState::RetryWaiting;
     QTest::newRow("twelve attempts in 23 hours") << 12 << 0 << 23 << SyncState::RetryWaiting;
@@ -172,7 +172,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention()
         if (i < backoffAttempts - 1)
             fixture().clock.advance(tenSeconds);
     }
-    QTEST(unwrap(fixture().store->entry(id)).sync.state, "badge");
+    QTEST(unwrap(fixture().store->entry(id)).sync.state, "syncState");
     const bool needsAttention = unwrap(fixture().store->entry(id)).sync.state == SyncState::NeedsAttention;
     QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, needsAttention ? 1 : 0);
     QCOMPARE(fixture().integrityViolations(), QString());

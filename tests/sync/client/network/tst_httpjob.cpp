@@ -340,8 +340,8 @@ void TestHttpJob::networkManagerResendsAfterDisconnect_data()
 {
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<qsizetype>(
-        "mostTransmissions"); // The exact count depends on when Qt notices the disconnect.
+    // The exact count depends on when Qt notices the disconnect.
+    QTest::addColumn<qsizetype>("maxTransmissions");
     for (const char *method : {"POST", "PUT", "DELETE", "GET"}) {
         QTest::addRow("%s, closed before the response", method)
             << QByteArray(method) << QByteArray() << qsizetype(2);

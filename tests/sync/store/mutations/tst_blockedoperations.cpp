@@ -17,23 +17,23 @@ private Q_SLOTS:
     void deletionCancelsFailedWrite_data()
     {
         addScenarioColumns();
-        addScenarioRow("lease delete refuse", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease undo refuse", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease edit delete refuse", "C:superseded U:superseded D:superseded", "gone");
-        addScenarioRow("lease delete later due refuse", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease busy delete lease refuse", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease delete vanished", "C:superseded D:superseded", "gone");
-        addScenarioRow("lease delete refuse undo", "C:superseded D:superseded C:pending", "100 waiting");
+        addScenarioRow("lease delete reject", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease undo reject", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease edit delete reject", "C:superseded U:superseded D:superseded", "gone");
+        addScenarioRow("lease delete defer due reject", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease unreachable delete lease reject", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease delete remote-delete", "C:superseded D:superseded", "gone");
+        addScenarioRow("lease delete reject undo", "C:superseded D:superseded C:pending", "100 waiting");
         // An earlier attempt may have been executed, so the create is canceled first.
-        addScenarioRow("lease delete no-answer due refuse lease absent",
+        addScenarioRow("lease delete timeout due reject lease not-executed",
                        "C:superseded D:superseded D:superseded", "gone");
-        addScenarioRow("lease delete quit lease refuse lease ok lease ok", "C:done D:superseded D:done",
+        addScenarioRow("lease delete release lease reject lease ack lease ack", "C:done D:superseded D:done",
                        "gone");
         // The server has other content under this id, which the user has not seen.
         addScenarioRow("lease delete conflict", "C:discarded D:discarded", "7 synced");
-        addScenarioRow("lease ok edit lease delete refuse", "C:done U:superseded D:superseded D:pending",
+        addScenarioRow("lease ack edit lease delete reject", "C:done U:superseded D:superseded D:pending",
                        "deleted waiting");
-        addScenarioRow("lease ok edit lease delete refuse lease ok",
+        addScenarioRow("lease ack edit lease delete reject lease ack",
                        "C:done U:superseded D:superseded D:done", "gone");
     }
     void deletionCancelsFailedWrite() { playScenarioRow(fixture()); }
@@ -48,7 +48,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, assignments);
         const ClientEntryId id = fixture().add(100);
-        play(fixture(), id, u"lease busy delete"_s);
+        play(fixture(), id, u"lease unreachable delete"_s);
         updateHead(assignments);
         restart();
         QCOMPARE(describeEntry(fixture(), id), u"gone"_s);
@@ -72,11 +72,11 @@ private Q_SLOTS:
     void discardsQuarantinedOperation_data()
     {
         addScenarioColumns();
-        addScenarioRow("lease busy", "C:discarded", "gone");
-        addScenarioRow("lease quit edit", "C:discarded U:discarded", "gone");
-        addScenarioRow("lease quit discard", "C:discarded", "gone");
-        addScenarioRow("lease ok edit", "C:done U:discarded", "100 synced");
-        addScenarioRow("lease ok delete", "C:done D:discarded", "100 synced");
+        addScenarioRow("lease unreachable", "C:discarded", "gone");
+        addScenarioRow("lease release edit", "C:discarded U:discarded", "gone");
+        addScenarioRow("lease release discard", "C:discarded", "gone");
+        addScenarioRow("lease ack edit", "C:done U:discarded", "100 synced");
+        addScenarioRow("lease ack delete", "C:done D:discarded", "100 synced");
     }
     void discardsQuarantinedOperation()
     {
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(fixture().store->queueSummary()).quarantined, 1);
         QVERIFY(fixture().store->discardChange(id).has_value());
         QTEST(fixture().operations(id), "operations");
-        QTEST(describeEntry(fixture(), id), "shown");
+        QTEST(describeEntry(fixture(), id), "localState");
     }
 
 private:

@@ -78,14 +78,14 @@ private Q_SLOTS:
                                  << "deleted waiting";
         QTest::newRow("in flight") << "edit lease"
                                    << "101 sending";
-        QTest::newRow("rejected") << "edit lease refuse"
+        QTest::newRow("rejected") << "edit lease reject"
                                   << "101 attention";
         QTest::newRow("in conflict") << "edit lease conflict"
                                      << "101 conflict";
-        QTest::newRow("canceled") << "edit lease no-answer discard"
-                                  << "50 unanswered";
-        QTest::newRow("canceled and edited again") << "edit lease no-answer discard edit"
-                                                   << "102 unanswered";
+        QTest::newRow("canceled") << "edit lease timeout discard"
+                                  << "50 awaiting-reply";
+        QTest::newRow("canceled and edited again") << "edit lease timeout discard edit"
+                                                   << "102 awaiting-reply";
     }
 
     void keepsUnsyncedLocalState()
@@ -108,9 +108,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("steps");
         QTest::addColumn<bool>("isDeletion");
         QTest::addColumn<QString>("expected");
-        QTest::newRow("edit") << "edit lease no-answer discard" << false << "1";
-        QTest::newRow("deletion") << "delete lease no-answer discard" << true << "1";
-        QTest::newRow("edit, pulled before the discard") << "edit lease no-answer" << false << "1";
+        QTest::newRow("edit") << "edit lease timeout discard" << false << "1";
+        QTest::newRow("deletion") << "delete lease timeout discard" << true << "1";
+        QTest::newRow("edit, pulled before the discard") << "edit lease timeout" << false << "1";
     }
 
     void hidesCanceledChangeInPulledState()
@@ -123,7 +123,7 @@ private Q_SLOTS:
         pull({{id, makeServerState(2, fieldsWith(101), isDeletion)}});
         if (!steps.endsWith(QLatin1String("discard")))
             unwrap(fixture().store->discardChange(id));
-        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" unanswered"));
+        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" awaiting-reply"));
         const Lease cancellation = fixture().lease();
         fixture().acknowledge(cancellation, makeServerState(2, fieldsWith(101), isDeletion));
         QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" waiting"));
@@ -161,9 +161,9 @@ private Q_SLOTS:
     void appliesTombstoneDuringCancellation()
     {
         const ClientEntryId id = fixture().addSynced(1);
-        play(fixture(), id, QStringLiteral("edit lease no-answer discard"));
+        play(fixture(), id, QStringLiteral("edit lease timeout discard"));
         pull({{id, makeServerState(20, fieldsWith(0), true)}});
-        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted unanswered"));
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted awaiting-reply"));
     }
 
     void ignoresOutdatedVersion()
@@ -358,7 +358,7 @@ private Q_SLOTS:
     void canceledEditKeepsLostEntry()
     {
         const ClientEntryId id = fixture().addSynced(1);
-        play(fixture(), id, QStringLiteral("edit lease no-answer discard"));
+        play(fixture(), id, QStringLiteral("edit lease timeout discard"));
         beginFullResync();
         pull({});
         unwrap(fixture().syncStore->recordRejected(fixture().lease(),
@@ -371,13 +371,13 @@ private Q_SLOTS:
     void discardKeepsLostEntry_data()
     {
         QTest::addColumn<QString>("steps");
-        QTest::addColumn<QString>("becomes");
+        QTest::addColumn<QString>("expected");
         QTest::newRow("rejected edit")
-            << QStringLiteral("edit lease refuse") << QStringLiteral("1 attention");
+            << QStringLiteral("edit lease reject") << QStringLiteral("1 attention");
         QTest::newRow("rejected deletion")
-            << QStringLiteral("delete lease refuse") << QStringLiteral("1 attention");
+            << QStringLiteral("delete lease reject") << QStringLiteral("1 attention");
         QTest::newRow("edit without a response")
-            << QStringLiteral("edit lease no-answer") << QStringLiteral("1 waiting");
+            << QStringLiteral("edit lease timeout") << QStringLiteral("1 waiting");
     }
     void discardKeepsLostEntry()
     {
@@ -390,7 +390,7 @@ private Q_SLOTS:
         if (fixture().lastOperation(id).state == OperationState::Pending) // The cancellation is sent first.
             unwrap(fixture().syncStore->recordRejected(fixture().lease(),
                                                        attemptOutcome(AttemptResult::NotExecuted)));
-        QTEST(describeEntry(fixture(), id), "becomes");
+        QTEST(describeEntry(fixture(), id), "expected");
     }
 
     void repeatsScanAfterFailedWrite()

@@ -40,14 +40,14 @@ private:
 void TestConflictResolution::reportsBothSides()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok"));
+    play(fixture(), id, QStringLiteral("lease ack"));
     QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
     play(fixture(), id, QStringLiteral("edit lease"));
     QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
     unwrap(fixture().syncStore->releaseLeases());
     play(fixture(), id, QStringLiteral("lease conflict"));
     QCOMPARE(currentConflict(id), (EntryConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5}));
-    play(fixture(), id, QStringLiteral("delete lease vanished"));
+    play(fixture(), id, QStringLiteral("delete lease remote-delete"));
     QVERIFY(!findConflict(EntryDetails{{id, fieldsWith(1), false, {}, {}}, {}}));
 }
 
@@ -55,27 +55,27 @@ void TestConflictResolution::resolvesConflict_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<QString>("shown");
+    QTest::addColumn<QString>("localState");
     QTest::addColumn<QList<qint64>>("revisionValues"); ///< revision values, oldest first
-    const auto row = [](const char *steps, const char *operations, const char *shown,
+    const auto row = [](const char *steps, const char *operations, const char *localState,
                         const QList<qint64> &past) {
         QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations)
-                             << QString::fromLatin1(shown) << past;
+                             << QString::fromLatin1(localState) << past;
     };
     row("edit lease conflict mine", "C:done U:superseded U:pending", "101 waiting", {100, 7});
     row("edit lease conflict theirs", "C:done U:superseded", "7 synced", {100, 101});
     row("edit lease conflict both", "C:done U:superseded", "7 synced", {100, 101});
     row("edit lease edit conflict mine", "C:done U:superseded U:superseded U:pending", "102 waiting",
         {100, 101, 7});
-    row("edit lease conflict mine lease ok", "C:done U:superseded U:done", "101 synced", {100, 7});
+    row("edit lease conflict mine lease ack", "C:done U:superseded U:done", "101 synced", {100, 7});
     // Deleted on the server: the entry is restored with its id, or the deletion is accepted.
-    row("edit lease vanished mine", "C:done U:superseded U:pending", "101 waiting", {100});
-    row("edit lease vanished theirs", "C:done U:superseded", "gone", {100, 101});
+    row("edit lease remote-delete mine", "C:done U:superseded U:pending", "101 waiting", {100});
+    row("edit lease remote-delete theirs", "C:done U:superseded", "gone", {100, 101});
     // Deleted locally and edited on the server.
     row("delete lease conflict mine", "C:done D:superseded D:pending", "deleted waiting", {100, 7});
     row("delete lease conflict theirs", "C:done D:superseded", "7 synced", {100});
     // A resolution is an ordinary operation and can cause another conflict.
-    row("edit lease conflict mine lease vanished", "C:done U:superseded U:conflict", "101 conflict",
+    row("edit lease conflict mine lease remote-delete", "C:done U:superseded U:conflict", "101 conflict",
         {100, 7});
     row("edit lease conflict mine undo!", "C:done U:superseded U:pending", "101 waiting", {100, 7});
     row("edit lease conflict theirs undo!", "C:done U:superseded", "7 synced", {100, 101});
@@ -86,9 +86,9 @@ void TestConflictResolution::resolvesConflict()
     QFETCH(QString, steps);
     QFETCH(QList<qint64>, revisionValues);
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok ") + steps);
+    play(fixture(), id, QStringLiteral("lease ack ") + steps);
     QTEST(fixture().operations(id), "operations");
-    QTEST(describeEntry(fixture(), id), "shown");
+    QTEST(describeEntry(fixture(), id), "localState");
     QList<qint64> values;
     for (const Revision &revision : fixture().history(id))
         values.append(revision.fields.value.thousandths() / 1000);
@@ -156,7 +156,7 @@ void TestConflictResolution::rejectsStaleResolution()
 void TestConflictResolution::editDoesNotResolveConflict_data()
 {
     QTest::addColumn<EntryFields>("editedFields");
-    QTest::addColumn<EntryFields>("becomes");
+    QTest::addColumn<EntryFields>("expected");
     QTest::addColumn<SyncState>("state");
     const QString note = QStringLiteral("mine");
     const QString category = QStringLiteral("theirs");
@@ -186,7 +186,7 @@ void TestConflictResolution::editDoesNotResolveConflict()
     QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, theirs));
     const Entry entry = unwrap(fixture().store->entry(id));
-    QTEST(entry.fields, "becomes");
+    QTEST(entry.fields, "expected");
     QTEST(entry.sync.state, "state");
 }
 
@@ -195,11 +195,11 @@ void TestConflictResolution::editOfMergedFieldConflicts_data()
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("after");
     QTest::newRow("merged change is unsent") << QString() << QString();
-    QTest::newRow("merged change is acknowledged") << QStringLiteral("lease") << QStringLiteral("ok");
+    QTest::newRow("merged change is acknowledged") << QStringLiteral("lease") << QStringLiteral("ack");
     QTest::newRow("merged change conflicts") << QStringLiteral("lease") << QStringLiteral("merge");
     QTest::newRow("merged change is rejected after the edit")
-        << QStringLiteral("lease") << QStringLiteral("refuse resend");
-    QTest::newRow("merged change is rejected before the edit") << QStringLiteral("lease refuse") << QString();
+        << QStringLiteral("lease") << QStringLiteral("reject resend");
+    QTest::newRow("merged change is rejected before the edit") << QStringLiteral("lease reject") << QString();
 }
 
 /// While the editor is open, a merge brings in a remote change to the field that the user is editing.

@@ -45,7 +45,7 @@ void TestFailedOperations::retriesRejectedOperationWithSameId()
     const ClientEntryId id = fixture().add(70);
     const OperationId operation = fixture().lastOperation(id).id;
     QCOMPARE(fixture().store->retryChange(id).error().kind, ErrorKind::Stale);
-    play(fixture(), id, QStringLiteral("lease refuse"));
+    play(fixture(), id, QStringLiteral("lease reject"));
     unwrap(fixture().store->retryChange(id));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
     QCOMPARE(unwrap(fixture().store->entry(id)).sync, (SyncStatus{SyncState::Pending, {}, {}}));
@@ -60,7 +60,7 @@ void TestFailedOperations::retryEndsBackoff()
 {
     const ClientEntryId id = fixture().add(70);
     const OperationId operation = fixture().lastOperation(id).id;
-    play(fixture(), id, QStringLiteral("lease no-answer edit"));
+    play(fixture(), id, QStringLiteral("lease timeout edit"));
     QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
     unwrap(fixture().store->retryChange(id));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:pending U:pending"));
@@ -103,19 +103,19 @@ void TestFailedOperations::retriesAllWithSameErrorCode()
 void TestFailedOperations::sendsAsNew_data()
 {
     addScenarioColumns();
-    addScenarioRow("lease refuse", "C:superseded C:pending", "100 waiting");
-    addScenarioRow("lease edit refuse", "C:superseded U:superseded C:pending", "101 waiting");
-    addScenarioRow("lease ok edit lease refuse", "C:done U:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit lease edit refuse", "C:done U:superseded U:superseded U:pending",
+    addScenarioRow("lease reject", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease edit reject", "C:superseded U:superseded C:pending", "101 waiting");
+    addScenarioRow("lease ack edit lease reject", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit lease edit reject", "C:done U:superseded U:superseded U:pending",
                    "102 waiting");
-    addScenarioRow("lease ok delete lease refuse", "C:done D:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok edit lease conflict", "C:done U:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit lease edit conflict", "C:done U:superseded U:superseded U:pending",
+    addScenarioRow("lease ack delete lease reject", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack edit lease conflict", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit lease edit conflict", "C:done U:superseded U:superseded U:pending",
                    "102 waiting");
-    addScenarioRow("lease ok delete lease conflict", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack delete lease conflict", "C:done D:superseded D:pending", "deleted waiting");
     addScenarioRow("lease conflict", "C:superseded U:pending", "100 waiting");
     // An earlier attempt may have arrived, so the operation is canceled first.
-    addScenarioRow("lease no-answer due refuse", "C:pending U:pending", "100 unanswered");
+    addScenarioRow("lease timeout due reject", "C:pending U:pending", "100 awaiting-reply");
 }
 void TestFailedOperations::sendsAsNew()
 {
@@ -125,7 +125,7 @@ void TestFailedOperations::sendsAsNew()
     const qsizetype revisionCount = fixture().history(id).size();
     unwrap(fixture().store->sendAsNew(id));
     QTEST(fixture().operations(id), "operations");
-    QTEST(describeEntry(fixture(), id), "shown");
+    QTEST(describeEntry(fixture(), id), "localState");
     const int serverRevisions =
         steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // the server's side of the conflict
     QCOMPARE(fixture().history(id).size(), revisionCount + serverRevisions);
@@ -139,8 +139,8 @@ void TestFailedOperations::sendsAsNew()
 void TestFailedOperations::sendAsNewRequiresFailedOperation_data()
 {
     QTest::addColumn<QString>("steps");
-    for (const char *steps : {"", "lease", "lease no-answer", "lease later", "lease busy", "lease ok",
-                              "lease ok edit", "lease no-answer due refuse edit"})
+    for (const char *steps : {"", "lease", "lease timeout", "lease defer", "lease unreachable", "lease ack",
+                              "lease ack edit", "lease timeout due reject edit"})
         QTest::newRow(steps) << QString::fromLatin1(steps);
 }
 void TestFailedOperations::sendAsNewRequiresFailedOperation()
@@ -157,48 +157,48 @@ void TestFailedOperations::discardsChange_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<qint64>("shown"); ///< 0 if the entry is removed
-    QTest::addColumn<qint64>("kept");
-    const auto row = [](const char *steps, const char *operations, qint64 shown, qint64 kept) {
-        QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations) << shown
-                             << kept;
+    QTest::addColumn<qint64>("localState"); ///< 0 if the entry is removed
+    QTest::addColumn<qint64>("lastRevision");
+    const auto row = [](const char *steps, const char *operations, qint64 localState, qint64 lastRevision) {
+        QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations) << localState
+                             << lastRevision;
     };
     row("", "C:discarded", 0, 100);
-    row("lease busy", "C:discarded", 0, 100);
-    row("lease refuse", "C:discarded", 0, 100);
-    row("lease edit refuse", "C:discarded U:discarded", 0, 101);
-    row("lease ok edit", "C:done U:discarded", 100, 101);
-    row("lease ok edit lease refuse", "C:done U:discarded", 100, 101);
-    row("lease ok edit lease edit refuse", "C:done U:discarded U:discarded", 100, 102);
-    row("lease ok edit lease conflict", "C:done U:discarded", 7, 101);
-    row("lease ok delete lease refuse", "C:done D:discarded", 100, 100);
-    row("lease later", "C:discarded", 0, 100);
-    row("lease later edit", "C:discarded U:discarded", 0, 101);
-    row("lease ok edit lease later", "C:done U:discarded", 100, 101);
-    row("lease ok edit lease busy", "C:done U:discarded", 100, 101);
-    row("lease ok delete", "C:done D:discarded", 100, 100);
-    row("lease ok delete lease later", "C:done D:discarded", 100, 100);
-    row("lease ok edit lease later delete", "C:done U:discarded D:discarded", 100, 101);
-    row("lease no-answer due conflict", "C:discarded", 7, 100);
-    row("lease no-answer due refuse edit lease ok", "C:done U:discarded", 100, 101);
+    row("lease unreachable", "C:discarded", 0, 100);
+    row("lease reject", "C:discarded", 0, 100);
+    row("lease edit reject", "C:discarded U:discarded", 0, 101);
+    row("lease ack edit", "C:done U:discarded", 100, 101);
+    row("lease ack edit lease reject", "C:done U:discarded", 100, 101);
+    row("lease ack edit lease edit reject", "C:done U:discarded U:discarded", 100, 102);
+    row("lease ack edit lease conflict", "C:done U:discarded", 7, 101);
+    row("lease ack delete lease reject", "C:done D:discarded", 100, 100);
+    row("lease defer", "C:discarded", 0, 100);
+    row("lease defer edit", "C:discarded U:discarded", 0, 101);
+    row("lease ack edit lease defer", "C:done U:discarded", 100, 101);
+    row("lease ack edit lease unreachable", "C:done U:discarded", 100, 101);
+    row("lease ack delete", "C:done D:discarded", 100, 100);
+    row("lease ack delete lease defer", "C:done D:discarded", 100, 100);
+    row("lease ack edit lease defer delete", "C:done U:discarded D:discarded", 100, 101);
+    row("lease timeout due conflict", "C:discarded", 7, 100);
+    row("lease timeout due reject edit lease ack", "C:done U:discarded", 100, 101);
 }
 
 void TestFailedOperations::discardsChange()
 {
     QFETCH(QString, steps);
     QFETCH(QString, operations);
-    QFETCH(qint64, shown);
-    QFETCH(qint64, kept);
+    QFETCH(qint64, localState);
+    QFETCH(qint64, lastRevision);
     const ClientEntryId id = fixture().add(100);
     play(fixture(), id, steps);
     unwrap(fixture().store->discardChange(id));
     QCOMPARE(fixture().operations(id), operations);
-    QVERIFY(fixture().history(id).last().fields == fieldsWith(kept));
-    if (shown == 0) {
+    QVERIFY(fixture().history(id).last().fields == fieldsWith(lastRevision));
+    if (localState == 0) {
         QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
     } else {
         const Entry entry = unwrap(fixture().store->entry(id));
-        QVERIFY(entry.fields == fieldsWith(shown));
+        QVERIFY(entry.fields == fieldsWith(localState));
         QVERIFY(!entry.deleted);
         QCOMPARE(entry.sync, (SyncStatus{SyncState::Synced, {}, {}}));
     }
@@ -211,34 +211,37 @@ void TestFailedOperations::discardCancelsPossiblyDeliveredOperation_data()
     QTest::addColumn<QString>("discarded"); ///< the local state immediately after the discard
     QTest::addColumn<QString>("after");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<QString>("shown");
+    QTest::addColumn<QString>("localState");
     const auto row = [](const char *before, const char *discarded, const char *after, const char *operations,
-                        const char *shown) {
+                        const char *localState) {
         QTest::addRow("%s | %s", before, after)
             << QString::fromLatin1(before) << QString::fromLatin1(discarded) << QString::fromLatin1(after)
-            << QString::fromLatin1(operations) << QString::fromLatin1(shown);
+            << QString::fromLatin1(operations) << QString::fromLatin1(localState);
     };
-    row("lease", "deleted sending", "ok", "C:done D:pending", "deleted waiting");
-    row("lease", "deleted sending", "refuse", "C:discarded", "gone");
+    row("lease", "deleted sending", "ack", "C:done D:pending", "deleted waiting");
+    row("lease", "deleted sending", "reject", "C:discarded", "gone");
     row("lease", "deleted sending", "conflict", "C:discarded", "gone");
-    row("lease", "deleted sending", "no-answer due absent", "C:discarded", "gone");
-    row("lease no-answer", "deleted unanswered", "lease absent", "C:discarded", "gone");
-    row("lease no-answer", "deleted unanswered", "lease ok", "C:done D:pending", "deleted waiting");
-    row("lease no-answer", "deleted unanswered", "lease busy lease later due absent", "C:discarded", "gone");
-    row("lease no-answer due refuse", "deleted unanswered", "lease absent", "C:discarded", "gone");
-    row("lease no-answer edit", "deleted unanswered", "lease absent", "C:discarded U:discarded", "gone");
+    row("lease", "deleted sending", "timeout due not-executed", "C:discarded", "gone");
+    row("lease timeout", "deleted awaiting-reply", "lease not-executed", "C:discarded", "gone");
+    row("lease timeout", "deleted awaiting-reply", "lease ack", "C:done D:pending", "deleted waiting");
+    row("lease timeout", "deleted awaiting-reply", "lease unreachable lease defer due not-executed",
+        "C:discarded", "gone");
+    row("lease timeout due reject", "deleted awaiting-reply", "lease not-executed", "C:discarded", "gone");
+    row("lease timeout edit", "deleted awaiting-reply", "lease not-executed", "C:discarded U:discarded",
+        "gone");
 
-    const char *edited = "lease ok edit lease no-answer";
-    row(edited, "100 unanswered", "lease absent", "C:done U:discarded", "100 synced");
-    row(edited, "100 unanswered", "lease ok", "C:done U:done U:pending", "100 waiting");
-    row(edited, "100 unanswered", "edit lease absent", "C:done U:superseded U:superseded U:pending",
+    const char *edited = "lease ack edit lease timeout";
+    row(edited, "100 awaiting-reply", "lease not-executed", "C:done U:discarded", "100 synced");
+    row(edited, "100 awaiting-reply", "lease ack", "C:done U:done U:pending", "100 waiting");
+    row(edited, "100 awaiting-reply", "edit lease not-executed", "C:done U:superseded U:superseded U:pending",
         "102 waiting");
-    row(edited, "100 unanswered", "edit lease ok", "C:done U:done U:superseded U:pending", "102 waiting");
-    row(edited, "100 unanswered", "delete lease absent", "C:done U:superseded D:superseded D:pending",
-        "deleted waiting");
-    row("lease ok edit lease no-answer edit", "100 unanswered", "lease ok",
+    row(edited, "100 awaiting-reply", "edit lease ack", "C:done U:done U:superseded U:pending",
+        "102 waiting");
+    row(edited, "100 awaiting-reply", "delete lease not-executed",
+        "C:done U:superseded D:superseded D:pending", "deleted waiting");
+    row("lease ack edit lease timeout edit", "100 awaiting-reply", "lease ack",
         "C:done U:done U:discarded U:pending", "100 waiting");
-    row("lease ok delete lease no-answer", "100 unanswered", "lease ok", "C:done D:done U:pending",
+    row("lease ack delete lease timeout", "100 awaiting-reply", "lease ack", "C:done D:done U:pending",
         "100 waiting");
 }
 
@@ -255,7 +258,7 @@ void TestFailedOperations::discardCancelsPossiblyDeliveredOperation()
     QCOMPARE(fixture().store->discardChange(id).error().kind, ErrorKind::Stale);
     steps.play(after);
     QTEST(fixture().operations(id), "operations");
-    QTEST(describeEntry(fixture(), id), "shown");
+    QTEST(describeEntry(fixture(), id), "localState");
 }
 
 void TestFailedOperations::classifiesPossiblyDeliveredAttempts_data()
@@ -299,25 +302,25 @@ void TestFailedOperations::cancelsBlockedOperation_data()
 {
     addScenarioColumns();
     // Retried unchanged.
-    addScenarioRow("lease blocked due blocked", "C:retry_waiting", "100 unanswered");
-    addScenarioRow("lease edit blocked", "C:retry_waiting U:pending", "101 unanswered");
-    addScenarioRow("lease blocked edit due no-answer", "C:retry_waiting U:pending", "101 unanswered");
+    addScenarioRow("lease blocked due blocked", "C:retry_waiting", "100 awaiting-reply");
+    addScenarioRow("lease edit blocked", "C:retry_waiting U:pending", "101 awaiting-reply");
+    addScenarioRow("lease blocked edit due timeout", "C:retry_waiting U:pending", "101 awaiting-reply");
     // The cancellation itself backs off.
     addScenarioRow("lease blocked edit due blocked due blocked", "C:retry_waiting U:pending",
-                   "101 unanswered");
+                   "101 awaiting-reply");
     // The server did not execute the operation.
-    addScenarioRow("lease blocked edit due blocked due absent", "C:superseded U:superseded C:pending",
+    addScenarioRow("lease blocked edit due blocked due not-executed", "C:superseded U:superseded C:pending",
                    "101 waiting");
-    addScenarioRow("lease blocked delete due blocked due absent", "C:superseded D:superseded", "gone");
-    addScenarioRow("lease ok edit lease blocked edit due blocked due absent",
+    addScenarioRow("lease blocked delete due blocked due not-executed", "C:superseded D:superseded", "gone");
+    addScenarioRow("lease ack edit lease blocked edit due blocked due not-executed",
                    "C:done U:superseded U:superseded U:pending", "102 waiting");
     // The server executed the operation.
-    addScenarioRow("lease blocked edit due blocked due ok lease ok", "C:done U:done", "101 synced");
-    addScenarioRow("lease blocked delete due blocked due ok lease ok", "C:done D:done", "gone");
+    addScenarioRow("lease blocked edit due blocked due ack lease ack", "C:done U:done", "101 synced");
+    addScenarioRow("lease blocked delete due blocked due ack lease ack", "C:done D:done", "gone");
     // Undoing the successor keeps the entry.
-    addScenarioRow("lease blocked edit due blocked undo due ok", "C:done U:superseded U:superseded",
+    addScenarioRow("lease blocked edit due blocked undo due ack", "C:done U:superseded U:superseded",
                    "100 synced");
-    addScenarioRow("lease blocked delete due blocked undelete due absent",
+    addScenarioRow("lease blocked delete due blocked undelete due not-executed",
                    "C:superseded D:superseded U:superseded C:pending", "100 waiting");
 }
 
@@ -328,7 +331,7 @@ void TestFailedOperations::keepsEditOfCanceledCreateIfEntryExists()
     play(fixture(), id, u"lease blocked edit due blocked"_s);
     unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), {{id, existing}},
                                              u"1"_s, true));
-    play(fixture(), id, u"due absent"_s);
+    play(fixture(), id, u"due not-executed"_s);
     QCOMPARE(describeEntry(fixture(), id), u"101 waiting"_s);
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
                                                existing));

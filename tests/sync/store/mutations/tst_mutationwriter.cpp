@@ -44,56 +44,57 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
     addScenarioRow("edit edit", "C:superseded C:superseded C:pending", "102 waiting");
     addScenarioRow("delete", "C:superseded", "gone");
     addScenarioRow("edit delete", "C:superseded C:superseded", "gone");
-    addScenarioRow("lease ok edit", "C:done U:pending", "101 waiting");
-    addScenarioRow("lease ok edit edit", "C:done U:superseded U:pending", "102 waiting");
-    addScenarioRow("lease ok edit delete", "C:done U:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok delete", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease ack edit", "C:done U:pending", "101 waiting");
+    addScenarioRow("lease ack edit edit", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease ack edit delete", "C:done U:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack delete", "C:done D:pending", "deleted waiting");
     // An operation in flight is immutable, so the next operation is appended.
     addScenarioRow("lease edit", "C:sending U:pending", "101 sending");
     addScenarioRow("lease edit edit", "C:sending U:superseded U:pending", "102 sending");
     addScenarioRow("lease delete", "C:sending D:pending", "deleted sending");
     addScenarioRow("lease edit delete", "C:sending U:superseded D:pending", "deleted sending");
-    addScenarioRow("lease ok edit lease edit", "C:done U:sending U:pending", "102 sending");
-    addScenarioRow("lease ok edit lease delete", "C:done U:sending D:pending", "deleted sending");
+    addScenarioRow("lease ack edit lease edit", "C:done U:sending U:pending", "102 sending");
+    addScenarioRow("lease ack edit lease delete", "C:done U:sending D:pending", "deleted sending");
     // It stays immutable after a failed attempt.
-    addScenarioRow("lease no-answer edit", "C:retry_waiting U:pending", "101 unanswered");
-    addScenarioRow("lease no-answer delete", "C:retry_waiting D:pending", "deleted unanswered");
-    addScenarioRow("lease busy edit", "C:pending U:pending", "101 waiting");
-    addScenarioRow("lease busy delete", "C:pending D:pending", "deleted waiting");
+    addScenarioRow("lease timeout edit", "C:retry_waiting U:pending", "101 awaiting-reply");
+    addScenarioRow("lease timeout delete", "C:retry_waiting D:pending", "deleted awaiting-reply");
+    addScenarioRow("lease unreachable edit", "C:pending U:pending", "101 waiting");
+    addScenarioRow("lease unreachable delete", "C:pending D:pending", "deleted waiting");
     // The next operation becomes ready after the acknowledgment.
-    addScenarioRow("lease edit ok", "C:done U:pending", "101 waiting");
-    addScenarioRow("lease edit ok lease ok", "C:done U:done", "101 synced");
-    addScenarioRow("lease delete ok lease ok", "C:done D:done", "gone");
-    addScenarioRow("lease edit ok edit", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease edit ack", "C:done U:pending", "101 waiting");
+    addScenarioRow("lease edit ack lease ack", "C:done U:done", "101 synced");
+    addScenarioRow("lease delete ack lease ack", "C:done D:done", "gone");
+    addScenarioRow("lease edit ack edit", "C:done U:superseded U:pending", "102 waiting");
     // After a rejection or conflict, one new operation supersedes all others.
-    addScenarioRow("lease refuse", "C:permanent_failed", "100 attention");
-    addScenarioRow("lease refuse edit", "C:superseded C:pending", "101 waiting");
-    addScenarioRow("lease refuse delete", "C:superseded", "gone");
-    addScenarioRow("lease edit refuse", "C:permanent_failed U:pending", "101 attention");
-    addScenarioRow("lease edit refuse edit", "C:superseded U:superseded C:pending", "102 waiting");
-    addScenarioRow("lease edit refuse delete", "C:superseded U:superseded", "gone");
-    addScenarioRow("lease ok edit lease refuse edit", "C:done U:superseded U:pending", "102 waiting");
-    addScenarioRow("lease ok edit lease refuse delete", "C:done U:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok delete lease refuse", "C:done D:permanent_failed", "deleted attention");
-    addScenarioRow("lease ok edit lease conflict", "C:done U:conflict", "101 conflict");
-    addScenarioRow("lease ok edit lease conflict edit", "C:done U:superseded U:pending", "102 waiting");
-    addScenarioRow("lease ok edit lease conflict delete", "C:done U:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok edit lease edit conflict edit", "C:done U:superseded U:superseded U:pending",
+    addScenarioRow("lease reject", "C:permanent_failed", "100 attention");
+    addScenarioRow("lease reject edit", "C:superseded C:pending", "101 waiting");
+    addScenarioRow("lease reject delete", "C:superseded", "gone");
+    addScenarioRow("lease edit reject", "C:permanent_failed U:pending", "101 attention");
+    addScenarioRow("lease edit reject edit", "C:superseded U:superseded C:pending", "102 waiting");
+    addScenarioRow("lease edit reject delete", "C:superseded U:superseded", "gone");
+    addScenarioRow("lease ack edit lease reject edit", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease ack edit lease reject delete", "C:done U:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack delete lease reject", "C:done D:permanent_failed", "deleted attention");
+    addScenarioRow("lease ack edit lease conflict", "C:done U:conflict", "101 conflict");
+    addScenarioRow("lease ack edit lease conflict edit", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease ack edit lease conflict delete", "C:done U:superseded D:pending",
+                   "deleted waiting");
+    addScenarioRow("lease ack edit lease edit conflict edit", "C:done U:superseded U:superseded U:pending",
                    "103 waiting");
     addScenarioRow("lease conflict edit", "C:superseded U:pending", "101 waiting");
     // A rejected operation that may have arrived earlier is canceled before it is superseded.
-    addScenarioRow("lease no-answer due refuse edit", "C:pending U:pending", "101 unanswered");
-    addScenarioRow("lease no-answer due refuse edit edit", "C:pending U:superseded U:pending",
-                   "102 unanswered");
-    addScenarioRow("lease no-answer due refuse delete", "C:pending D:pending", "deleted unanswered");
-    addScenarioRow("lease no-answer due refuse edit lease ok", "C:done U:pending", "101 waiting");
-    addScenarioRow("lease no-answer due refuse edit lease absent", "C:superseded U:superseded C:pending",
+    addScenarioRow("lease timeout due reject edit", "C:pending U:pending", "101 awaiting-reply");
+    addScenarioRow("lease timeout due reject edit edit", "C:pending U:superseded U:pending",
+                   "102 awaiting-reply");
+    addScenarioRow("lease timeout due reject delete", "C:pending D:pending", "deleted awaiting-reply");
+    addScenarioRow("lease timeout due reject edit lease ack", "C:done U:pending", "101 waiting");
+    addScenarioRow("lease timeout due reject edit lease not-executed", "C:superseded U:superseded C:pending",
                    "101 waiting");
-    addScenarioRow("lease no-answer due refuse delete lease ok", "C:done D:pending", "deleted waiting");
-    addScenarioRow("lease no-answer due refuse delete lease absent", "C:superseded D:superseded", "gone");
-    addScenarioRow("lease no-answer due conflict edit", "C:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit lease no-answer due refuse edit", "C:done U:pending U:pending",
-                   "102 unanswered");
+    addScenarioRow("lease timeout due reject delete lease ack", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease timeout due reject delete lease not-executed", "C:superseded D:superseded", "gone");
+    addScenarioRow("lease timeout due conflict edit", "C:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit lease timeout due reject edit", "C:done U:pending U:pending",
+                   "102 awaiting-reply");
 }
 
 void TestMutationWriter::queuesAndCoalescesMutations() { playScenarioRow(fixture()); }
@@ -136,7 +137,7 @@ void TestMutationWriter::editKeepsUntouchedFields_data()
     QTest::addColumn<QString>("steps");
     QTest::newRow("merged with another device's change") << "edit lease merge";
     QTest::newRow("merged and in flight") << "edit lease merge lease";
-    QTest::newRow("merged and acknowledged") << "edit lease merge lease ok";
+    QTest::newRow("merged and acknowledged") << "edit lease merge lease ack";
 }
 /// The editor was opened before another device changed the note.
 void TestMutationWriter::editKeepsUntouchedFields()
@@ -170,11 +171,11 @@ void TestMutationWriter::unchangedSaveResendsRejectedOperation_data()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::newRow("rejected create") << "lease refuse"
+    QTest::newRow("rejected create") << "lease reject"
                                      << "C:superseded C:pending";
-    QTest::newRow("rejected edit") << "lease ok edit lease refuse"
+    QTest::newRow("rejected edit") << "lease ack edit lease reject"
                                    << "C:done U:superseded U:pending";
-    QTest::newRow("conflict") << "lease ok edit lease conflict"
+    QTest::newRow("conflict") << "lease ack edit lease conflict"
                               << "C:done U:conflict";
     QTest::newRow("unsent") << ""
                             << "C:pending";
@@ -247,7 +248,7 @@ void TestMutationWriter::savesRevisionForEveryChange()
 void TestMutationWriter::editSupersedesRejectedCreate()
 {
     const ClientEntryId id = fixture().add(70);
-    play(fixture(), id, QStringLiteral("lease refuse edit"));
+    play(fixture(), id, QStringLiteral("lease reject edit"));
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
     QCOMPARE(operations[0].supersededBy, std::optional(operations[1].id));
     QCOMPARE(operations[1].payload, encodeCreateEntry(id, fieldsWith(101)));

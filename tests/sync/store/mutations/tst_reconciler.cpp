@@ -296,14 +296,14 @@ void TestReconciler::failedCommitChangesNothing()
     const Lease lease = fixture().lease();
     const Operation before = fixture().lastOperation(id);
     unwrap(execute(*fixture().connection,
-                   QStringLiteral("CREATE TRIGGER no_room BEFORE UPDATE ON offline_operations "
+                   QStringLiteral("CREATE TRIGGER fail_write BEFORE UPDATE ON offline_operations "
                                   "BEGIN SELECT raise(ABORT, 'no'); END")));
     QVERIFY(!fixture()
                  .syncStore
                  ->recordAcknowledged({{lease, attemptOutcome(AttemptResult::Acknowledged),
                                         makeServerState(1, fieldsWith(1))}})
                  .has_value());
-    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     QCOMPARE(fixture().lastOperation(id), before);
     QVERIFY(!entry(id).server);
     // The lease expires, and the server replays its response.
@@ -318,13 +318,14 @@ void TestReconciler::mergesOrReportsConflict_data()
     QTest::addColumn<bool>("isDeletion"); ///< if false, edits only the value
     QTest::addColumn<Server>("server");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<EntryFields>("shown");
-    QTest::addColumn<SyncState>("badge");
+    QTest::addColumn<EntryFields>("localState");
+    QTest::addColumn<SyncState>("syncState");
     // The entry has the value 70 and no note. The local edit changes the value to 72.
     const EntryFields local = fieldsWith(72);
     const auto row = [](const char *name, bool isDeletion, const Server &server, const char *operations,
-                        const EntryFields &shown, SyncState badge) {
-        QTest::newRow(name) << isDeletion << server << QString::fromLatin1(operations) << shown << badge;
+                        const EntryFields &localState, SyncState syncState) {
+        QTest::newRow(name) << isDeletion << server << QString::fromLatin1(operations) << localState
+                            << syncState;
     };
     row("other field changed remotely", false, makeServerState(2, fieldsWith(70, QStringLiteral("theirs"))),
         "C:done U:superseded U:pending", fieldsWith(72, QStringLiteral("theirs")), SyncState::Pending);
@@ -350,8 +351,8 @@ void TestReconciler::mergesOrReportsConflict()
     QFETCH(bool, isDeletion);
     QFETCH(std::optional<ServerState>, server);
     QFETCH(QString, operations);
-    QFETCH(EntryFields, shown);
-    QFETCH(SyncState, badge);
+    QFETCH(EntryFields, localState);
+    QFETCH(SyncState, syncState);
     const ClientEntryId id = fixture().addSynced(70);
     if (isDeletion)
         unwrap(fixture().store->deleteEntries({id}));
@@ -361,16 +362,16 @@ void TestReconciler::mergesOrReportsConflict()
              ChangedEntries{id});
     QCOMPARE(fixture().operations(id), operations);
     const auto actual = fixture().store->entry(id);
-    if (shown == EntryFields()) {
+    if (localState == EntryFields()) {
         QCOMPARE(actual.error().kind, ErrorKind::NotFound);
         return;
     }
-    QVERIFY(actual->fields == shown);
+    QVERIFY(actual->fields == localState);
     QCOMPARE(actual->deleted, isDeletion);
-    QCOMPARE(actual->sync.state, badge);
-    if (badge == SyncState::Conflict)
+    QCOMPARE(actual->sync.state, syncState);
+    if (syncState == SyncState::Conflict)
         QCOMPARE(actual->sync.errorCode, QStringLiteral("VERSION_CONFLICT"));
-    if (badge == SyncState::Pending) {
+    if (syncState == SyncState::Pending) {
         QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
         QVERIFY(fixture().lastOperation(id).base == server->fields);
     }

@@ -9,7 +9,7 @@ namespace {
 
 Result<void> failWrites(Connection &connection, const QString &when)
 {
-    return execute(connection, QStringLiteral("CREATE TRIGGER no_room %1 BEGIN SELECT raise(ABORT, 'no'); "
+    return execute(connection, QStringLiteral("CREATE TRIGGER fail_write %1 BEGIN SELECT raise(ABORT, 'no'); "
                                               "END")
                                    .arg(when));
 }
@@ -64,121 +64,122 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("undo", "C:superseded", "gone");
     addScenarioRow("undo redo", "C:superseded C:pending", "100 waiting");
     addScenarioRow("undo redo undo redo", "C:superseded C:superseded C:pending", "100 waiting");
-    addScenarioRow("lease busy undo", "C:superseded", "gone");
-    addScenarioRow("lease busy undo redo", "C:superseded C:pending", "100 waiting");
-    addScenarioRow("lease later undo", "C:superseded", "gone");
-    addScenarioRow("lease refuse undo", "C:superseded", "gone");
+    addScenarioRow("lease unreachable undo", "C:superseded", "gone");
+    addScenarioRow("lease unreachable undo redo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease defer undo", "C:superseded", "gone");
+    addScenarioRow("lease reject undo", "C:superseded", "gone");
     addScenarioRow("lease undo", "C:sending D:pending", "deleted sending");
     addScenarioRow("lease undo redo", "C:sending D:superseded", "100 sending");
-    addScenarioRow("lease no-answer undo", "C:retry_waiting D:pending", "deleted unanswered");
-    addScenarioRow("lease undo ok", "C:done D:pending", "deleted waiting");
-    addScenarioRow("lease undo ok redo", "C:done D:superseded", "100 synced");
-    addScenarioRow("lease undo ok lease redo", "C:done D:sending U:pending", "100 sending");
-    addScenarioRow("lease ok undo", "C:done D:pending", "deleted waiting");
-    addScenarioRow("lease no-answer due refuse undo", "C:pending D:pending", "deleted unanswered");
+    addScenarioRow("lease timeout undo", "C:retry_waiting D:pending", "deleted awaiting-reply");
+    addScenarioRow("lease undo ack", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease undo ack redo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease undo ack lease redo", "C:done D:sending U:pending", "100 sending");
+    addScenarioRow("lease ack undo", "C:done D:pending", "deleted waiting");
+    addScenarioRow("lease timeout due reject undo", "C:pending D:pending", "deleted awaiting-reply");
     // Undoing an edit.
     addScenarioRow("edit undo", "C:superseded C:superseded C:pending", "100 waiting");
     addScenarioRow("edit undo redo", "C:superseded C:superseded C:superseded C:pending", "101 waiting");
     addScenarioRow("edit undo undo", "C:superseded C:superseded C:superseded", "gone");
     addScenarioRow("edit undo undo redo redo",
                    "C:superseded C:superseded C:superseded C:superseded C:pending", "101 waiting");
-    addScenarioRow("lease ok edit undo", "C:done U:superseded", "100 synced");
-    addScenarioRow("lease ok edit undo redo", "C:done U:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit edit undo", "C:done U:superseded U:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit edit undo undo", "C:done U:superseded U:superseded U:superseded",
+    addScenarioRow("lease ack edit undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ack edit undo redo", "C:done U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit edit undo", "C:done U:superseded U:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit edit undo undo", "C:done U:superseded U:superseded U:superseded",
                    "100 synced");
-    addScenarioRow("lease ok edit lease busy undo", "C:done U:superseded", "100 synced");
-    addScenarioRow("lease ok edit lease busy edit undo", "C:done U:pending U:superseded", "101 waiting");
-    addScenarioRow("lease ok edit lease later undo", "C:done U:superseded", "100 synced");
-    addScenarioRow("lease ok edit lease undo", "C:done U:sending U:pending", "100 sending");
-    addScenarioRow("lease ok edit lease undo redo", "C:done U:sending U:superseded", "101 sending");
-    addScenarioRow("lease ok edit lease edit undo", "C:done U:sending U:superseded", "101 sending");
-    addScenarioRow("lease ok edit lease undo ok", "C:done U:done U:pending", "100 waiting");
-    addScenarioRow("lease ok edit lease undo ok redo", "C:done U:done U:superseded", "101 synced");
-    addScenarioRow("lease ok edit lease no-answer undo", "C:done U:retry_waiting U:pending",
-                   "100 unanswered");
-    addScenarioRow("lease ok edit lease ok undo", "C:done U:done U:pending", "100 waiting");
-    addScenarioRow("lease ok edit lease ok undo redo", "C:done U:done U:superseded", "101 synced");
-    addScenarioRow("lease ok edit lease refuse undo", "C:done U:superseded", "100 synced");
-    addScenarioRow("lease ok edit lease edit refuse undo", "C:done U:permanent_failed U:superseded",
+    addScenarioRow("lease ack edit lease unreachable undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ack edit lease unreachable edit undo", "C:done U:pending U:superseded",
+                   "101 waiting");
+    addScenarioRow("lease ack edit lease defer undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ack edit lease undo", "C:done U:sending U:pending", "100 sending");
+    addScenarioRow("lease ack edit lease undo redo", "C:done U:sending U:superseded", "101 sending");
+    addScenarioRow("lease ack edit lease edit undo", "C:done U:sending U:superseded", "101 sending");
+    addScenarioRow("lease ack edit lease undo ack", "C:done U:done U:pending", "100 waiting");
+    addScenarioRow("lease ack edit lease undo ack redo", "C:done U:done U:superseded", "101 synced");
+    addScenarioRow("lease ack edit lease timeout undo", "C:done U:retry_waiting U:pending",
+                   "100 awaiting-reply");
+    addScenarioRow("lease ack edit lease ack undo", "C:done U:done U:pending", "100 waiting");
+    addScenarioRow("lease ack edit lease ack undo redo", "C:done U:done U:superseded", "101 synced");
+    addScenarioRow("lease ack edit lease reject undo", "C:done U:superseded", "100 synced");
+    addScenarioRow("lease ack edit lease edit reject undo", "C:done U:permanent_failed U:superseded",
                    "101 attention");
-    addScenarioRow("lease ok edit lease edit conflict undo", "C:done U:conflict U:superseded",
+    addScenarioRow("lease ack edit lease edit conflict undo", "C:done U:conflict U:superseded",
                    "101 conflict");
-    addScenarioRow("lease ok edit lease no-answer due refuse undo", "C:done U:pending U:pending",
-                   "100 unanswered");
+    addScenarioRow("lease ack edit lease timeout due reject undo", "C:done U:pending U:pending",
+                   "100 awaiting-reply");
     // Undoing a deletion.
     addScenarioRow("delete undo", "C:superseded C:pending", "100 waiting");
     addScenarioRow("delete undo redo", "C:superseded C:superseded", "gone");
     addScenarioRow("delete undo undo", "C:superseded C:superseded", "gone");
-    addScenarioRow("lease refuse delete undo", "C:superseded C:pending", "100 waiting");
-    addScenarioRow("lease ok delete undo", "C:done D:superseded", "100 synced");
-    addScenarioRow("lease ok delete undo redo", "C:done D:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok edit delete undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit delete undo undo", "C:done U:superseded D:superseded U:superseded",
+    addScenarioRow("lease reject delete undo", "C:superseded C:pending", "100 waiting");
+    addScenarioRow("lease ack delete undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ack delete undo redo", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack edit delete undo", "C:done U:superseded D:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit delete undo undo", "C:done U:superseded D:superseded U:superseded",
                    "100 synced");
-    addScenarioRow("lease ok edit lease delete undo", "C:done U:sending D:superseded", "101 sending");
-    addScenarioRow("lease ok edit lease edit delete undo",
+    addScenarioRow("lease ack edit lease delete undo", "C:done U:sending D:superseded", "101 sending");
+    addScenarioRow("lease ack edit lease edit delete undo",
                    "C:done U:sending U:superseded D:superseded U:pending", "102 sending");
-    addScenarioRow("lease ok edit lease delete refuse undo",
+    addScenarioRow("lease ack edit lease delete reject undo",
                    "C:done U:superseded D:superseded D:superseded U:pending", "101 waiting");
-    addScenarioRow("lease ok edit lease delete conflict undo", "C:done U:conflict D:superseded",
+    addScenarioRow("lease ack edit lease delete conflict undo", "C:done U:conflict D:superseded",
                    "101 conflict");
-    addScenarioRow("lease ok delete lease busy undo", "C:done D:superseded", "100 synced");
-    addScenarioRow("lease ok edit delete lease later undo", "C:done U:superseded D:superseded U:pending",
+    addScenarioRow("lease ack delete lease unreachable undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ack edit delete lease defer undo", "C:done U:superseded D:superseded U:pending",
                    "101 waiting");
-    addScenarioRow("lease ok delete lease refuse undo", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ack delete lease reject undo", "C:done D:superseded", "100 synced");
     // A deletion that may have arrived is canceled before the next operation is sent.
-    addScenarioRow("lease ok delete lease undo", "C:done D:sending U:pending", "100 sending");
-    addScenarioRow("lease ok delete lease undo ok", "C:done D:done U:pending", "100 waiting");
-    addScenarioRow("lease ok delete lease undo ok lease ok", "C:done D:done U:done", "100 synced");
-    addScenarioRow("lease ok delete lease undo refuse", "C:done D:superseded U:superseded", "100 synced");
-    addScenarioRow("lease ok delete lease undo no-answer", "C:done D:retry_waiting U:pending",
-                   "100 unanswered");
-    addScenarioRow("lease ok delete lease undo redo", "C:done D:sending U:superseded D:pending",
+    addScenarioRow("lease ack delete lease undo", "C:done D:sending U:pending", "100 sending");
+    addScenarioRow("lease ack delete lease undo ack", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ack delete lease undo ack lease ack", "C:done D:done U:done", "100 synced");
+    addScenarioRow("lease ack delete lease undo reject", "C:done D:superseded U:superseded", "100 synced");
+    addScenarioRow("lease ack delete lease undo timeout", "C:done D:retry_waiting U:pending",
+                   "100 awaiting-reply");
+    addScenarioRow("lease ack delete lease undo redo", "C:done D:sending U:superseded D:pending",
                    "deleted sending");
-    addScenarioRow("lease ok delete lease undo redo ok", "C:done D:done U:superseded D:superseded", "gone");
-    addScenarioRow("lease ok delete lease no-answer undo", "C:done D:pending U:pending", "100 unanswered");
-    addScenarioRow("lease ok delete lease no-answer undo lease absent", "C:done D:superseded U:superseded",
-                   "100 synced");
-    addScenarioRow("lease ok delete lease no-answer due refuse undo", "C:done D:pending U:pending",
-                   "100 unanswered");
-    addScenarioRow("lease ok delete lease no-answer undo lease ok", "C:done D:done U:pending", "100 waiting");
-    addScenarioRow("lease ok delete lease no-answer undo undo", "C:done D:pending U:superseded D:pending",
-                   "deleted unanswered");
+    addScenarioRow("lease ack delete lease undo redo ack", "C:done D:done U:superseded D:superseded", "gone");
+    addScenarioRow("lease ack delete lease timeout undo", "C:done D:pending U:pending", "100 awaiting-reply");
+    addScenarioRow("lease ack delete lease timeout undo lease not-executed",
+                   "C:done D:superseded U:superseded", "100 synced");
+    addScenarioRow("lease ack delete lease timeout due reject undo", "C:done D:pending U:pending",
+                   "100 awaiting-reply");
+    addScenarioRow("lease ack delete lease timeout undo lease ack", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ack delete lease timeout undo undo", "C:done D:pending U:superseded D:pending",
+                   "deleted awaiting-reply");
     // After an acknowledged deletion, an update restores the entry on the server.
-    addScenarioRow("lease ok delete lease ok undo", "C:done D:done U:pending", "100 waiting");
-    addScenarioRow("lease ok delete lease ok undo redo", "C:done D:done U:superseded", "gone");
-    addScenarioRow("lease ok delete lease ok undo redo undo", "C:done D:done U:superseded U:pending",
+    addScenarioRow("lease ack delete lease ack undo", "C:done D:done U:pending", "100 waiting");
+    addScenarioRow("lease ack delete lease ack undo redo", "C:done D:done U:superseded", "gone");
+    addScenarioRow("lease ack delete lease ack undo redo undo", "C:done D:done U:superseded U:pending",
                    "100 waiting");
-    addScenarioRow("lease ok delete lease ok undo lease ok redo", "C:done D:done U:done D:pending",
+    addScenarioRow("lease ack delete lease ack undo lease ack redo", "C:done D:done U:done D:pending",
                    "deleted waiting");
-    addScenarioRow("lease ok edit lease ok delete lease ok undo lease ok undo",
+    addScenarioRow("lease ack edit lease ack delete lease ack undo lease ack undo",
                    "C:done U:done D:done U:done U:pending", "100 waiting");
     // On a restored server, the tombstone can have an unexpected version.
-    addScenarioRow("lease ok delete lease ok undo lease vanished", "C:done D:done U:superseded U:pending",
-                   "100 waiting");
-    addScenarioRow("lease ok delete lease ok undo lease vanished lease vanished",
+    addScenarioRow("lease ack delete lease ack undo lease remote-delete",
+                   "C:done D:done U:superseded U:pending", "100 waiting");
+    addScenarioRow("lease ack delete lease ack undo lease remote-delete lease remote-delete",
                    "C:done D:done U:superseded U:conflict", "100 conflict");
-    addScenarioRow("lease no-answer due refuse edit lease absent delete undo",
+    addScenarioRow("lease timeout due reject edit lease not-executed delete undo",
                    "C:superseded U:superseded C:superseded C:pending", "101 waiting");
     // undoDeletion() follows the same rules and can itself be undone.
-    addScenarioRow("lease ok delete undelete", "C:done D:superseded", "100 synced");
-    addScenarioRow("lease ok delete undelete undo", "C:done D:superseded D:pending", "deleted waiting");
-    addScenarioRow("lease ok edit delete undelete", "C:done U:superseded D:superseded U:pending",
+    addScenarioRow("lease ack delete undelete", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ack delete undelete undo", "C:done D:superseded D:pending", "deleted waiting");
+    addScenarioRow("lease ack edit delete undelete", "C:done U:superseded D:superseded U:pending",
                    "101 waiting");
-    addScenarioRow("lease ok edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
-    addScenarioRow("lease ok delete lease refuse undelete", "C:done D:superseded", "100 synced");
-    addScenarioRow("lease ok delete lease undelete ok lease ok", "C:done D:done U:done", "100 synced");
+    addScenarioRow("lease ack edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
+    addScenarioRow("lease ack delete lease reject undelete", "C:done D:superseded", "100 synced");
+    addScenarioRow("lease ack delete lease undelete ack lease ack", "C:done D:done U:done", "100 synced");
     // Undoing a conflicting change accepts the server state.
     addScenarioRow("lease conflict undo", "C:superseded", "7 synced");
-    addScenarioRow("lease ok edit lease conflict undo", "C:done U:superseded", "7 synced");
-    addScenarioRow("lease ok edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
+    addScenarioRow("lease ack edit lease conflict undo", "C:done U:superseded", "7 synced");
+    addScenarioRow("lease ack edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
                    "101 conflict");
-    addScenarioRow("lease ok delete lease conflict undo", "C:done D:superseded", "7 synced");
-    addScenarioRow("lease ok delete lease conflict undo redo lease conflict",
+    addScenarioRow("lease ack delete lease conflict undo", "C:done D:superseded", "7 synced");
+    addScenarioRow("lease ack delete lease conflict undo redo lease conflict",
                    "C:done D:superseded D:conflict", "deleted conflict");
     // A new mutation clears the redo stack.
-    addScenarioRow("lease ok edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
+    addScenarioRow("lease ack edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
     addScenarioRow("undo undo!", "C:superseded", "gone");
 }
 void TestUndo::undoesAndRedoes() { playScenarioRow(fixture()); }
@@ -198,7 +199,7 @@ void TestUndo::undoOfUnsentDeletionKeepsBaseAndFields()
 void TestUndo::restoresAcknowledgedDeletion()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok edit lease ok delete lease ok undo"));
+    play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack undo"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
     const Operation restore = fixture().lastOperation(id);
     QCOMPARE(restore.type, OperationType::UpdateEntry);
@@ -209,7 +210,7 @@ void TestUndo::restoresAcknowledgedDeletion()
 void TestUndo::keepsRemoteChangesToOtherFields()
 {
     const ClientEntryId id = fixture().addSynced(100);
-    play(fixture(), id, QStringLiteral("edit lease ok"));
+    play(fixture(), id, QStringLiteral("edit lease ack"));
     const EntryFields remote = fieldsWith(101, QStringLiteral("theirs"));
     unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
                                              {{id, makeServerState(3, remote)}}, QStringLiteral("next"),
@@ -224,7 +225,7 @@ void TestUndo::keepsRemoteChangesToOtherFields()
 void TestUndo::restoresPurgedDeletionUnderNewId()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok edit lease ok delete lease ok"));
+    play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack"));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
     QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
@@ -251,10 +252,10 @@ void TestUndo::conflictsWithRemoteChangeToSameField_data()
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("waiting");
     QTest::addColumn<QString>("conflicting");
-    QTest::newRow("add") << "lease ok"
+    QTest::newRow("add") << "lease ack"
                          << "deleted waiting"
                          << "deleted conflict";
-    QTest::newRow("edit") << "lease ok edit lease ok"
+    QTest::newRow("edit") << "lease ack edit lease ack"
                           << "100 waiting"
                           << "100 conflict";
 }
@@ -293,7 +294,7 @@ void TestUndo::neverOverwritesOtherProcess()
     QFETCH(QString, mutation);
     QFETCH(QString, undo);
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok ") + mutation);
+    play(fixture(), id, QStringLiteral("lease ack ") + mutation);
     // Simulates another process, such as the CLI.
     const auto other =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
@@ -311,7 +312,7 @@ void TestUndo::neverOverwritesOtherProcess()
 void TestUndo::discardClearsHistory()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok edit lease busy edit undo discard"));
+    play(fixture(), id, QStringLiteral("lease ack edit lease unreachable edit undo discard"));
     QCOMPARE(fixture().store->undoState(), UndoState());
     play(fixture(), id, QStringLiteral("redo! undo!"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 synced"));
@@ -321,7 +322,7 @@ void TestUndo::discardClearsHistory()
 void TestUndo::keepsDeletionByOtherProcess()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok delete"));
+    play(fixture(), id, QStringLiteral("lease ack delete"));
     unwrap(fixture().store->discardChange(id));
     const auto other =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
@@ -336,13 +337,13 @@ void TestUndo::cannotUndoAcrossConflict_data()
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("undone"); ///< the state after the failed undo
     QTest::newRow("deleted remotely")
-        << QStringLiteral("lease ok edit lease vanished undo!") << QStringLiteral("101 conflict");
-    QTest::newRow("edited twice") << QStringLiteral("lease ok edit edit lease conflict undo!")
+        << QStringLiteral("lease ack edit lease remote-delete undo!") << QStringLiteral("101 conflict");
+    QTest::newRow("edited twice") << QStringLiteral("lease ack edit edit lease conflict undo!")
                                   << QStringLiteral("102 conflict");
     QTest::newRow("edited during conflict")
-        << QStringLiteral("lease ok edit lease conflict edit undo!") << QStringLiteral("102 waiting");
+        << QStringLiteral("lease ack edit lease conflict edit undo!") << QStringLiteral("102 waiting");
     QTest::newRow("deleted during conflict")
-        << QStringLiteral("lease ok edit lease conflict delete undo!") << QStringLiteral("deleted waiting");
+        << QStringLiteral("lease ack edit lease conflict delete undo!") << QStringLiteral("deleted waiting");
 }
 void TestUndo::cannotUndoAcrossConflict()
 {
@@ -357,7 +358,7 @@ void TestUndo::cannotUndoAcrossConflict()
 void TestUndo::resolutionClearsHistory()
 {
     const ClientEntryId id = fixture().add(100);
-    play(fixture(), id, QStringLiteral("lease ok edit lease conflict"));
+    play(fixture(), id, QStringLiteral("lease ack edit lease conflict"));
     const ClientEntryId another = fixture().add(5);
     play(fixture(), id, QStringLiteral("mine undo!"));
     QCOMPARE(describeEntry(fixture(), another), QStringLiteral("5 waiting"));
@@ -426,7 +427,7 @@ void TestUndo::failedWriteKeepsHistory()
     QCOMPARE(fixture().store->undoState(), before);
     QVERIFY(changed.isEmpty());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
-    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 synced"));
 }
@@ -445,7 +446,7 @@ void TestUndo::failedBatchRemainsUndoable()
     QVERIFY(restored > 0 && restored < 60);
     QCOMPARE(fixture().store->undoState(),
              (UndoState{MutationKind::Delete, MutationKind::Delete, 60 - restored, restored}));
-    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER no_room")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     unwrap(fixture().store->undo());
     QCOMPARE(visibleCount(), 60);
 }
