@@ -20,22 +20,23 @@ constexpr QLatin1StringView notificationPath("/org/freedesktop/Notifications");
 
 Notifier::Notifier(QObject *parent) : QObject(parent) {}
 
-void Notifier::setText(Notification notice, const QString &text)
+void Notifier::setText(Notification kind, const QString &text)
 {
-    Popup &notification = m_notifications[static_cast<size_t>(notice)];
+    Popup &notification = m_notifications[static_cast<size_t>(kind)];
     notification.text = text;
     if (!text.isEmpty())
-        show(notice);
+        show(kind);
     else if (notification.id != 0)
         close(std::exchange(notification.id, 0));
 }
 
-void Notifier::show(Notification notice)
+void Notifier::show(Notification kind)
 {
     QDBusConnection bus = QDBusConnection::sessionBus();
+    // Qt ignores a duplicate connection.
     bus.connect(notificationService, notificationPath, notificationService, QStringLiteral("ActionInvoked"),
-                this, SLOT(handleActionInvoked(uint, QString))); // Qt ignores a duplicate connection.
-    Popup &notification = m_notifications[static_cast<size_t>(notice)];
+                this, SLOT(handleActionInvoked(uint, QString)));
+    Popup &notification = m_notifications[static_cast<size_t>(kind)];
     QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
                                                           notificationService, QStringLiteral("Notify"));
     message << QGuiApplication::applicationDisplayName() << notification.id

@@ -16,8 +16,8 @@ class Notifier final : public QObject
 public:
     explicit Notifier(QObject *parent = nullptr);
 
-    /// Shows or replaces the notification for \p notice. An empty \p text closes it.
-    void setText(Notification notice, const QString &text);
+    /// Shows or replaces the notification for \p kind. An empty \p text closes it.
+    void setText(Notification kind, const QString &text);
 
 Q_SIGNALS:
     void activated(); ///< Emitted when the user clicks a notification.
@@ -31,7 +31,7 @@ private:
         uint id = 0; ///< Assigned by the notification service; 0 if not shown.
         QString text;
     };
-    void show(Notification notice);
+    void show(Notification kind);
     void close(uint id);
 
     std::array<Popup, notificationCount> m_notifications;

@@ -2,15 +2,11 @@
 
 #include <QFile>
 #include <QStringDecoder>
-#include <QTextStream>
-
-#include <cstdio>
 
 #ifdef Q_OS_UNIX
 #include <cerrno>
 #include <csignal>
 #include <fcntl.h>
-#include <termios.h>
 #include <unistd.h>
 #endif
 
@@ -37,23 +33,7 @@ bool isDecodableArgument(const char *argument)
     return !decoder.hasError();
 }
 
-QString readPassword()
-{
-    termios original{};
-    const bool isTerminal = ::tcgetattr(STDIN_FILENO, &original) == 0;
-    if (isTerminal) {
-        termios withoutEcho = original;
-        withoutEcho.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-        ::tcsetattr(STDIN_FILENO, TCSANOW, &withoutEcho);
-        QTextStream(stderr) << "Password: ";
-    }
-    QString line = QTextStream(stdin).readLine();
-    if (isTerminal) {
-        ::tcsetattr(STDIN_FILENO, TCSANOW, &original);
-        QTextStream(stderr) << "\n";
-    }
-    return line;
-}
+bool isTerminal(std::FILE *stream) { return ::isatty(::fileno(stream)) != 0; }
 
 bool syncFile(int descriptor) { return ::fsync(descriptor) == 0 || errno == EINVAL; }
 
@@ -73,11 +53,7 @@ void ignoreFileSizeSignal() {}
 
 bool isDecodableArgument(const char *) { return true; }
 
-QString readPassword()
-{
-    QTextStream(stderr) << "Password (visible while typing): ";
-    return QTextStream(stdin).readLine();
-}
+bool isTerminal(std::FILE *) { return false; }
 
 bool syncFile(int) { return true; }
 

@@ -2,6 +2,8 @@
 
 #include <QString>
 
+#include <cstdio>
+
 // System-specific functions for which Qt has no equivalent. Only the Linux behavior is tested.
 
 namespace daybook {
@@ -15,8 +17,8 @@ bool hasDisplay();
 /// Returns false if Qt would alter the command-line \p argument while decoding it. Unix requires UTF-8.
 bool isDecodableArgument(const char *argument);
 
-/// Reads one line from standard input. On a Unix terminal, prints a prompt and hides the input.
-QString readPassword();
+/// Returns true if \p stream is a terminal. Always false on systems other than Unix.
+bool isTerminal(std::FILE *stream);
 
 /// Flushes the open file \p descriptor to disk. Returns false and sets errno on an I/O error.
 /// Returns true without flushing if the system or file system does not support fsync().

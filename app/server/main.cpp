@@ -1,4 +1,4 @@
-#include "app/server/passwordinput.h"
+#include "app/platform/passwordprompt.h"
 #include "app/server/serveroptions.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
@@ -38,7 +38,8 @@ Error withDatabaseName(const Error &error, const QString &location)
                                            .arg(withoutPassword(location))};
 }
 
-/// Only `serve` and `account add` create a missing database. For other commands, it is probably a typo.
+/// Only `serve` and `account add` create a missing database. Other commands treat a missing database as a
+/// mistyped path.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
     const QString &path = options.service.databaseLocation;
@@ -77,17 +78,13 @@ sigset_t blockTerminationSignals()
     return terminationSignals;
 }
 
-HttpOptions httpOptions(const ServerOptions &options, Metrics &metrics)
+HttpOptions withMonitoring(HttpOptions options, Metrics &metrics)
 {
-    return {
-        .host = options.listenHost,
-        .port = options.listenPort,
-        .tlsCertificate = options.tlsCertificate,
-        .tlsKey = options.tlsKey,
-        .trustedProxy = options.trustedProxy,
-        .requestRejected = [&metrics](const Problem &problem,
-                                      const QString &peer) { logRejectedRequest(problem, peer, metrics); },
-        .connectionsChanged = [&metrics](std::size_t count) { metrics.setConnectionCount(count); }};
+    options.requestRejected = [&metrics](const Problem &problem, const QString &peer) {
+        logRejectedRequest(problem, peer, metrics);
+    };
+    options.connectionsChanged = [&metrics](std::size_t count) { metrics.setConnectionCount(count); };
+    return options;
 }
 
 int serve(const ServerOptions &options, const Clock &clock)
@@ -103,7 +100,7 @@ int serve(const ServerOptions &options, const Clock &clock)
     const auto handle = [&service, &metrics](const ServerRequest &request, ResponseCallback respond) {
         (*service)->handle(request, withAccessLog(request, metrics, std::move(respond)));
     };
-    const auto server = HttpServer::listen(httpOptions(options, metrics), handle);
+    const auto server = HttpServer::listen(withMonitoring(options.http, metrics), handle);
     if (!server)
         return fail(GeneralFailure, server.error());
     (*service)->startWebhookDelivery();
@@ -120,17 +117,17 @@ int serve(const ServerOptions &options, const Clock &clock)
 
 int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
 {
-    const auto password = readPassword("Password: ");
+    const auto password = readPassword(QStringLiteral("Password: "));
     if (!password)
         return fail(GeneralFailure, password.error());
     const auto service = openService(options, clock);
     if (!service)
         return fail(GeneralFailure, service.error());
     const bool isNew = options.command == ServerOptions::Command::AddAccount;
-    const auto written = isNew ? (*service)->addAccount(options.username, *password, options.displayName)
-                               : (*service)->changePassword(options.username, *password);
-    if (!written)
-        return fail(GeneralFailure, written.error());
+    const auto result = isNew ? (*service)->addAccount(options.username, *password, options.displayName)
+                              : (*service)->changePassword(options.username, *password);
+    if (!result)
+        return fail(GeneralFailure, result.error());
     std::printf(isNew ? "account %s added\n" : "password of %s changed\n", qPrintable(options.username));
     return Success;
 }
@@ -231,7 +228,7 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::Check: return checkDatabase(options->service.databaseLocation);
     case ServerOptions::Command::Purge:
     case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
-    case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(serverHelp()), stdout); return Success;
+    case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(options->helpText), stdout); return Success;
     case ServerOptions::Command::ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Success;
     }
     return GeneralFailure;

@@ -1,197 +1,424 @@
 #include "app/server/serveroptions.h"
 
-#include "app/server/settings.h"
-#include "sync/server/http/httpserver.h"
+#include "sync/server/storage/postgresdatabase.h"
 
-#include <QCommandLineParser>
 #include <QDir>
 #include <QFile>
 #include <QMap>
+#include <QRegularExpression>
+
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
-using Values = QMap<QString, QString>;
+using Command = ServerOptions::Command;
 
-QString variableName(const char *setting)
+/// Option values by option name, without the leading dashes.
+using OptionValues = QMap<QString, QString>;
+
+Error usageError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
+
+Error invalidValue(const QString &value, const char *expected)
 {
-    return QStringLiteral("DAYBOOK_SERVER_") +
-           QString::fromLatin1(setting).toUpper().replace(QLatin1Char('-'), QLatin1Char('_'));
+    return usageError(u"Invalid value \"%1\". Expected %2."_s.arg(value, QLatin1StringView(expected)));
 }
 
-void describe(QCommandLineParser &parser)
+Result<void> setDatabase(ServerOptions &options, const QString &value)
 {
-    parser.setApplicationDescription(QStringLiteral(
-        "Keeps the entries of Daybook's users and answers their apps.\n\n"
-        "Each option but those of an account may also stand in the environment (DAYBOOK_SERVER_LISTEN for\n"
-        "--listen, and so on) or in the configuration file, as lines such as \"listen = 127.0.0.1:8640\".\n"
-        "The command line wins over the environment, the environment over the file.\n\n"
-        "Exit status: 0 done, 1 it did not work, 2 the command is not understood."));
-    for (const Setting &setting : settings())
-        parser.addOption({QString::fromLatin1(setting.name), QString::fromLatin1(setting.description),
-                          QString::fromLatin1(setting.valueName)});
-    parser.addOptions(
-        {{QStringLiteral("config"), QStringLiteral("Configuration file."), QStringLiteral("FILE")},
-         {QStringLiteral("username"),
-          QStringLiteral("Whose account it is, for account add, passwd and remove; whose changes alone are "
-                         "told, for webhook add."),
-          QStringLiteral("NAME")},
-         {QStringLiteral("display-name"), QStringLiteral("How the app greets its user, for account add."),
-          QStringLiteral("TEXT")},
-         {QStringLiteral("yes"), QStringLiteral("Do not ask whether it is meant, for account remove.")},
-         {{QStringLiteral("h"), QStringLiteral("help")}, QStringLiteral("Show this text.")},
-         {{QStringLiteral("v"), QStringLiteral("version")}, QStringLiteral("Show the version.")}});
-    parser.addPositionalArgument(
-        QStringLiteral("command"),
-        QStringLiteral(
-            "serve: answer apps until SIGTERM or SIGINT.\n"
-            "account add: make an account; its password is read from standard input.\n"
-            "account passwd: give an account the password read from standard input.\n"
-            "account remove: remove an account and all its entries for good; its user's computers keep "
-            "theirs.\n"
-            "webhook add: send every change of an entry to URL from now on; prints the secret that signs "
-            "them.\n"
-            "webhook list: say who gets the changes, and how many wait.\n"
-            "webhook remove: send nothing there any more; NUMBER is that of the list.\n"
-            "purge: forget replies and operations whose time is over, as serve does now and then.\n"
-            "check: look whether the database is sound.\n"
-            "restored: say that the database is a copy from an earlier day, so that apps read all anew."),
-        QStringLiteral("serve | account add | account passwd | account remove | webhook add URL |"
-                       " webhook list | webhook remove NUMBER | purge | check | restored"));
+    const QString scheme = u"sqlite://"_s;
+    const bool isFile = value.startsWith(scheme + u'/') && !value.endsWith(u'/');
+    // The message omits the value because it may contain a password.
+    if (!isFile && !isPostgres(value))
+        return usageError(u"Invalid database URL. Expected sqlite:///folder/file or "
+                          "postgresql://user@host/database. In a password, write @, / and ? as "
+                          "%40, %2F and %3F."_s);
+    options.service.databaseLocation = isFile ? value.mid(scheme.size()) : value;
+    return {};
 }
 
-Result<Values> readConfiguration(const QString &path)
+Result<void> setListenAddress(ServerOptions &options, const QString &value)
 {
+    static const QRegularExpression pattern(uR"(^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$)"_s);
+    const auto match = pattern.match(value);
+    QString host = match.captured(1) + match.captured(2);
+    if (host == "localhost"_L1)
+        host = u"127.0.0.1"_s;
+    const uint port = match.captured(3).toUInt();
+    if (!match.hasMatch() || port > 65535 || !isLoopback(host).has_value())
+        return invalidValue(value, "an IP address and a port, such as 127.0.0.1:8640 or [::1]:8640");
+    options.http.host = host;
+    options.http.port = static_cast<quint16>(port);
+    return {};
+}
+
+Result<void> setRegistration(ServerOptions &options, const QString &value)
+{
+    if (value != "open"_L1 && value != "closed"_L1)
+        return invalidValue(value, "open or closed");
+    options.service.registrationOpen = value == "open"_L1;
+    return {};
+}
+
+Result<void> setRequestsPerMinute(ServerOptions &options, const QString &value)
+{
+    static const QRegularExpression pattern(uR"(^\d{1,9}$)"_s);
+    if (!pattern.match(value).hasMatch())
+        return invalidValue(value, "a number such as 6000, or 0 for no limit");
+    options.service.requestsPerMinute = value.toInt();
+    return {};
+}
+
+Result<void> setTrustedProxy(ServerOptions &options, const QString &value)
+{
+    if (!isLoopback(value).has_value())
+        return invalidValue(value, "an IP address, such as 127.0.0.1");
+    options.http.trustedProxy = value;
+    return {};
+}
+
+Result<void> setLogLevel(ServerOptions &options, const QString &value)
+{
+    if (value != "debug"_L1 && value != "info"_L1 && value != "warning"_L1)
+        return invalidValue(value, "debug, info or warning");
+    options.logLevel = value;
+    return {};
+}
+
+Result<void> assign(QString &target, const QString &value)
+{
+    target = value;
+    return {};
+}
+
+Result<void> assign(bool &target, const QString &value)
+{
+    if (value != "true"_L1 && value != "false"_L1)
+        return invalidValue(value, "true or false");
+    target = value == "true"_L1;
+    return {};
+}
+
+Result<void> assign(std::chrono::seconds &target, const QString &value)
+{
+    static const QRegularExpression pattern(uR"(^([1-9]\d{0,4})([smhd])$)"_s);
+    const auto match = pattern.match(value);
+    if (!match.hasMatch())
+        return invalidValue(value, "a number from 1 to 99999 followed by s, m, h or d, such as 30d");
+    const int count = match.captured(1).toInt();
+    switch (match.captured(2).at(0).toLatin1()) {
+    case 's': target = std::chrono::seconds(count); break;
+    case 'm': target = std::chrono::minutes(count); break;
+    case 'h': target = std::chrono::hours(count); break;
+    default: target = std::chrono::hours(24) * count;
+    }
+    return {};
+}
+
+struct OptionSpec
+{
+    QString name;
+    const char *valueName; ///< null for a flag
+    const char *description;
+    Result<void> (*apply)(ServerOptions &options, const QString &value) = nullptr;
+};
+
+const OptionSpec configOption = {u"config"_s, "FILE", "Read settings from FILE"};
+
+/// Options that every command accepts, also from the environment and the configuration file.
+const QList<OptionSpec> settings = {
+    {u"database"_s, "URL",
+     "sqlite:///PATH or postgresql://USER@HOST/DATABASE\n"
+     "(default: ~/.local/share/daybook-server/server.sqlite)",
+     setDatabase},
+    {u"listen"_s, "HOST:PORT", "IP address and port; port 0 selects a free port\n(default: 127.0.0.1:8640)",
+     setListenAddress},
+    {u"tls-cert"_s, "FILE", "Serve HTTPS with this PEM certificate chain",
+     [](auto &options, auto &value) { return assign(options.http.tlsCertificate, value); }},
+    {u"tls-key"_s, "FILE", "PEM private key of the certificate",
+     [](auto &options, auto &value) { return assign(options.http.tlsKey, value); }},
+    {u"allow-plain-http"_s, nullptr, "Allow plain HTTP on a non-loopback address",
+     [](auto &options, auto &value) { return assign(options.allowPlainHttp, value); }},
+    {u"trusted-proxy"_s, "ADDRESS", "Trust X-Forwarded-For from this IP address", setTrustedProxy},
+    {u"registration"_s, "open|closed", "Whether users can sign up (default: closed)", setRegistration},
+    {u"requests-per-minute"_s, "COUNT", "Rate limit per account (default: 0, unlimited)",
+     setRequestsPerMinute},
+    {u"response-retention"_s, "TIME", "How long responses are replayed (default: 30d)",
+     [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
+    {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
+     [](auto &options, auto &value) { return assign(options.service.tombstoneRetention, value); }},
+    {u"allow-private-webhooks"_s, nullptr, "Allow HTTP and private addresses for webhooks",
+     [](auto &options, auto &value) { return assign(options.service.webhooks.allowPrivate, value); }},
+    {u"log-level"_s, "LEVEL", "debug, info or warning; info logs every request\n(default: warning)",
+     setLogLevel},
+};
+
+/// Options that are valid only for the commands that list them.
+const QList<OptionSpec> commandOptions = {
+    {u"username"_s, "NAME", "User name of the account",
+     [](auto &options, auto &value) { return assign(options.username, value); }},
+    {u"display-name"_s, "TEXT", "Name that the app shows for the account",
+     [](auto &options, auto &value) { return assign(options.displayName, value); }},
+    {u"yes"_s, nullptr, "Remove the account without confirmation",
+     [](auto &options, auto &value) { return assign(options.isConfirmed, value); }},
+};
+
+struct CommandSpec
+{
+    Command command;
+    const char *group; ///< the parent command, if any
+    const char *name;
+    const char *summary;
+    QStringList options; ///< listed in the help, in addition to `--config` and `--database`
+    const char *footer;
+};
+
+const QList<CommandSpec> commands = {
+    {Command::Serve,
+     nullptr,
+     "serve",
+     "Run the server until SIGTERM or SIGINT",
+     {},
+     "Examples:\n"
+     "  daybook-server serve\n"
+     "  daybook-server serve --listen 0.0.0.0:8640 --tls-cert chain.pem --tls-key key.pem"},
+    {Command::AddAccount,
+     "account",
+     "add",
+     "Create an account",
+     {u"username"_s, u"display-name"_s},
+     "--username is required. The password is read from standard input.\n\n"
+     "Example:\n  daybook-server account add --username ana --display-name \"Ana Kim\""},
+    {Command::ChangePassword,
+     "account",
+     "passwd",
+     "Set a new password and end all sessions",
+     {u"username"_s},
+     "--username is required. The password is read from standard input.\n\n"
+     "Example:\n  daybook-server account passwd --username ana"},
+    {Command::RemoveAccount,
+     "account",
+     "remove",
+     "Permanently delete an account and its entries",
+     {u"username"_s, u"yes"_s},
+     "--username is required. Entries on the user's devices are not deleted.\n\n"
+     "Example:\n  daybook-server account remove --username ana"},
+    {Command::AddWebhook,
+     "webhook",
+     "add",
+     "Send future entry changes to a URL",
+     {u"username"_s, u"allow-private-webhooks"_s},
+     "Prints the signing secret. Without --username, the webhook covers all accounts.\n\n"
+     "Example:\n  daybook-server webhook add https://example.org/daybook --username ana"},
+    {Command::ListWebhooks,
+     "webhook",
+     "list",
+     "List webhooks and their pending events",
+     {},
+     "Example:\n  daybook-server webhook list"},
+    {Command::RemoveWebhook,
+     "webhook",
+     "remove",
+     "Remove a webhook and discard its pending events",
+     {},
+     "Example:\n  daybook-server webhook remove 1"},
+    {Command::Purge,
+     nullptr,
+     "purge",
+     "Purge expired responses and idempotency records",
+     {},
+     "A running server does this every hour.\n\nExample:\n  daybook-server purge"},
+    {Command::Check,
+     nullptr,
+     "check",
+     "Check the database without modifying it",
+     {},
+     "Exits with status 1 if it finds a problem.\n\n"
+     "Example:\n  daybook-server check --database sqlite:///srv/backup/server.sqlite"},
+    {Command::BeginEpoch,
+     nullptr,
+     "restored",
+     "Record that the database was restored from a backup",
+     {},
+     "Run this after every restore, before serve. Clients then download all entries again.\n\n"
+     "Example:\n  daybook-server restored"},
+};
+
+constexpr auto mainFooter = R"(Run "daybook-server COMMAND --help" for details about a command.
+
+A setting can also be given as an environment variable (DAYBOOK_SERVER_LISTEN for
+--listen) or in the configuration file ("listen = 127.0.0.1:8640"). The command
+line overrides the environment, which overrides the file.
+
+Examples:
+  daybook-server account add --username ana
+  daybook-server serve --listen 127.0.0.1:8640
+
+Exit status: 0 on success, 1 on failure, 2 for a usage error.)";
+
+void addOption(CLI::App &app, const OptionSpec &spec, const char *heading = "Options")
+{
+    const std::string name = "--" + spec.name.toStdString();
+    CLI::Option *option =
+        spec.valueName ? app.add_option(name)->type_name(spec.valueName) : app.add_flag(name);
+    option->description(spec.description)->group(heading)->take_last();
+}
+
+/// The top level has every option, so that options can precede the command. Each command repeats the options
+/// that affect it, so that they appear in its help.
+void describeCommandLine(CLI::App &app)
+{
+    app.get_formatter()->column_width(32);
+    app.get_formatter()->label("SUBCOMMAND", "COMMAND");
+    app.fallthrough()->require_subcommand(0, 1)->group("Commands");
+    app.set_help_flag("-h,--help", "Show this help");
+    app.set_version_flag("-v,--version", "", "Show the version");
+    addOption(app, configOption);
+    for (const OptionSpec &spec : settings)
+        addOption(app, spec, "Settings");
+    for (const OptionSpec &spec : commandOptions)
+        addOption(app, spec, "Account options");
+    app.add_subcommand("account", "Manage accounts: add, passwd, remove");
+    app.add_subcommand("webhook", "Manage webhooks: add, list, remove");
+
+    for (const CommandSpec &command : commands) {
+        CLI::App *parent = command.group ? app.get_subcommand(command.group) : &app;
+        CLI::App *subcommand = parent->add_subcommand(command.name, command.summary)->footer(command.footer);
+        if (command.command == Command::AddWebhook)
+            subcommand->add_option("URL")->description("HTTPS URL of the receiver")->required();
+        if (command.command == Command::RemoveWebhook)
+            subcommand->add_option("NUMBER")->description("Number shown by \"webhook list\"")->required();
+        for (const OptionSpec &spec : commandOptions)
+            if (command.options.contains(spec.name))
+                addOption(*subcommand, spec);
+        addOption(*subcommand, configOption);
+        for (const OptionSpec &spec : settings)
+            if (command.command == Command::Serve || spec.apply == setDatabase ||
+                command.options.contains(spec.name))
+                addOption(*subcommand, spec);
+    }
+    app.footer(mainFooter); // Set last, because subcommands would inherit it.
+}
+
+/// Returns the options given to \p app and its selected subcommands. The last occurrence of an option wins.
+OptionValues parsedValues(const CLI::App &app)
+{
+    OptionValues values;
+    for (const CLI::Option *option : app.get_options())
+        if (option->count() > 0)
+            values.insert(QString::fromStdString(option->get_single_name()),
+                          QString::fromStdString(option->results().back()));
+    for (const CLI::App *subcommand : app.get_subcommands())
+        values.insert(parsedValues(*subcommand));
+    return values;
+}
+
+Result<CommandSpec> selectedCommand(const CLI::App &app)
+{
+    for (const CommandSpec &command : commands) {
+        const CLI::App *parent = command.group ? app.get_subcommand(command.group) : &app;
+        if (parent->got_subcommand(command.name))
+            return command;
+    }
+    if (app.got_subcommand("account"))
+        return usageError(u"A command is required: account add, account passwd or account remove."_s);
+    if (app.got_subcommand("webhook"))
+        return usageError(u"A command is required: webhook add, webhook list or webhook remove."_s);
+    return usageError(u"A command is required: serve, account, webhook, purge, check or restored."_s);
+}
+
+Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, const OptionValues &values)
+{
+    options.command = command.command;
+    options.webhook = values.value(u"URL"_s, values.value(u"NUMBER"_s));
+    for (const OptionSpec &spec : commandOptions) {
+        if (!values.contains(spec.name))
+            continue;
+        if (!command.options.contains(spec.name))
+            return usageError(u"--%1 is not valid for this command."_s.arg(spec.name));
+        TRY(spec.apply(options, values.value(spec.name)));
+    }
+    if (qstrcmp(command.group, "account") == 0 && options.username.isEmpty())
+        return usageError(u"--username is required."_s);
+    return {};
+}
+
+Result<OptionValues> readConfigFile(const QString &path)
+{
+    OptionValues values;
+    if (path.isEmpty())
+        return values;
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return usageError(
-            QStringLiteral("The configuration file %1 cannot be read: %2.").arg(path, file.errorString()));
-    Values values;
+        return usageError(u"Cannot read the configuration file %1: %2."_s.arg(path, file.errorString()));
     for (int number = 1; !file.atEnd(); ++number) {
         const QString line = QString::fromUtf8(file.readLine()).trimmed();
-        if (line.isEmpty() || line.startsWith(QLatin1Char('#')))
+        if (line.isEmpty() || line.startsWith(u'#'))
             continue;
-        const qsizetype equals = line.indexOf(QLatin1Char('='));
+        const qsizetype equals = line.indexOf(u'=');
         const QString name = line.left(equals).trimmed();
-        if (equals < 0 || findSetting(name) == nullptr || values.contains(name))
+        const bool isSetting = std::any_of(settings.begin(), settings.end(),
+                                           [&name](const OptionSpec &spec) { return spec.name == name; });
+        if (equals < 0 || !isSetting || values.contains(name))
             return usageError(
-                QStringLiteral(
-                    "Line %1 of %2 is not understood: write each option once, as \"name = value\", "
-                    "with a name that --help lists.")
-                    .arg(number)
-                    .arg(path));
+                u"Line %1 of %2 is invalid. Write each setting once, as \"name = value\"."_s.arg(
+                    QString::number(number), path));
         values.insert(name, line.mid(equals + 1).trimmed());
     }
     return values;
 }
 
+QString variableName(QString option) { return "DAYBOOK_SERVER_"_L1 + option.replace(u'-', u'_').toUpper(); }
+
 QString defaultDatabase(const QProcessEnvironment &environment)
 {
-    QString dataHome = environment.value(QStringLiteral("XDG_DATA_HOME"));
-    if (!QDir::isAbsolutePath(dataHome)) // the XDG rules: a relative one does not count
-        dataHome =
-            environment.value(QStringLiteral("HOME"), QDir::homePath()) + QStringLiteral("/.local/share");
-    return dataHome + QStringLiteral("/daybook-server/server.sqlite");
+    QString dataHome = environment.value(u"XDG_DATA_HOME"_s);
+    if (!QDir::isAbsolutePath(dataHome)) // The XDG specification requires an absolute path.
+        dataHome = environment.value(u"HOME"_s, QDir::homePath()) + "/.local/share"_L1;
+    return dataHome + "/daybook-server/server.sqlite"_L1;
 }
 
-Result<void> readCommand(ServerOptions &options, const QCommandLineParser &parser)
+/// Does not use CLI11's environment and file support, because there the file overrides the environment.
+Result<void> applySettings(ServerOptions &options, const OptionValues &commandLine,
+                           const QProcessEnvironment &environment)
 {
-    using Command = ServerOptions::Command;
-    static const QMap<QString, Command> commands = {
-        {QStringLiteral("serve"), Command::Serve},
-        {QStringLiteral("account add"), Command::AddAccount},
-        {QStringLiteral("account passwd"), Command::ChangePassword},
-        {QStringLiteral("account remove"), Command::RemoveAccount},
-        {QStringLiteral("webhook add"), Command::AddWebhook},
-        {QStringLiteral("webhook list"), Command::ListWebhooks},
-        {QStringLiteral("webhook remove"), Command::RemoveWebhook},
-        {QStringLiteral("purge"), Command::Purge},
-        {QStringLiteral("check"), Command::Check},
-        {QStringLiteral("restored"), Command::BeginEpoch},
-    };
-    QStringList words = parser.positionalArguments();
-    if (words.size() == 3 && words.first() == QLatin1StringView("webhook"))
-        options.webhook = words.takeLast();
-    const QString command = words.join(QLatin1Char(' '));
-    if (!commands.contains(command))
-        return usageError(
-            (command.isEmpty() ? QStringLiteral("Say what to do: ")
-                               : QStringLiteral("\"%1\" is no command; use ").arg(command)) +
-            QStringLiteral("serve, account add, account passwd, account remove, "
-                           "webhook add, webhook list, webhook remove, purge, check or restored."));
-    options.command = commands[command];
-    return {};
-}
-
-/// What belongs to some commands only.
-Result<void> parseCommandOptions(ServerOptions &options, const QCommandLineParser &parser)
-{
-    using Command = ServerOptions::Command;
-    const bool isAboutAccount = parser.positionalArguments().first() == QLatin1StringView("account");
-    const bool namesWebhook =
-        options.command == Command::AddWebhook || options.command == Command::RemoveWebhook;
-    if (namesWebhook == options.webhook.isEmpty())
-        return usageError(QStringLiteral("Write webhook add URL, webhook list or webhook remove NUMBER."));
-
-    options.username = parser.value(QStringLiteral("username"));
-    options.displayName = parser.value(QStringLiteral("display-name"));
-    if (isAboutAccount && options.username.isEmpty())
-        return usageError(QStringLiteral("Whose account? Add --username NAME."));
-    if (!isAboutAccount && options.command != Command::AddWebhook && !options.username.isEmpty())
-        return usageError(QStringLiteral("--username belongs to account and webhook add only."));
-    if (options.command != Command::AddAccount && !options.displayName.isEmpty())
-        return usageError(QStringLiteral("--display-name belongs to account add only."));
-    options.isConfirmed = parser.isSet(QStringLiteral("yes"));
-    if (options.command != Command::RemoveAccount && options.isConfirmed)
-        return usageError(QStringLiteral("--yes belongs to account remove only."));
-    return {};
-}
-
-Result<void> readSettings(ServerOptions &options, const QCommandLineParser &parser,
-                          const QProcessEnvironment &environment)
-{
-    const QString config = parser.isSet(QStringLiteral("config")) ? parser.value(QStringLiteral("config"))
-                                                                  : environment.value(variableName("config"));
-    Values inFile;
-    if (!config.isEmpty()) {
-        TRY_ASSIGN(auto values, readConfiguration(config));
-        inFile = values;
-    }
-    for (const Setting &setting : settings()) {
-        const QString name = QString::fromLatin1(setting.name);
-        const QString variable = variableName(setting.name);
-        QString value = inFile.value(name);
-        QString place = config + QStringLiteral(", ") + name;
-        if (const QString inEnvironment = environment.value(variable); !inEnvironment.isEmpty()) {
-            value = inEnvironment;
-            place = variable;
-        }
-        if (parser.isSet(name)) {
-            value = setting.valueName ? parser.value(name) : QStringLiteral("true");
-            place = QStringLiteral("--") + name;
-        } else if (value.isNull()) {
-            continue;
-        }
-        if (const auto set = setting.set(options, value); !set)
-            return usageError(place + QStringLiteral(": ") + set.error().detail);
+    const QString configPath =
+        commandLine.value(configOption.name, environment.value(variableName(configOption.name)));
+    TRY_ASSIGN(const OptionValues configFile, readConfigFile(configPath));
+    options.service.databaseLocation = defaultDatabase(environment);
+    for (const OptionSpec &spec : settings) {
+        const auto applyFrom = [&](const QString &source, const QString &value) -> Result<void> {
+            const auto result = spec.apply(options, value);
+            return result ? result : usageError(source + ": "_L1 + result.error().detail);
+        };
+        const QString variable = variableName(spec.name);
+        if (commandLine.contains(spec.name))
+            TRY(applyFrom("--"_L1 + spec.name, commandLine.value(spec.name)));
+        else if (!environment.value(variable).isEmpty())
+            TRY(applyFrom(variable, environment.value(variable)));
+        else if (configFile.contains(spec.name))
+            TRY(applyFrom(configPath + ", "_L1 + spec.name, configFile.value(spec.name)));
     }
     return {};
 }
 
 Result<void> checkConsistency(const ServerOptions &options)
 {
-    if (options.tlsCertificate.isEmpty() != options.tlsKey.isEmpty())
+    const HttpOptions &http = options.http;
+    if (http.tlsCertificate.isEmpty() != http.tlsKey.isEmpty())
+        return usageError(u"--tls-cert and --tls-key must be used together."_s);
+    if (http.tlsKey.isEmpty() && !options.allowPlainHttp && isLoopback(http.host) == false)
         return usageError(
-            QStringLiteral("--tls-cert and --tls-key belong together: give both files, or neither."));
-    if (options.tlsKey.isEmpty() && !options.allowPlainHttp && isLoopback(options.listenHost) == false)
-        return usageError(
-            QStringLiteral("--listen: other computers can reach %1, and plain HTTP would show them passwords "
-                           "and entries: add --tls-cert and --tls-key, or listen on 127.0.0.1 behind a proxy "
-                           "that speaks TLS, or add --allow-plain-http where the network can be trusted.")
-                .arg(options.listenHost));
+            u"Plain HTTP on %1 would expose passwords and entries to the network. Add --tls-cert "
+            "and --tls-key, listen on 127.0.0.1 behind a TLS proxy, or add --allow-plain-http "
+            "if the network is trusted."_s.arg(http.host));
     if (options.service.tombstoneRetention < options.service.responseRetention)
-        return usageError(
-            QStringLiteral("--tombstone-retention must not be shorter than --response-retention."));
+        return usageError(u"--tombstone-retention must not be shorter than --response-retention."_s);
     return {};
 }
 
@@ -199,34 +426,31 @@ Result<void> checkConsistency(const ServerOptions &options)
 
 Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QProcessEnvironment &environment)
 {
-    QCommandLineParser parser;
-    describe(parser);
-    if (!parser.parse(arguments))
-        return usageError(parser.errorText());
+    std::vector<std::string> reversedArguments; // CLI11 consumes the vector from the back.
+    for (qsizetype i = arguments.size() - 1; i > 0; --i)
+        reversedArguments.push_back(arguments[i].toStdString());
 
     ServerOptions options;
-    options.service.databaseLocation = defaultDatabase(environment);
-    if (parser.isSet(QStringLiteral("help")))
+    CLI::App app("The sync server for Daybook.", "daybook-server");
+    describeCommandLine(app);
+    try {
+        app.parse(reversedArguments);
+    } catch (const CLI::CallForHelp &) {
+        options.helpText = QString::fromStdString(app.help());
         return options;
-    if (parser.isSet(QStringLiteral("version"))) {
-        options.command = ServerOptions::Command::ShowVersion;
+    } catch (const CLI::CallForVersion &) {
+        options.command = Command::ShowVersion;
         return options;
+    } catch (const CLI::ParseError &error) {
+        return usageError(QString::fromUtf8(error.what()) + u'.');
     }
-    auto outcome = readCommand(options, parser);
-    if (outcome)
-        outcome = parseCommandOptions(options, parser);
-    if (outcome)
-        outcome = readSettings(options, parser, environment);
-    if (outcome)
-        outcome = checkConsistency(options);
-    return outcome ? Result<ServerOptions>(options) : outcome.error();
-}
 
-QString serverHelp()
-{
-    QCommandLineParser parser;
-    describe(parser);
-    return parser.helpText();
+    const OptionValues values = parsedValues(app);
+    TRY_ASSIGN(const CommandSpec command, selectedCommand(app));
+    TRY(applyCommand(options, command, values));
+    TRY(applySettings(options, values, environment));
+    TRY(checkConsistency(options));
+    return options;
 }
 
 } // namespace daybook::server

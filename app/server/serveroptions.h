@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/result.h"
+#include "sync/server/http/httpserver.h"
 #include "sync/server/service.h"
 
 #include <QProcessEnvironment>
@@ -8,8 +9,7 @@
 
 namespace daybook::server {
 
-/// What the operator asks for, put together from the command line, the environment and the configuration
-/// file.
+/// The command and settings for one run of daybook-server.
 struct ServerOptions
 {
     enum class Command {
@@ -29,24 +29,23 @@ struct ServerOptions
 
     Command command = Command::ShowHelp;
     ServiceOptions service;
-    QString listenHost = QStringLiteral("127.0.0.1"); ///< an IP address
-    quint16 listenPort = 8640;
-    QString tlsCertificate; ///< PEM files; both or none
-    QString tlsKey;
+    HttpOptions http = {.port = 8640};
     bool allowPlainHttp = false;
-    QString trustedProxy;                         ///< IP address; empty: none
-    QString logLevel = QStringLiteral("warning"); ///< as installJsonLogger() takes it
-    QString username;                             ///< of `account`, and of `webhook add` if given
-    QString displayName;                          ///< of `account add`
-    bool isConfirmed = false;                     ///< of `account remove`: not asked for any more
-    QString webhook; ///< of `webhook add`: the URL; of `webhook remove`: the number
+    QString logLevel = QStringLiteral("warning"); ///< see installJsonLogger()
+
+    // Arguments of individual commands.
+    QString username;
+    QString displayName;
+    bool isConfirmed = false; ///< `--yes`
+    QString webhook;          ///< the URL to add or the number to remove
+    QString helpText;         ///< for ShowHelp
 };
 
-/// Reads \p arguments (program name first), `DAYBOOK_SERVER_*` of \p environment and the file that `--config`
-/// names; the first of the three that says something wins. Every error is a mistake in what was written.
+/// Parses \p arguments, which start with the program name.
+///
+/// A setting that is not on the command line comes from its `DAYBOOK_SERVER_*` variable in \p environment,
+/// or else from the configuration file. Fails with InvalidArgument and a message for the user.
 Result<ServerOptions> parseServerOptions(const QStringList &arguments,
                                          const QProcessEnvironment &environment);
-
-QString serverHelp();
 
 } // namespace daybook::server

@@ -15,7 +15,6 @@ add_library(daybook_server_core STATIC
   api/inflightkeys.h
   api/requestlog.cpp api/requestlog.h
   api/router.cpp api/router.h
-  auth/accountremoval.cpp auth/accountremoval.h
   auth/accountservice.cpp auth/accountservice.h
   auth/authenticator.cpp auth/authenticator.h
   auth/passwordworker.cpp auth/passwordworker.h

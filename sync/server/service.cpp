@@ -4,7 +4,6 @@
 #include "sync/server/api/accountcontroller.h"
 #include "sync/server/api/entrycontroller.h"
 #include "sync/server/api/router.h"
-#include "sync/server/auth/accountremoval.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/retentionjob.h"
@@ -160,11 +159,9 @@ Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, co
 {
     if (!initCrypto())
         return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
-    auto executor = TransactionExecutor::open(options.databaseLocation);
-    if (!executor)
-        return executor.error();
+    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation));
     return std::unique_ptr<Service>(
-        new Service(std::make_unique<Private>(options, clock, std::move(executor).value())));
+        new Service(std::make_unique<Private>(options, clock, std::move(executor))));
 }
 
 Service::Service(std::unique_ptr<Private> opened) : d(std::move(opened)) {}
@@ -222,10 +219,7 @@ Result<void> Service::changePassword(const QString &username, const QString &new
     return d->accounts.changePassword(username, newPassword);
 }
 
-Result<void> Service::removeAccount(const QString &username)
-{
-    return server::removeAccount(*d->executor, username);
-}
+Result<void> Service::removeAccount(const QString &username) { return d->accounts.removeAccount(username); }
 
 Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
 
@@ -257,18 +251,18 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
 Result<QStringList> Service::webhooks()
 {
     QStringList lines;
-    const auto result = toResult(d->executor->readBlocking(
-        [&lines](Transaction &transaction) { lines = WebhookRepository(transaction).list(); }));
-    return result ? Result<QStringList>(lines) : result.error();
+    TRY(toResult(d->executor->readBlocking(
+        [&lines](Transaction &transaction) { lines = WebhookRepository(transaction).list(); })));
+    return lines;
 }
 
 Result<void> Service::removeWebhook(qint64 number)
 {
     bool removed = false;
-    const auto written = toResult(d->executor->writeBlocking(
-        [&](Transaction &transaction) { removed = WebhookRepository(transaction).remove(number); }));
-    if (!written || removed)
-        return written;
+    TRY(toResult(d->executor->writeBlocking(
+        [&](Transaction &transaction) { removed = WebhookRepository(transaction).remove(number); })));
+    if (removed)
+        return {};
     return Error{ErrorKind::NotFound,
                  QStringLiteral("No webhook with this number exists. See \"webhook list\".")};
 }

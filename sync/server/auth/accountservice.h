@@ -27,6 +27,10 @@ public:
     ServerResponse changePassword(const Actor &actor, const PasswordChange &change);
     /// Sets the password without checking the old one and revokes all sessions. Used by the command line.
     Result<void> changePassword(const QString &username, const QString &newPassword);
+    /// Revokes the sessions of \p username, then deletes the account's data in short transactions, so that
+    /// other writers are not delayed. If interrupted, the account stays disabled until another call finishes
+    /// the removal.
+    Result<void> removeAccount(const QString &username);
 
 private:
     struct StoredAccount

@@ -28,7 +28,7 @@ private:
     const int m_burst;
     const std::chrono::microseconds m_interval;
     std::mutex m_mutex;
-    /// when the full burst is available again
+    /// For each key, the time at which the full burst is available again.
     std::unordered_map<QByteArray, std::chrono::microseconds> m_refilledAt;
     std::size_t m_evictionThreshold = 1024; ///< map size that triggers eviction
 };

@@ -195,11 +195,9 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpOptions &option
     if (error)
         return Error{ErrorKind::InvalidArgument,
                      QStringLiteral("Cannot listen on \"%1\": not an IP address.").arg(options.host)};
-    auto tls = createTlsContext(options);
-    if (!tls)
-        return tls.error();
+    TRY_ASSIGN(auto tls, createTlsContext(options));
     const tcp::endpoint endpoint(address, options.port);
-    auto d = std::make_unique<Private>(options, std::move(tls).value(), std::move(handler));
+    auto d = std::make_unique<Private>(options, std::move(tls), std::move(handler));
     error = d->open(endpoint);
     if (error)
         return listenError(endpoint, error);

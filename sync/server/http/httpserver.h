@@ -21,9 +21,9 @@ struct HttpLimits
     std::size_t maxBatchBytes = maximumBatchBytes; ///< replaces maxBodyBytes for `POST /v1/batch`
     std::size_t maxLargeBodies = 100;              ///< concurrent bodies over maxBodyBytes
     std::size_t maxLargeResponses = 300;           ///< unsent responses over maxBodyBytes
-    std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< first to last byte
+    std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< to receive a whole request
     std::chrono::milliseconds idleTimeout = std::chrono::seconds(30);    ///< between requests
-    std::chrono::milliseconds writeTimeout = std::chrono::seconds(30);   ///< for a whole response
+    std::chrono::milliseconds writeTimeout = std::chrono::seconds(30);   ///< to send a whole response
     std::chrono::milliseconds lingerTimeout = std::chrono::seconds(2);   ///< after the last response
     std::size_t maxConnections = 10'000;
     std::size_t maxConnectionsPerAddress = 2'000;
@@ -39,8 +39,9 @@ struct HttpOptions
     QString trustedProxy = {}; ///< IP address whose `X-Forwarded-For` header is trusted; may be empty
     HttpLimits limits = {};
 
-    // Optional callbacks, called from the I/O threads.
-    std::function<void(const Problem &, const QString &peer)> requestRejected = {}; ///< bypassed the handler
+    /// Called from an I/O thread for each request that is rejected before it reaches the handler. Optional.
+    std::function<void(const Problem &, const QString &peer)> requestRejected = {};
+    /// Called from an I/O thread when the number of open connections changes. Optional.
     std::function<void(std::size_t count)> connectionsChanged = {};
 };
 

@@ -31,8 +31,8 @@ bool wasRestored(const EntryRepository &entries, const ChangeCursor &cursor, qin
            shortHashString(next.front().lastOperationId) != cursor.operationHash;
 }
 
-/// Does for one account what the `restored` command does for all: expires every cursor and raises the lowest
-/// version, so that no version is issued twice.
+/// Expires the cursors of one account and raises its lowest version, so that no version is issued twice. The
+/// `restored` command has the same effect on all accounts.
 void beginAccountEpoch(Transaction &transaction, const Actor &actor, qint64 lowestVersion, Instant now)
 {
     if (!transaction.isWritable())

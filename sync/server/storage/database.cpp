@@ -26,8 +26,8 @@ Result<std::unique_ptr<Database>> Database::open(const QString &location, OpenMo
 {
     if (!isPostgres(location))
         return SqliteDatabase::open(location, mode);
-    auto opened = PostgresDatabase::open(location);
-    return opened ? Result<std::unique_ptr<Database>>(std::move(opened).value()) : opened.error();
+    TRY_ASSIGN(std::unique_ptr<Database> database, PostgresDatabase::open(location));
+    return database;
 }
 
 QSqlQuery *Database::prepared(const char *sql, QSqlError &error)

@@ -163,11 +163,9 @@ Result<void> migrate(Database &database)
 
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required)
 {
-    auto database = Database::open(location, Database::OpenMode::ReadOnly);
-    if (!database)
-        return database;
+    TRY_ASSIGN(auto database, Database::open(location, Database::OpenMode::ReadOnly));
     constexpr int latestVersion = static_cast<int>(migrations.size());
-    const std::optional<int> version = (*database)->schemaVersion();
+    const std::optional<int> version = database->schemaVersion();
     if (!version)
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the schema version.")};
     if (*version <= 0)

@@ -15,7 +15,7 @@ constexpr int postgresReaderCount = 4;
 const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
 /// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
-/// Per task, for retryable failures.
+/// How often a task runs at most if it keeps failing with a retryable error.
 constexpr int maxAttempts = 4;
 /// After a connection attempt fails slowly, tasks without a connection fail immediately for this long. An
 /// attempt that is refused quickly does not trigger this, so that recovery is not delayed.
@@ -131,8 +131,8 @@ TransactionExecutor::~TransactionExecutor()
 void TransactionExecutor::runReader()
 {
     std::unique_ptr<Database> connection;
-    for (auto taken = m_reads.take(1); !taken.empty(); taken = m_reads.take(1)) {
-        Task &task = taken.front();
+    for (auto tasks = m_reads.take(1); !tasks.empty(); tasks = m_reads.take(1)) {
+        Task &task = tasks.front();
         if (const auto outcome = runWithRetries(task, Access::Read, connection))
             task.finished(*outcome);
         else
@@ -143,8 +143,8 @@ void TransactionExecutor::runReader()
 void TransactionExecutor::runWriter()
 {
     std::unique_ptr<Database> connection;
-    for (auto taken = m_writes.take(1); !taken.empty(); taken = m_writes.take(1)) {
-        auto task = m_serialQueue.enqueue(std::move(taken.front()));
+    for (auto tasks = m_writes.take(1); !tasks.empty(); tasks = m_writes.take(1)) {
+        auto task = m_serialQueue.enqueue(std::move(tasks.front()));
         while (task) {
             const Outcome outcome = runWithRetries(*task, Access::Write, connection).value();
             m_lastGroupSize = 1;

@@ -35,7 +35,7 @@ public:
         /// May run more than once, after a deadlock or a lost connection. Only the results of the last run
         /// are valid.
         std::function<void(Transaction &)> run;
-        std::function<void(Outcome)> finished; ///< called on an executor thread; must not block on it
+        std::function<void(Outcome)> finished; ///< runs on an executor thread and must not block
         QByteArray serialKey = {};             ///< writes with the same key run one at a time
     };
 

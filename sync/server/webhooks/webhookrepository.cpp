@@ -36,8 +36,8 @@ QStringList WebhookRepository::list() const
         const QString scope = rows.isNull(2) ? u"all accounts"_s : u"account "_s + rows.text(2);
         const bool isFailing = rows.text(3) == "active"_L1 && rows.integer(4) > 0;
         const QString state = isFailing ? u"failing"_s : rows.text(3);
-        lines.append(
-            u"%1  %2  %3, %4, %5 events pending"_s.arg(rows.text(0), url, scope, state, rows.text(5)));
+        const QString events = rows.text(5) + (rows.integer(5) == 1 ? " event"_L1 : " events"_L1);
+        lines.append(u"%1  %2  %3, %4, %5 pending"_s.arg(rows.text(0), url, scope, state, events));
     }
     return lines;
 }

@@ -22,8 +22,16 @@ QStringList commandLine(const QString &line)
     return QStringList(QStringLiteral("daybook-server")) + line.split(QLatin1Char(' '), Qt::SkipEmptyParts);
 }
 
+/// Returns the help for \p command, or an empty string if `--help` is not recognized.
+QString helpFor(const QString &command)
+{
+    const auto options = parseServerOptions(commandLine(command + QStringLiteral(" --help")), environment());
+    return options && options->command == ServerOptions::Command::ShowHelp ? options->helpText : QString();
+}
+
 } // namespace
 
+/// Tests the command line, environment variables and configuration file of daybook-server.
 class TestServerOptions : public QObject
 {
     Q_OBJECT
@@ -32,13 +40,13 @@ private Q_SLOTS:
     void usesDefaults()
     {
         const auto options = parseServerOptions(commandLine(QStringLiteral("serve")),
-                                                environment({QStringLiteral("HOME=/home/somebody")}));
+                                                environment({QStringLiteral("HOME=/home/ann")}));
         QVERIFY(options);
         QCOMPARE(options->command, ServerOptions::Command::Serve);
         QCOMPARE(options->service.databaseLocation,
-                 QStringLiteral("/home/somebody/.local/share/daybook-server/server.sqlite"));
-        QCOMPARE(options->listenHost, QStringLiteral("127.0.0.1"));
-        QCOMPARE(options->listenPort, quint16(8640));
+                 QStringLiteral("/home/ann/.local/share/daybook-server/server.sqlite"));
+        QCOMPARE(options->http.host, QStringLiteral("127.0.0.1"));
+        QCOMPARE(options->http.port, quint16(8640));
         QVERIFY(!options->service.registrationOpen);
         QVERIFY(!options->allowPlainHttp);
         QVERIFY(options->service.responseRetention == 30 * 24h);
@@ -85,15 +93,15 @@ private Q_SLOTS:
             environment());
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
         QCOMPARE(options->service.databaseLocation, QStringLiteral("/a/b#c.db"));
-        QCOMPARE(options->listenHost, QStringLiteral("::"));
-        QCOMPARE(options->listenPort, quint16(0));
+        QCOMPARE(options->http.host, QStringLiteral("::"));
+        QCOMPARE(options->http.port, quint16(0));
         QVERIFY(options->service.registrationOpen);
         QVERIFY(options->service.responseRetention == 90min);
         QVERIFY(options->service.tombstoneRetention == 2h);
         QCOMPARE(options->service.requestsPerMinute, 600);
         QVERIFY(options->allowPlainHttp);
         QVERIFY(options->service.webhooks.allowPrivate);
-        QCOMPARE(options->trustedProxy, QStringLiteral("::1"));
+        QCOMPARE(options->http.trustedProxy, QStringLiteral("::1"));
     }
 
     void tlsAllowsPublicListenAddress()
@@ -102,8 +110,8 @@ private Q_SLOTS:
             commandLine(QStringLiteral("serve --listen 0.0.0.0:443 --tls-cert /a.pem --tls-key /b.pem")),
             environment());
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
-        QCOMPARE(options->tlsCertificate, QStringLiteral("/a.pem"));
-        QCOMPARE(options->tlsKey, QStringLiteral("/b.pem"));
+        QCOMPARE(options->http.tlsCertificate, QStringLiteral("/a.pem"));
+        QCOMPARE(options->http.tlsKey, QStringLiteral("/b.pem"));
     }
 
     void parsesAccountOptions()
@@ -120,6 +128,21 @@ private Q_SLOTS:
         QCOMPARE(passwd->command, ServerOptions::Command::ChangePassword);
     }
 
+    void acceptsOptionsBeforeCommand()
+    {
+        const auto options = parseServerOptions(
+            commandLine(QStringLiteral("--username ann --database sqlite:///a webhook --listen=127.0.0.1:1 "
+                                       "add https://a.example/b --database sqlite:///b --log-level info")),
+            environment());
+        QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
+        QCOMPARE(options->command, ServerOptions::Command::AddWebhook);
+        QCOMPARE(options->webhook, QStringLiteral("https://a.example/b"));
+        QCOMPARE(options->username, QStringLiteral("ann"));
+        QCOMPARE(options->service.databaseLocation, QStringLiteral("/b"));
+        QCOMPARE(options->http.port, quint16(1));
+        QCOMPARE(options->logLevel, QStringLiteral("info"));
+    }
+
     void appliesSourcePrecedence_data()
     {
         QTest::addColumn<QString>("arguments");
@@ -129,7 +152,7 @@ private Q_SLOTS:
 
         const QStringList variable{QStringLiteral("DAYBOOK_SERVER_LISTEN=127.0.0.1:2")};
         const QString argument = QStringLiteral("--listen 127.0.0.1:3");
-        const QByteArray file = "# where\n\n  listen = 127.0.0.1:1 \nregistration=open\n";
+        const QByteArray file = "# comment\n\n  listen = 127.0.0.1:1 \nregistration=open\n";
         QTest::newRow("nothing") << QString() << QStringList() << QByteArray() << 8640;
         QTest::newRow("file") << QString() << QStringList() << file << 1;
         QTest::newRow("environment over file") << QString() << variable << file << 2;
@@ -156,29 +179,32 @@ private Q_SLOTS:
         const auto byArgument = parseServerOptions(
             commandLine(QStringLiteral("serve --config %1 %2").arg(path, arguments)), environment(variables));
         QVERIFY2(byArgument, byArgument ? "" : qPrintable(byArgument.error().detail));
-        QTEST(int(byArgument->listenPort), "port");
+        QTEST(int(byArgument->http.port), "port");
         QCOMPARE(byArgument->service.registrationOpen, !file.isEmpty());
 
         const auto byVariable = parseServerOptions(
             commandLine(QStringLiteral("serve %1").arg(arguments)),
             environment(variables + QStringList{QStringLiteral("DAYBOOK_SERVER_CONFIG=%1").arg(path)}));
         QVERIFY(byVariable);
-        QTEST(int(byVariable->listenPort), "port");
+        QTEST(int(byVariable->http.port), "port");
     }
 
     void reportsUsageError_data()
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QStringList>("variables");
-        QTest::addColumn<QString>("named"); // text that the message must contain
+        QTest::addColumn<QString>("expectedText");
 
-        const auto row = [](const char *arguments, const char *named, const QStringList &variables = {}) {
+        const auto row = [](const char *arguments, const char *expectedText,
+                            const QStringList &variables = {}) {
             QTest::newRow(qPrintable(QString::fromLatin1(arguments) + variables.join(QLatin1Char(' '))))
-                << QString::fromLatin1(arguments) << variables << QString::fromLatin1(named);
+                << QString::fromLatin1(arguments) << variables << QString::fromLatin1(expectedText);
         };
-        row("", "Say what to do");
-        row("sing", "\"sing\" is no command");
-        row("serve account", "is no command");
+        row("", "A command is required");
+        row("account", "account add");
+        row("webhook", "webhook add");
+        row("sing", "not expected: sing");
+        row("serve account", "not expected: account");
         row("serve --volume 11", "volume");
         row("serve --listen", "listen");
         row("serve --listen 8640", "--listen");
@@ -208,8 +234,10 @@ private Q_SLOTS:
         row("account add", "--username");
         row("account remove", "--username");
         row("purge --yes", "--yes");
-        row("webhook add", "webhook add URL");
-        row("webhook list 3", "webhook remove NUMBER");
+        row("webhook add", "URL is required");
+        row("webhook list 3", "not expected: 3");
+        row("webhook remove", "NUMBER is required");
+        row("account add --username ann purge", "not expected: purge");
         row("webhook remove 3 --username ann", "--username");
         row("account passwd --username a --display-name b", "--display-name");
         row("serve", "DAYBOOK_SERVER_LISTEN", {QStringLiteral("DAYBOOK_SERVER_LISTEN=nowhere")});
@@ -221,18 +249,18 @@ private Q_SLOTS:
     {
         QFETCH(QString, arguments);
         QFETCH(QStringList, variables);
-        QFETCH(QString, named);
+        QFETCH(QString, expectedText);
         const auto options = parseServerOptions(commandLine(arguments), environment(variables));
         QVERIFY(!options);
         QCOMPARE(options.error().kind, ErrorKind::InvalidArgument);
-        QVERIFY2(options.error().detail.contains(named), qPrintable(options.error().detail));
+        QVERIFY2(options.error().detail.contains(expectedText), qPrintable(options.error().detail));
         QVERIFY2(options.error().detail.endsWith(QLatin1Char('.')), qPrintable(options.error().detail));
     }
 
     void reportsConfigFileError_data()
     {
         QTest::addColumn<QByteArray>("file");
-        QTest::addColumn<QString>("named");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("unknown name") << QByteArray("\nvolume = 11\n") << QStringLiteral("Line 2 ");
         QTest::newRow("no equals sign") << QByteArray("# x\n\nlisten\n") << QStringLiteral("Line 3 ");
         QTest::newRow("twice") << QByteArray("registration=open\nregistration=closed\n")
@@ -246,7 +274,7 @@ private Q_SLOTS:
     void reportsConfigFileError()
     {
         QFETCH(QByteArray, file);
-        QFETCH(QString, named);
+        QFETCH(QString, expectedText);
         QTemporaryDir folder;
         QFile config(folder.filePath(QStringLiteral("server.conf")));
         QVERIFY(config.open(QIODevice::WriteOnly));
@@ -255,22 +283,56 @@ private Q_SLOTS:
         const auto options = parseServerOptions(
             commandLine(QStringLiteral("serve --config %1").arg(config.fileName())), environment());
         QVERIFY(!options);
-        QVERIFY2(options.error().detail.contains(named), qPrintable(options.error().detail));
+        QVERIFY2(options.error().detail.contains(expectedText), qPrintable(options.error().detail));
     }
 
     void helpListsCommandsAndOptions()
     {
-        QVERIFY(parseServerOptions(commandLine(QStringLiteral("--help")), environment())->command ==
-                ServerOptions::Command::ShowHelp);
         QVERIFY(parseServerOptions(commandLine(QStringLiteral("--version")), environment())->command ==
                 ServerOptions::Command::ShowVersion);
-        const QString help = serverHelp();
-        for (const char *word :
-             {"serve", "account add", "account passwd", "account remove", "--database", "--listen",
-              "--registration", "--response-retention", "--tombstone-retention", "--log-level", "--tls-cert",
-              "--tls-key", "--allow-plain-http", "--config", "--username", "--display-name", "--help",
-              "--version"})
+        const QString help = helpFor(QString());
+        for (const char *word : {"serve",
+                                 "account",
+                                 "webhook",
+                                 "purge",
+                                 "check",
+                                 "restored",
+                                 "--database",
+                                 "--listen",
+                                 "--registration",
+                                 "--response-retention",
+                                 "--tombstone-retention",
+                                 "--log-level",
+                                 "--tls-cert",
+                                 "--tls-key",
+                                 "--allow-plain-http",
+                                 "--config",
+                                 "--username",
+                                 "--display-name",
+                                 "--help",
+                                 "--version"})
             QVERIFY2(help.contains(QLatin1StringView(word)), word);
+        for (const char *command : {"add", "passwd", "remove"})
+            QVERIFY2(helpFor(QStringLiteral("account")).contains(QLatin1StringView(command)), command);
+    }
+
+    void commandHelpShowsOwnOptionsAndExample_data()
+    {
+        QTest::addColumn<QString>("command");
+        for (const char *command : {"serve", "account add", "account passwd", "account remove", "webhook add",
+                                    "webhook list", "webhook remove", "purge", "check", "restored"})
+            QTest::newRow(command) << QString::fromLatin1(command);
+    }
+
+    void commandHelpShowsOwnOptionsAndExample()
+    {
+        QFETCH(const QString, command);
+        const QString help = helpFor(command);
+        QVERIFY2(help.contains(QStringLiteral("Usage: daybook-server ") + command), qPrintable(help));
+        QVERIFY2(help.contains(QStringLiteral("\n  daybook-server ") + command), qPrintable(help));
+        QVERIFY(help.contains(QStringLiteral("--database")));
+        QCOMPARE(help.contains(QStringLiteral("--listen")), command == QStringLiteral("serve"));
+        QCOMPARE(help.contains(QStringLiteral("--yes")), command == QStringLiteral("account remove"));
     }
 };
 

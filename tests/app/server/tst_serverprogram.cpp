@@ -17,6 +17,7 @@
 #include <cstdlib>
 #include <fcntl.h>
 #include <sys/resource.h>
+#include <termios.h>
 #include <unistd.h>
 
 namespace daybook::server::tst_serverprogram {
@@ -129,12 +130,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("status");
-        QTest::addColumn<QByteArray>("named");
+        QTest::addColumn<QByteArray>("expectedText");
 
-        const auto row = [](const char *name, const QString &arguments, int status, const QByteArray &named) {
-            QTest::newRow(name) << arguments.split(QLatin1Char(' '), Qt::SkipEmptyParts) << status << named;
+        const auto row = [](const char *name, const QString &arguments, int status,
+                            const QByteArray &expectedText) {
+            QTest::newRow(name) << arguments.split(QLatin1Char(' '), Qt::SkipEmptyParts) << status
+                                << expectedText;
         };
-        row("no command", QString(), 2, "Say what to do");
+        row("no command", QString(), 2, "A command is required");
         row("unknown option", QStringLiteral("serve --volume 11"), 2, "volume");
         row("bad address", QStringLiteral("serve --listen nowhere"), 2, "nowhere");
         row("public address without TLS", QStringLiteral("serve --listen 0.0.0.0:0"), 2,
@@ -178,8 +181,8 @@ private Q_SLOTS:
 
         const ProcessResult outcome = run(arguments);
         QTEST(outcome.status, "status");
-        QFETCH(QByteArray, named);
-        QVERIFY2(outcome.errors.contains(named), outcome.errors.constData());
+        QFETCH(QByteArray, expectedText);
+        QVERIFY2(outcome.errors.contains(expectedText), outcome.errors.constData());
         QVERIFY2(outcome.errors.startsWith("daybook-server: "), outcome.errors.constData());
         QCOMPARE(outcome.errors.count('\n'), 1);
         QVERIFY(!outcome.errors.contains("secret"));
@@ -424,8 +427,17 @@ private Q_SLOTS:
         QCOMPARE(server.run(command + QStringList(QStringLiteral("--yes"))), 0);
     }
 
-    void passwordPromptDisablesEcho()
+    void passwordPromptDisablesAndRestoresEcho_data()
     {
+        QTest::addColumn<bool>("isInterrupted");
+        QTest::newRow("password entered") << false;
+        QTest::newRow("Ctrl+C") << true;
+    }
+
+    void passwordPromptDisablesAndRestoresEcho()
+    {
+        QFETCH(const bool, isInterrupted);
+        std::signal(SIGINT, SIG_DFL); // Background jobs ignore SIGINT, and the child would inherit that.
         const int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
         QVERIFY(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
         QTemporaryDir folder;
@@ -439,10 +451,19 @@ private Q_SLOTS:
         QByteArray prompt;
         while (!prompt.contains("Password: ") && process.waitForReadyRead(processTimeoutMs))
             prompt += process.readAllStandardError();
+        const auto isEchoEnabled = [terminal] {
+            termios attributes = {};
+            return tcgetattr(terminal, &attributes) == 0 && (attributes.c_lflag & ECHO) != 0;
+        };
+        QVERIFY(!isEchoEnabled());
         const QByteArray typed = "correct horse\n";
-        QCOMPARE(::write(terminal, typed.constData(), static_cast<size_t>(typed.size())), typed.size());
+        if (isInterrupted)
+            QCOMPARE(::kill(static_cast<pid_t>(process.processId()), SIGINT), 0);
+        else
+            QCOMPARE(::write(terminal, typed.constData(), static_cast<size_t>(typed.size())), typed.size());
         QVERIFY(process.waitForFinished(processTimeoutMs));
-        QCOMPARE(process.exitCode(), 0);
+        QCOMPARE(process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0, !isInterrupted);
+        QVERIFY(isEchoEnabled());
         QByteArray echoed(4096, '\0');
         echoed.resize(
             qMax<qsizetype>(0, ::read(terminal, echoed.data(), static_cast<size_t>(echoed.size()))));

@@ -108,9 +108,9 @@ void TestService::rejectsSignInWhenQueueIsFull()
 {
     std::promise<void> release;
     blockPasswordWorker(release);
-    std::vector<std::future<ServerResponse>> waiting;
+    std::vector<std::future<ServerResponse>> queued;
     for (int i = 0; i < 64; ++i)
-        waiting.push_back(m_service->sendAsync(signInRequest()));
+        queued.push_back(m_service->sendAsync(signInRequest()));
     auto excess = m_service->sendAsync(signInRequest());
     const bool respondedImmediately = excess.wait_for(0s) == std::future_status::ready;
     release.set_value();
@@ -119,20 +119,20 @@ void TestService::rejectsSignInWhenQueueIsFull()
     QCOMPARE(response.status, 429);
     QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
-    QCOMPARE(waiting.front().get().status, 401);
+    QCOMPARE(queued.front().get().status, 401);
 }
 
 void TestService::shutdownRejectsQueuedSignIns()
 {
     std::promise<void> release;
     blockPasswordWorker(release);
-    auto waiting = m_service->sendAsync(signInRequest());
-    auto ended = std::async(std::launch::async, [this] { m_service->stop(); });
+    auto queued = m_service->sendAsync(signInRequest());
+    auto shutdown = std::async(std::launch::async, [this] { m_service->stop(); });
     const bool respondedImmediately =
-        waiting.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
+        queued.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
     release.set_value();
     QVERIFY(respondedImmediately);
-    const ServerResponse response = waiting.get();
+    const ServerResponse response = queued.get();
     QCOMPARE(response.status, 503);
     QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
@@ -229,15 +229,15 @@ void TestService::routesByMethodAndPath_data()
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("allow");
 
-    const QByteArray one = "/v1/entries/" + entryOne;
+    const QByteArray entryPath = "/v1/entries/" + entryOne;
     QTest::newRow("unknown path") << QByteArray("GET") << QByteArray("/v2/entries") << 404 << QByteArray();
     QTest::newRow("root") << QByteArray("GET") << QByteArray("/") << 404 << QByteArray();
     QTest::newRow("trailing slash") << QByteArray("POST") << QByteArray("/v1/entries/") << 404
                                     << QByteArray();
     QTest::newRow("invalid ID") << QByteArray("GET") << QByteArray("/v1/entries/abc") << 404 << QByteArray();
-    QTest::newRow("path below an ID") << QByteArray("GET") << one + "/x" << 404 << QByteArray();
+    QTest::newRow("path below an ID") << QByteArray("GET") << entryPath + "/x" << 404 << QByteArray();
     QTest::newRow("entries") << QByteArray("GET") << QByteArray("/v1/entries") << 405 << QByteArray("POST");
-    QTest::newRow("entry") << QByteArray("POST") << one << 405 << QByteArray("GET, HEAD, PUT, DELETE");
+    QTest::newRow("entry") << QByteArray("POST") << entryPath << 405 << QByteArray("GET, HEAD, PUT, DELETE");
     QTest::newRow("lowercase method")
         << QByteArray("get") << QByteArray("/livez") << 405 << QByteArray("GET, HEAD");
     QTest::newRow("HEAD request") << QByteArray("HEAD") << QByteArray("/livez") << 200 << QByteArray();
@@ -275,9 +275,9 @@ void TestService::databaseFilesAreOwnerOnly()
 void TestService::storesOnlyHashesOfSecrets()
 {
     QVERIFY(m_seed.database.contains("$argon2id$"));
-    for (const QByteArray &hidden :
+    for (const QByteArray &secret :
          {QByteArray("a long secret"), m_seed.accounts[Ann].accessToken, m_seed.accounts[Ann].refreshToken})
-        QVERIFY(!m_seed.database.contains(hidden));
+        QVERIFY(!m_seed.database.contains(secret));
 }
 
 DAYBOOK_TEST(TestService)

@@ -91,13 +91,13 @@ void TestChangeFeed::pagingReturnsEveryChange()
         m_service->runSteps({create(digit, digit, digit + entryOne.mid(1)).expect(201, "\"1\"", "false")});
         expected.append(QString::fromLatin1(digit) + QStringLiteral(" 1"));
     }
-    QStringList all;
+    QStringList received;
     ChangePage last = fetchPage({}, 3);
-    for (all = summarize(last); last.hasMore; all += summarize(last)) {
+    for (received = summarize(last); last.hasMore; received += summarize(last)) {
         QCOMPARE(last.changes.size(), size_t(3));
         last = fetchPage(last.nextCursor, 3);
     }
-    QCOMPARE(all, expected);
+    QCOMPARE(received, expected);
 }
 
 /// Clients reject responses larger than 1 MiB.

@@ -278,8 +278,8 @@ private:
         sendAndValidate(
             jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, u"another secret"_s, {}})));
         sendAndValidate(jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(u"none"_s)));
-        const QByteArray wrong = encodePasswordChange({u"another secret"_s, u"a third secret"_s});
-        sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrong), m_ann));
+        const QByteArray wrongPassword = encodePasswordChange({u"another secret"_s, u"a third secret"_s});
+        sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrongPassword), m_ann));
     }
 
     /// Provokes the errors for expired responses and closed registration, then signs out.

@@ -220,10 +220,10 @@ void TestSessions::signUpIsIdempotent()
 void TestSessions::usernameIsCaseInsensitive()
 {
     QCOMPARE(m_fixture->send(signUpRequest(QStringLiteral("Änne"), secret)).status, 201);
-    const ServerResponse taken =
+    const ServerResponse conflict =
         m_fixture->send(signUpRequest(QStringLiteral("äNNE"), QStringLiteral("other words")));
-    QCOMPARE(taken.status, 409);
-    QCOMPARE(problemCode(taken), QStringLiteral("USERNAME_TAKEN"));
+    QCOMPARE(conflict.status, 409);
+    QCOMPARE(problemCode(conflict), QStringLiteral("USERNAME_TAKEN"));
     const auto session = decodeSession(m_fixture->send(signInRequest(QStringLiteral("ÄNNE"), secret)).body);
     QVERIFY(session);
     QCOMPARE(session->account.username, QStringLiteral("Änne"));
@@ -245,13 +245,13 @@ void TestSessions::closedRegistrationRejectsSignUp()
 
 void TestSessions::unknownUserAndWrongPasswordAreIndistinguishable()
 {
-    const ServerResponse wrong =
+    const ServerResponse wrongPassword =
         m_fixture->send(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret")));
     const ServerResponse unknown = m_fixture->send(signInRequest(QStringLiteral("bob"), secret));
-    QCOMPARE(wrong.status, 401);
-    QCOMPARE(problemCode(wrong), QStringLiteral("INVALID_CREDENTIALS"));
-    QCOMPARE(unknown.status, wrong.status);
-    QCOMPARE(unknown.body, wrong.body);
+    QCOMPARE(wrongPassword.status, 401);
+    QCOMPARE(problemCode(wrongPassword), QStringLiteral("INVALID_CREDENTIALS"));
+    QCOMPARE(unknown.status, wrongPassword.status);
+    QCOMPARE(unknown.body, wrongPassword.body);
     QCOMPARE(headerValue(unknown, "WWW-Authenticate"), QByteArray("Bearer"));
 }
 
@@ -289,9 +289,9 @@ void TestSessions::operatorCanAddAccounts()
     QVERIFY(service.addAccount(QStringLiteral("CARL"), secret, {}));
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("carl"), secret)).status, 201);
 
-    const auto taken = service.addAccount(QStringLiteral("carl"), QStringLiteral("other words"), {});
-    QVERIFY(!taken);
-    QCOMPARE(taken.error().kind, ErrorKind::Rejected);
+    const auto conflict = service.addAccount(QStringLiteral("carl"), QStringLiteral("other words"), {});
+    QVERIFY(!conflict);
+    QCOMPARE(conflict.error().kind, ErrorKind::Rejected);
     const auto tooShort = service.addAccount(QStringLiteral("bob"), QStringLiteral("short"), {});
     QVERIFY(!tooShort);
     QCOMPARE(tooShort.error().kind, ErrorKind::InvalidArgument);
@@ -335,9 +335,9 @@ void TestSessions::passwordChangeIsIdempotent()
 void TestSessions::passwordChangeRequiresCredentials()
 {
     const QString changed = QStringLiteral("another secret");
-    const ServerResponse wrong =
+    const ServerResponse wrongPassword =
         m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), changed));
-    QCOMPARE(problemCode(wrong), QStringLiteral("INVALID_CREDENTIALS"));
+    QCOMPARE(problemCode(wrongPassword), QStringLiteral("INVALID_CREDENTIALS"));
     QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, QStringLiteral("short"))).status, 422);
     QCOMPARE(m_fixture->send(passwordRequest({}, secret, changed)).status, 401);
     QCOMPARE(statusWith(m_annSecondSession.accessToken), 404);
@@ -347,27 +347,28 @@ void TestSessions::passwordChangeRequiresCredentials()
 /// Sign-in, sign-up and password change all reveal whether a password is correct, so they share one limit.
 void TestSessions::rateLimitsPasswordAttempts()
 {
-    const QString wrong = QStringLiteral("not the secret");
-    const ServerRequest right = signInRequest(QStringLiteral("ann"), secret);
+    const QString wrongPassword = QStringLiteral("not the secret");
+    const ServerRequest validSignIn = signInRequest(QStringLiteral("ann"), secret);
     for (int i = 0; i < 4; ++i)
-        QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401);
+        QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrongPassword)).status, 401);
     for (int i = 0; i < 3; ++i) {
-        QCOMPARE(m_fixture->send(signUpRequest(QStringLiteral("ANN"), wrong)).status, 409);
-        QCOMPARE(m_fixture->send(passwordRequest(m_ann, wrong, QStringLiteral("another secret"))).status,
-                 401);
+        QCOMPARE(m_fixture->send(signUpRequest(QStringLiteral("ANN"), wrongPassword)).status, 409);
+        QCOMPARE(
+            m_fixture->send(passwordRequest(m_ann, wrongPassword, QStringLiteral("another secret"))).status,
+            401);
     }
-    const ServerResponse response = m_fixture->send(right);
+    const ServerResponse response = m_fixture->send(validSignIn);
     QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
     QCOMPARE(headerValue(response, "Retry-After"), QByteArray("30"));
 
-    ServerRequest fromOtherAddress = right;
+    ServerRequest fromOtherAddress = validSignIn;
     fromOtherAddress.peerAddress = QStringLiteral("192.0.2.7");
     QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("bob"), secret)).status, 401);
     m_fixture->clock.advance(std::chrono::seconds(30));
-    QCOMPARE(m_fixture->send(right).status, 201);
+    QCOMPARE(m_fixture->send(validSignIn).status, 201);
     // Success reset the limit.
-    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrong)).status, 401);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrongPassword)).status, 401);
 }
 
 /// Each attempt uses a different user name, so only the per-address queue limit applies.

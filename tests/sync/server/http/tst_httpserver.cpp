@@ -460,10 +460,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<std::size_t>("count");
         QTest::addColumn<QByteArray>("sent");
-        const std::size_t many = 100;
-        QTest::newRow("silent") << many << QByteArray();
-        QTest::newRow("incomplete header") << many << QByteArray("GET / HTTP/1.1\r\nHost: a\r\nX: ");
-        QTest::newRow("incomplete body") << many << post("Content-Length: 60000\r\n", QByteArray(30000, 'a'));
+        const std::size_t clientCount = 100;
+        QTest::newRow("silent") << clientCount << QByteArray();
+        QTest::newRow("incomplete header") << clientCount << QByteArray("GET / HTTP/1.1\r\nHost: a\r\nX: ");
+        QTest::newRow("incomplete body")
+            << clientCount << post("Content-Length: 60000\r\n", QByteArray(30000, 'a'));
         QTest::newRow("pipelines without reading")
             << std::size_t(2) << get("/" + QByteArray(1000, 'a')).repeated(2000);
     }
@@ -564,7 +565,7 @@ private Q_SLOTS:
     void reportsListenError_data()
     {
         QTest::addColumn<QString>("host");
-        QTest::addColumn<QString>("named");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("in use") << QStringLiteral("127.0.0.1") << QStringLiteral("in use");
         QTest::newRow("non-local address") << QStringLiteral("192.0.2.1") << QStringLiteral("192.0.2.1");
         QTest::newRow("not an address") << QStringLiteral("nowhere") << QStringLiteral("nowhere");
@@ -573,14 +574,14 @@ private Q_SLOTS:
     void reportsListenError()
     {
         QFETCH(QString, host);
-        QFETCH(QString, named);
+        QFETCH(QString, expectedText);
         EchoServer server;
         HttpOptions options;
         options.host = host;
         options.port = static_cast<quint16>(server.url().port());
         const auto second = HttpServer::listen(options, [](ServerRequest, ResponseCallback) {});
         QVERIFY(!second);
-        QVERIFY2(second.error().detail.contains(named), qPrintable(second.error().detail));
+        QVERIFY2(second.error().detail.contains(expectedText), qPrintable(second.error().detail));
     }
 
     void recognizesLoopbackAddresses()

@@ -86,7 +86,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("certificate");
         QTest::addColumn<QString>("key");
-        QTest::addColumn<QString>("named");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("no certificate") << QStringLiteral("/does/not/exist") << m_certificate.keyPath()
                                         << QStringLiteral("/does/not/exist");
         QTest::newRow("no key") << m_certificate.certificatePath() << QStringLiteral("/does/not/exist")
@@ -99,11 +99,11 @@ private Q_SLOTS:
     {
         QFETCH(QString, certificate);
         QFETCH(QString, key);
-        QFETCH(QString, named);
+        QFETCH(QString, expectedText);
         const auto server = HttpServer::listen({.tlsCertificate = certificate, .tlsKey = key},
                                                [](ServerRequest, ResponseCallback) {});
         QVERIFY(!server);
-        QVERIFY2(server.error().detail.contains(named), qPrintable(server.error().detail));
+        QVERIFY2(server.error().detail.contains(expectedText), qPrintable(server.error().detail));
     }
 
 private:

@@ -402,7 +402,7 @@ private Q_SLOTS:
         QVERIFY(service().addWebhook(u"http://me:secret@127.0.0.1:1/hook?token=secret"_s, u"ann"_s));
         send(create("k1", "1"));
         QCOMPARE(service().webhooks().value(),
-                 QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 events pending"_s));
+                 QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 event pending"_s));
         m_fixture->clock.advance(90s);
         service().startWebhookDelivery();
         WAIT_COMPARE(metricValue("outbox_events"), 1);
