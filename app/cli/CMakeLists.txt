@@ -1,12 +1,15 @@
 add_executable(daybook-cli
   arguments.cpp arguments.h
-  diagnosticcommands.cpp diagnosticcommands.h
-  filecommands.cpp filecommands.h
-  localcommands.cpp localcommands.h
+  authcommands.cpp
+  awaiter.h
+  commands.cpp commands.h
+  console.cpp console.h
+  csvoptions.h
+  diagnosticcommands.cpp
+  entrycommands.cpp
+  filecommands.cpp
+  formatting.cpp formatting.h
   main.cpp
-  authcommands.cpp authcommands.h
-  output.cpp output.h
-  synccommand.cpp synccommand.h)
-target_link_libraries(daybook-cli PRIVATE daybook_profile)
-set_target_properties(daybook-cli PROPERTIES AUTOMOC ON)
+  synccommands.cpp)
+target_link_libraries(daybook-cli PRIVATE daybook_profile CLI11::CLI11)
 daybook_use_pch(core daybook-cli)

@@ -1,332 +1,568 @@
 #include "app/cli/arguments.h"
 
-#include "app/cli/filecommands.h"
-#include "sync/core/serveraddress.h"
+#include "app/cli/commands.h"
+#include "app/cli/csvoptions.h"
+#include "models/io/datetimeparser.h"
 
-#include <QCommandLineParser>
+#include <QRegularExpression>
+#include <QSet>
 #include <QUrl>
 
-#include <map>
+#include <CLI/CLI.hpp>
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+using namespace std::string_literals;
+
 namespace {
 
-struct Command
-{
-    int operands; ///< how many it takes
-    const char *usage;
-    QStringList options; ///< beside those that every command takes
-};
+constexpr const char *mainFooter =
+    R"(Run 'daybook-cli COMMAND --help' for the options and examples of a command.
 
-const std::map<QString, Command> &commands()
+Exit status:
+  0  Success
+  1  The command failed
+  2  Invalid command line, or a file cannot be read or written
+  3  Changes are still pending
+  4  Changes were rejected or are in conflict, or an import has invalid rows
+  5  Sign-in is required
+  6  The database is corrupt)";
+
+constexpr const char *timeHelp =
+    R"(TIME is a date (2026-05-01), a local time ("2026-05-01 09:00"), or an RFC 3339
+time with an offset (2026-05-01T09:00:00+09:00).)";
+
+constexpr const char *faultHelp = R"(Faults:
+  lose-request   The request does not reach the server
+  lose-reply     The server applies the request, but the response is lost
+  cut-reply      The connection closes in the middle of the response
+  endless-reply  The response does not end within the 30 s timeout
+  latency=MS     The response is delayed by MS milliseconds
+  status=CODE[,retry-after=S]
+                 The request is rejected with this HTTP status. 412 simulates
+                 one concurrent edit per entry. 404, 410, 425, 502 and 504
+                 simulate a gateway error and are retried.
+  html           A captive portal page replaces the response
+  mix            Each request gets a random fault
+
+Fault modifiers:
+  ,times=N       Affect at most N requests
+  ,percent=P     Affect each request with this probability
+  ,seed=N        Seed the random choices of mix and percent)";
+
+Error invalidArgument(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
+
+/// Returns \p problem with a reference to the help of the command, which is the first of \p operands.
+Error usageError(const QStringList &operands, const QString &problem)
 {
-    const auto o = [](std::initializer_list<const char *> names) {
-        QStringList list;
-        for (const char *name : names)
-            list += QString::fromLatin1(name);
-        return list;
-    };
-    static const std::map<QString, Command> table = {
-        {QStringLiteral("sign-up"),
-         {0, "--server URL --username NAME  (password from standard input)",
-          o({"server", "username", "display-name", "keep-session-in-file", "trust", "allow-plain-http"})}},
-        {QStringLiteral("sign-in"),
-         {0, "--server URL --username NAME  (password from standard input)",
-          o({"server", "username", "keep-session-in-file", "trust", "allow-plain-http"})}},
-        {QStringLiteral("sign-out"),
-         {0, "(what is unsynced stays here for the account, unless told otherwise)",
-          o({"sync-first", "timeout", "export", "discard", "yes", "username", "server", "account-id"})}},
-        {QStringLiteral("adopt"), {0, "(entries that belong to no account go into this one)", {}}},
-        {QStringLiteral("add"), {1, "VALUE", o({"at", "category", "note"})}},
-        {QStringLiteral("edit"), {1, "ENTRY-ID", o({"value", "at", "category", "note"})}},
-        {QStringLiteral("delete"), {1, "ENTRY-ID", {}}},
-        {QStringLiteral("undelete"), {1, "ENTRY-ID  (undoes a deletion that is not synced yet)", {}}},
-        {QStringLiteral("list"),
-         {0, "(entries with their ENTRY-ID; with --json that is clientEntryId)",
-          o({"show", "cause", "category", "search", "limit"})}},
-        {QStringLiteral("show"), {1, "ENTRY-ID", {}}},
-        {QStringLiteral("retry"), {1, "ENTRY-ID  (its refused change goes out again as it is)", {}}},
-        {QStringLiteral("discard"), {1, "ENTRY-ID  (gives its unsynced changes up)", {}}},
-        {QStringLiteral("resend"), {1, "ENTRY-ID  (what is shown goes out as a new change)", {}}},
-        {QStringLiteral("resolve"), {1, "ENTRY-ID  (ends a conflict)", o({"keep"})}},
-        {QStringLiteral("import"), {1, "FILE  (a table or JSON)", importOptions()}},
-        {QStringLiteral("export"),
-         {1, "FILE  (all entries; .json or .csv)", o({"username", "server", "account-id"})}},
-        {QStringLiteral("sync"), {0, "", o({"fault", "timeout"})}},
-        {QStringLiteral("status"), {0, "", {}}},
-        {QStringLiteral("verify"), {0, "(checks the store)", {}}},
-        {QStringLiteral("rescue"), {0, "(moves what a damaged store still has into a new one)", {}}},
-        {QStringLiteral("metrics"), {0, "(as Prometheus text)", {}}},
-        {QStringLiteral("report"), {0, "(all that helps to help, and nothing of what you recorded)", {}}},
-    };
-    return table;
+    const QString command = operands.isEmpty() ? QString() : operands.first() + u' ';
+    return invalidArgument(u"%1. Run 'daybook-cli %2--help' for usage."_s.arg(problem, command));
 }
 
-constexpr const char *faultHelp =
-    "\nFaults, the same as in the network lab:\n"
-    "  lose-request   the request never reaches the server\n"
-    "  lose-reply     the server acts, its reply is lost\n"
-    "  cut-reply      the server acts, the connection breaks in the middle of its reply\n"
-    "  endless-reply  the server acts, its reply does not end before the deadline of 30 s\n"
-    "  latency=MS     the reply comes that much later\n"
-    "  status=CODE[,retry-after=S]\n"
-    "                 the server refuses; with 412 because the entry is another by now, each entry once\n"
-    "                 (404, 410, 425, 502 and 504 simulate a gateway error and are retried)\n"
-    "  html           a sign-in page comes instead\n"
-    "  mix            each time another one of these\n"
-    "Behind each: ,times=N hits at most N requests; ,percent=P hits each with that chance; ,seed=N is for "
-    "the\n"
-    "dice of mix and percent: the same seed hits the same requests.\n";
-
-Error usage(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
-
-void describe(QCommandLineParser &parser)
+Error expectedError(const QString &expectation, const QString &text)
 {
-    QString text =
-        QStringLiteral("Daybook from the command line: records entries and syncs them.\n\nCommands:\n");
-    for (const auto &[name, command] : commands())
-        text += QStringLiteral("  %1 %2\n").arg(name, QString::fromLatin1(command.usage));
-    text += QString::fromLatin1(faultHelp);
-    text += QStringLiteral(
-        "\nExit status: 0 done; 1 could not be done; 2 wrong usage, or a file that cannot "
-        "be read or written; 3 syncing: something\n"
-        "still waits; 4 syncing: something needs attention, import: rows cannot be read; 5 sign "
-        "in first; 6 the store is damaged.");
-    parser.setApplicationDescription(text);
-    parser.addHelpOption();
-    parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("command"), QStringLiteral("What to do."));
-    const auto option = [&](const char *name, const char *description, const char *value = nullptr) {
-        parser.addOption(QCommandLineOption(QString::fromLatin1(name), QString::fromLatin1(description),
-                                            value ? QString::fromLatin1(value) : QString()));
-    };
-    option("data", "The data folder (default: the user's own).", "DIR");
-    option("json", "Print JSON instead of text.");
-    option("server", "The server's address, such as http://127.0.0.1:8640.", "URL");
-    option("username", "The account's user name.", "NAME");
-    option("account-id", "sign-out, export: one of several accounts of that name, as status tells.", "ID");
-    option("display-name", "The name that people see.", "TEXT");
-    option("keep-session-in-file",
-           "Where the system has no keychain, keep the session in a file that only you can read.");
-    option("trust", "Trust the server's certificate from now on if this is its SHA-256 fingerprint.",
-           "FINGERPRINT");
-    option("allow-plain-http", "sign-in, sign-up: allow an unencrypted connection to another computer.");
-    option("value", "The new value.", "VALUE");
-    option("at", "When, as RFC 3339 with an offset: 2026-01-13T09:10:00+09:00 (add: default now).", "TIME");
-    option("category", "The category, at most 64 characters.", "TEXT");
-    option("note", "The note, at most 2000 characters.", "TEXT");
-    option("show", "Which entries: all, unsynced, attention or conflicts.", "WHICH");
-    option("cause", "Only entries with this error code, such as VALIDATION_FAILED.", "CODE");
-    option("search", "Words; each must begin a word of the category or note.", "WORDS");
-    option("limit", "At most so many entries (default 50).", "N");
-    option("sync-first", "sign-out: only once the server has everything.");
-    option("export", "sign-out: write what is unsynced to this file (.json or .csv), then remove it.",
-           "FILE");
-    option("discard", "sign-out: remove what is unsynced.");
-    option("yes", "sign-out: do not ask whether --discard is meant.");
-    describeImport(parser);
-    option("keep", "resolve: mine, theirs, or both as two entries.", "WHICH");
-    option("timeout", "Syncing: give up after so many seconds (default 60).", "SECONDS");
-    option("fault", "sync: break the network, as told above; may be given several times.", "FAULT");
+    return invalidArgument(u"expected %1, not '%2'"_s.arg(expectation, text));
 }
 
-Result<int> positive(const QCommandLineParser &parser, const QString &name)
+Result<QString> parseText(const QString &text) { return text; }
+
+Result<QString> parsePath(const QString &text)
 {
-    bool ok = false;
-    const int number = parser.value(name).toInt(&ok);
-    if (!ok || number < 1)
-        return usage(
-            QStringLiteral("--%1 takes a whole number from 1, not '%2'").arg(name, parser.value(name)));
-    return number;
+    if (text.isEmpty())
+        return invalidArgument(u"the path is empty"_s);
+    return text;
 }
 
-Result<EntryFilter::Sync> syncFilter(const QString &text)
+Result<int> parsePositive(const QString &text)
 {
-    using enum EntryFilter::Sync;
-    for (const auto &[name, filter] :
-         {std::pair("all", All), std::pair("unsynced", NotSynced), std::pair("attention", NeedsAttention),
-          std::pair("conflicts", Conflicts)}) {
-        if (text == QLatin1StringView(name))
-            return filter;
-    }
-    return usage(QStringLiteral("--show takes all, unsynced, attention or conflicts, not '%1'").arg(text));
+    if (const int number = text.toInt(); number > 0)
+        return number;
+    return expectedError(u"a positive integer"_s, text);
 }
 
-Result<Decimal> readValue(const QString &text)
+/// Ignores the locale and rejects commas, so that a script has the same effect on every system.
+Result<Decimal> parseValue(const QString &text)
 {
-    if (text.contains(QLatin1Char(','))) // to some it is the decimal point
-        return Error{ErrorKind::InvalidValue, QStringLiteral("write it without commas, such as 1250.5")};
-    return Decimal::fromUserText(text, QLocale::c()); // scripts must not depend on the system's language
+    if (text.contains(u','))
+        return expectedError(u"a number without commas, such as 1250.5"_s, text);
+    return Decimal::fromUserText(text, QLocale::c());
 }
 
-/// Fills what the fields of an entry are taken from.
-Result<void> readFields(const QCommandLineParser &parser, Arguments &arguments)
+Result<OffsetDateTime> parseTime(const QString &text)
 {
-    const bool isAdd = arguments.command == QLatin1String("add");
-    if (isAdd || parser.isSet(QStringLiteral("value"))) {
-        const QString text = isAdd ? arguments.operands.first() : parser.value(QStringLiteral("value"));
-        const auto value = readValue(text);
-        if (!value)
-            return usage(QStringLiteral("'%1': %2").arg(text, value.error().detail));
-        arguments.value = *value;
-    }
-    if (parser.isSet(QStringLiteral("at"))) {
-        const auto at = OffsetDateTime::fromRfc3339(parser.value(QStringLiteral("at")).toStdString());
-        if (!at)
-            return usage(
-                QStringLiteral("'%1': %2").arg(parser.value(QStringLiteral("at")), at.error().detail));
-        arguments.recordedAt = *at;
-    }
-    if (parser.isSet(QStringLiteral("category")))
-        arguments.category = parser.value(QStringLiteral("category"));
-    if (parser.isSet(QStringLiteral("note")))
-        arguments.note = parser.value(QStringLiteral("note"));
-    return {};
+    if (const auto time = OffsetDateTime::fromRfc3339(text.toStdString()))
+        return time;
+    // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
+    static const QRegularExpression isoPattern(
+        uR"(^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$)"_s);
+    const auto parsed = isoPattern.match(text).hasMatch() ? ParsedDateTime::parse(text) : std::nullopt;
+    if (!parsed)
+        return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
+    if (const auto time = parsed->toOffsetDateTime(DateOrder::YearFirst))
+        return time;
+    return invalidArgument(u"'%1' does not exist in the calendar or the local time zone"_s.arg(text));
 }
 
-Result<QString> readServer(const QCommandLineParser &parser)
+Result<QString> parseServerOrigin(const QString &text)
 {
-    const QUrl url(parser.value(QStringLiteral("server")), QUrl::StrictMode);
-    const bool http = url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https");
-    if (!url.isValid() || !http || url.host().isEmpty() ||
-        (!url.path().isEmpty() && url.path() != QLatin1String("/")) || url.hasQuery() || url.hasFragment() ||
+    const QUrl url(text, QUrl::StrictMode);
+    const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
+    const bool hasPath = !url.path().isEmpty() && url.path() != "/"_L1;
+    if (!url.isValid() || !isHttp || url.host().isEmpty() || hasPath || url.hasQuery() || url.hasFragment() ||
         !url.userInfo().isEmpty())
-        return usage(QStringLiteral("--server takes scheme, host and port, such as http://127.0.0.1:8640"));
+        return invalidArgument(u"expected a URL without a path, such as https://example.org:8640"_s);
     return url.toString(QUrl::RemovePath);
 }
 
-/// Whoever signs in needs a server and a name; others may choose an account by them that did so before.
-Result<void> readAccount(const QCommandLineParser &parser, Arguments &arguments)
+Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fromHex(text.toLatin1()); }
+
+/// Returns the names in \p choices as "a, b or c".
+template<typename T>
+QString joinChoices(const Choices<T> &choices)
 {
-    const bool signsIn =
-        arguments.command == QLatin1String("sign-in") || arguments.command == QLatin1String("sign-up");
-    if (signsIn || parser.isSet(QStringLiteral("server"))) {
-        TRY_ASSIGN(const auto server, readServer(parser));
-        arguments.account.serverOrigin = server;
+    QStringList names;
+    for (const auto &[name, value] : choices)
+        names += QLatin1StringView(name);
+    const QString last = names.takeLast();
+    return names.join(", "_L1) + " or "_L1 + last;
+}
+
+template<typename T>
+Result<T> parseChoice(const Choices<T> &choices, const QString &text)
+{
+    for (const auto &[name, value] : choices) {
+        if (text == QLatin1StringView(name))
+            return value;
     }
-    arguments.account.username = parser.value(QStringLiteral("username"));
-    if (signsIn && arguments.account.username.isEmpty())
-        return usage(QStringLiteral("--username is missing"));
-    if (signsIn && requiresPlainHttpConsent(QUrl(arguments.account.serverOrigin)) &&
-        !parser.isSet(QStringLiteral("allow-plain-http")))
-        return usage(QStringLiteral("%1 would receive the password and entries unencrypted; use https://, or "
-                                    "add --allow-plain-http if you trust the network")
-                         .arg(arguments.account.serverOrigin));
-    arguments.account.accountId = parser.value(QStringLiteral("account-id"));
-    arguments.displayName = parser.value(QStringLiteral("display-name"));
+    return expectedError(joinChoices(choices), text);
+}
+
+/// Applies an assignment such as `value=2` to \p format. The first column is 1, and 0 means no column.
+Result<void> assignColumn(const QString &text, CsvFormat &format)
+{
+    TRY_ASSIGN(const ColumnRole role, parseChoice(columnRoleChoices, text.section(u'=', 0, 0)));
+    bool isNumber = false;
+    const int number = text.section(u'=', 1).toInt(&isNumber);
+    if (!isNumber || number < 0)
+        return expectedError(u"a role and a column number, such as value=2"_s, text);
+    format.column(role) = number - 1;
     return {};
 }
 
-Result<void> readRest(const QCommandLineParser &parser, Arguments &arguments)
+/// Adds an option or positional argument that calls \p apply for each occurrence.
+CLI::Option *addHandledOption(CLI::App *command, const char *name, const char *valueName,
+                              const std::string &help,
+                              const std::function<Result<void>(const QString &)> &apply)
 {
-    static const QStringList sides = {QStringLiteral("mine"), QStringLiteral("theirs"),
-                                      QStringLiteral("both")};
-    arguments.keep = parser.value(QStringLiteral("keep"));
-    if (arguments.command == QLatin1String("resolve") && !sides.contains(arguments.keep))
-        return usage(QStringLiteral("--keep takes mine, theirs or both, not '%1'").arg(arguments.keep));
-    if (parser.isSet(QStringLiteral("show"))) {
-        TRY_ASSIGN(const auto filter, syncFilter(parser.value(QStringLiteral("show"))));
-        arguments.filter.sync = filter;
+    const CLI::callback_t callback = [name, apply](const CLI::results_t &values) {
+        for (const std::string &value : values) {
+            if (const auto applied = apply(QString::fromStdString(value)); !applied)
+                throw CLI::ValidationError("Invalid "s + name, applied.error().detail.toStdString());
+        }
+        return true;
+    };
+    return command->add_option(name, callback, help)->type_name(valueName)->take_all();
+}
+
+/// Adds an option or positional argument whose parsed value is stored in \p target. The last occurrence wins.
+template<typename Target, typename Parser = decltype(&parseText)>
+CLI::Option *addOption(CLI::App *command, const char *name, const char *valueName, const std::string &help,
+                       Target &target, Parser parse = parseText)
+{
+    return addHandledOption(command, name, valueName, help,
+                            [&target, parse](const QString &text) -> Result<void> {
+                                TRY_ASSIGN(target, parse(text));
+                                return {};
+                            });
+}
+
+template<typename Target, typename T>
+CLI::Option *addChoiceOption(CLI::App *command, const char *name, const char *valueName,
+                             const std::string &help, Target &target, const Choices<T> &choices)
+{
+    return addOption(command, name, valueName, help + ": " + joinChoices(choices).toStdString(), target,
+                     [choices](const QString &text) { return parseChoice(choices, text); });
+}
+
+/// Omits the "Needs:" and "Excludes:" annotations from the option list.
+class CompactHelpFormatter : public CLI::Formatter
+{
+public:
+    std::string make_option_opts(const CLI::Option *option) const override
+    {
+        const bool hasValueName = option->nonpositional() && option->get_items_expected_max() > 0;
+        return (hasValueName ? ' ' + option->get_type_name() : "") +
+               (option->get_required() ? " (required)" : "");
     }
-    if (parser.isSet(QStringLiteral("cause")))
-        arguments.filter.errorCode = parser.value(QStringLiteral("cause"));
-    arguments.filter.search = parser.value(QStringLiteral("search"));
-    arguments.filter.category = arguments.category;
-    if (parser.isSet(QStringLiteral("limit"))) {
-        TRY_ASSIGN(const auto limit, positive(parser, QStringLiteral("limit")));
-        arguments.limit = limit;
+};
+
+/// Defines the commands and options of daybook-cli, and parses a command line into Arguments.
+class ArgumentParser
+{
+public:
+    ArgumentParser();
+    Q_DISABLE_COPY_MOVE(ArgumentParser)
+
+    Result<Arguments> parse(const QStringList &words, Console &console);
+
+private:
+    /// The words of a command line, grouped by their role.
+    struct Tokens
+    {
+        QStringList optionNames;
+        QStringList options;  ///< names and values, in their original order
+        QStringList operands; ///< the command and its positional argument
+        bool isValueMissing = false;
+    };
+
+    void addEntryCommands();
+    void addSyncCommands();
+    void addAccountCommands();
+    void addFileCommands();
+    void addDiagnosticCommands();
+
+    CLI::App *addCommand(const char *name, CommandHandler handler, const char *description,
+                         std::initializer_list<const char *> examples, const std::string &details = {});
+    void addCommonOptions(CLI::App *command);
+    CLI::Option *addEntryId(CLI::App *command);
+    void addFieldOptions(CLI::App *command);
+    void addTimeoutOption(CLI::App *command);
+    void addSessionOptions(CLI::App *command, bool isAccountRequired);
+    void addAccountSelection(CLI::App *command);
+
+    Tokens tokenize(const QStringList &words) const;
+    Result<void> checkTokens(const Tokens &tokens) const;
+
+    CLI::App m_app{"Records Daybook entries and syncs them with a server.", "daybook-cli"};
+    Arguments m_arguments;
+    std::string m_group; ///< the help section for commands that are added next
+};
+
+ArgumentParser::ArgumentParser()
+{
+    m_app.set_help_flag("-h,--help", "Print this help and exit");
+    m_app.formatter(std::make_shared<CompactHelpFormatter>());
+    m_app.get_formatter()->label("SUBCOMMAND", "COMMAND");
+    m_app.get_formatter()->label("Positionals", "Arguments");
+    m_app.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
+    addEntryCommands();
+    addSyncCommands();
+    addAccountCommands();
+    addFileCommands();
+    addDiagnosticCommands();
+
+    // These settings come last, so that the commands do not inherit them.
+    m_app.set_help_all_flag("--help-all", "Print the options of all commands and exit");
+    m_app.set_version_flag("-v,--version", "daybook-cli " DAYBOOK_VERSION, "Print the version and exit");
+    addCommonOptions(&m_app);
+    m_app.require_subcommand(1);
+    m_app.footer(mainFooter);
+}
+
+void ArgumentParser::addEntryCommands()
+{
+    m_group = "Entry commands";
+    CLI::App *command = addCommand("add", runAdd, "Add an entry",
+                                   {"72.4 --category Weight", "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
+                                   timeHelp + " The default is now."s);
+    addOption(command, "VALUE", "", "A number with up to 3 decimals", m_arguments.value, parseValue)
+        ->required();
+    addFieldOptions(command);
+
+    command = addCommand("edit", runEdit, "Change an entry", {"3f2a --value 72.1 --note \"After a run\""},
+                         timeHelp);
+    addEntryId(command)->required();
+    addOption(command, "--value", "VALUE", "A number with up to 3 decimals", m_arguments.value, parseValue);
+    addFieldOptions(command);
+
+    addEntryId(addCommand("delete", runDelete, "Delete an entry", {"3f2a"}))->required();
+    addEntryId(addCommand("undelete", runUndelete, "Undo a deletion that is not synced yet", {"3f2a"}))
+        ->required();
+
+    command = addCommand("list", runList, "List entries, newest first",
+                         {"--category Weight --limit 10", "--show unsynced", "--all --json"});
+    using enum EntryFilter::Sync;
+    EntryFilter &filter = m_arguments.filter;
+    addChoiceOption(
+        command, "--show", "FILTER", "Sync state", filter.sync,
+        Choices<EntryFilter::Sync>{
+            {"all", All}, {"unsynced", NotSynced}, {"attention", NeedsAttention}, {"conflicts", Conflicts}});
+    addOption(command, "--cause", "CODE", "Only entries with this error code", filter.errorCode);
+    addOption(command, "--category", "TEXT", "Only entries in this category", filter.category);
+    addOption(command, "--search", "WORDS", "Search the category and note by word prefix", filter.search);
+    CLI::Option *limit = addOption(command, "--limit", "N", "List at most N entries (default: 50)",
+                                   m_arguments.limit, parsePositive);
+    command->add_flag("--all", m_arguments.all, "List all matching entries")->excludes(limit);
+
+    addEntryId(addCommand("show", runShow, "Show an entry, its conflict and its sync attempts", {"3f2a"}))
+        ->required();
+    addEntryId(addCommand("history", runHistory, "List the earlier revisions of an entry", {"3f2a"}))
+        ->required();
+}
+
+void ArgumentParser::addSyncCommands()
+{
+    m_group = "Sync commands";
+    CLI::App *command = addCommand("sync", runSync, "Send pending changes and fetch new ones",
+                                   {"--timeout 300", "--fault lose-reply,times=1"}, faultHelp);
+    addTimeoutOption(command);
+    addHandledOption(command, "--fault", "FAULT", "Simulate a network fault; can be repeated",
+                     [this](const QString &text) -> Result<void> {
+                         TRY_ASSIGN(const Fault fault, Fault::fromText(text));
+                         m_arguments.faults.append(fault);
+                         return {};
+                     });
+
+    addCommand("status", runStatus, "Show the account and its queue", {"--json"});
+
+    command =
+        addCommand("retry", runRetry, "Queue a rejected change again", {"3f2a", "--all --cause FORBIDDEN"});
+    CLI::Option *entryId = addEntryId(command);
+    CLI::Option *all =
+        command->add_flag("--all", m_arguments.all, "Retry all rejected changes")->excludes(entryId);
+    addOption(command, "--cause", "CODE", "Only changes with this error code", m_arguments.filter.errorCode)
+        ->needs(all);
+
+    addEntryId(addCommand("resend", runResend, "Queue the local state of an entry as a new change", {"3f2a"}))
+        ->required();
+    addEntryId(addCommand("discard", runDiscard, "Discard the unsynced changes of an entry", {"3f2a"}))
+        ->required();
+
+    command = addCommand("resolve", runResolve, "Resolve a conflict", {"3f2a --keep theirs"},
+                         "'mine' is the local version and 'theirs' is the server version. 'both' keeps\n"
+                         "them as separate entries. Run 'daybook-cli show' to compare them.");
+    addEntryId(command)->required();
+    addChoiceOption(command, "--keep", "VERSION", "The version to keep", m_arguments.keptVersion,
+                    Choices<KeptVersion>{{"mine", KeptVersion::Local},
+                                         {"theirs", KeptVersion::Remote},
+                                         {"both", KeptVersion::Both}})
+        ->required();
+}
+
+void ArgumentParser::addAccountCommands()
+{
+    m_group = "Account commands";
+    const char *example = "--server https://daybook.example.org --username ana";
+    CLI::App *command = addCommand("sign-up", runSignUp, "Create an account and sign in", {example},
+                                   "The password is read from standard input.");
+    addSessionOptions(command, true);
+    addOption(command, "--display-name", "TEXT", "The name to display for the account",
+              m_arguments.displayName);
+
+    command = addCommand("sign-in", runSignIn, "Sign in to an account", {example, "< password.txt"},
+                         "The password is read from standard input. The server and user name default to\n"
+                         "those of the previous sign-in.");
+    addSessionOptions(command, false);
+
+    command = addCommand("sign-out", runSignOut, "Sign out", {"--sync-first", "--export unsynced.csv"},
+                         "By default, unsynced changes are kept until the account signs in again.");
+    command->add_flag("--sync-first", m_arguments.syncFirst, "Sign out only if all changes can be synced");
+    addTimeoutOption(command);
+    addOption(command, "--export", "FILE", "Export unsynced changes, then discard them", m_arguments.path);
+    command->add_flag("--discard", m_arguments.discard, "Discard unsynced changes");
+    command->add_flag("--yes", m_arguments.skipConfirmation, "Do not ask for confirmation");
+    addAccountSelection(command);
+
+    addCommand("adopt", runAdopt, "Move local entries into the current account", {"--json"});
+}
+
+void ArgumentParser::addFileCommands()
+{
+    m_group = "File commands";
+    CLI::App *command =
+        addCommand("import", runImport, "Import entries from a CSV or JSON file",
+                   {"scale.csv --dry-run", "scale.csv --dates day-first --column value=2"},
+                   "The format of a CSV file is detected, and the options override it. ROLE is\n" +
+                       joinChoices(columnRoleChoices).toStdString() + ". Column 0 means none.");
+    CsvFormat &format = m_arguments.csvFormat;
+    addOption(command, "FILE", "", "The file, or - for standard input", m_arguments.path, parsePath)
+        ->required();
+    command->add_flag("--dry-run", m_arguments.dryRun, "Report the result without importing");
+    command->add_flag("--add-known", m_arguments.addDuplicates, "Also add entries that already exist");
+    addOption(command, "--category", "TEXT", "Assign this category to the entries", m_arguments.category);
+    addChoiceOption(command, "--encoding", "NAME", "Encoding", format.encoding, encodingChoices);
+    addChoiceOption(command, "--separator", "NAME", "Field separator", format.separator, separatorChoices);
+    addChoiceOption(command, "--decimal", "NAME", "Decimal separator", format.decimalPoint,
+                    decimalPointChoices);
+    addChoiceOption(command, "--dates", "ORDER", "Order", format.dateOrder, dateOrderChoices);
+    addHandledOption(command, "--column", "ROLE=N", "Read a field from column N; can be repeated",
+                     [&format](const QString &text) { return assignColumn(text, format); });
+
+    command = addCommand("export", runExport, "Export all entries to a CSV or JSON file",
+                         {"entries.json", "- | gzip > entries.csv.gz"},
+                         "The format is JSON if FILE ends in .json, or if FILE is - and --json is given.\n"
+                         "Otherwise it is CSV.");
+    addOption(command, "FILE", "", "A new file, or - for standard output", m_arguments.path, parsePath)
+        ->required();
+    addAccountSelection(command);
+}
+
+void ArgumentParser::addDiagnosticCommands()
+{
+    m_group = "Diagnostic commands";
+    addCommand("verify", runVerify, "Check the integrity of the database", {"--json"});
+    addCommand("rescue", runRescue, "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
+               "Close Daybook first. The corrupt file is kept in the data folder.");
+    addCommand("metrics", runMetrics, "Print queue metrics in the Prometheus format", {"> daybook.prom"});
+    addCommand("report", runReport, "Print a support report without personal data", {"> report.txt"});
+}
+
+/// Adds a command. Each of the \p examples is the text that follows the command name.
+CLI::App *ArgumentParser::addCommand(const char *name, CommandHandler handler, const char *description,
+                                     std::initializer_list<const char *> examples, const std::string &details)
+{
+    std::string footer = details.empty() ? "Examples:" : details + "\n\nExamples:";
+    for (const char *example : examples)
+        footer += "\n  daybook-cli "s + name + ' ' + example;
+    CLI::App *command = m_app.add_subcommand(name, description)->group(m_group)->footer(footer);
+    command->callback([this, handler] { m_arguments.handler = handler; });
+    addCommonOptions(command);
+    return command;
+}
+
+void ArgumentParser::addCommonOptions(CLI::App *command)
+{
+    addOption(command, "--data", "DIR", "Use this data folder", m_arguments.dataFolder, parsePath);
+    command->add_flag("--json")->description("Print results and errors as JSON");
+}
+
+CLI::Option *ArgumentParser::addEntryId(CLI::App *command)
+{
+    return addOption(command, "ENTRY-ID", "", "An id from 'list', or its first 4 or more characters",
+                     m_arguments.entryId);
+}
+
+void ArgumentParser::addFieldOptions(CLI::App *command)
+{
+    addOption(command, "--at", "TIME", "The time of the entry", m_arguments.recordedAt, parseTime);
+    addOption(command, "--category", "TEXT", "The category, up to 64 characters", m_arguments.category);
+    addOption(command, "--note", "TEXT", "The note, up to 2000 characters", m_arguments.note);
+}
+
+void ArgumentParser::addTimeoutOption(CLI::App *command)
+{
+    addOption(command, "--timeout", "SECONDS", "Stop syncing after this time (default: 60)",
+              m_arguments.timeoutSeconds, parsePositive);
+}
+
+void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired)
+{
+    addOption(command, "--server", "URL", "The server address", m_arguments.account.serverOrigin,
+              parseServerOrigin)
+        ->required(isAccountRequired);
+    addOption(command, "--username", "NAME", "The user name", m_arguments.account.username)
+        ->required(isAccountRequired);
+    command->add_flag("--keep-session-in-file", m_arguments.keepSessionInFile,
+                      "Use a private file if there is no keychain");
+    addOption(command, "--trust", "FINGERPRINT", "Trust the certificate with this SHA-256 hash",
+              m_arguments.trustedFingerprint, parseFingerprint);
+    command->add_flag("--allow-plain-http", m_arguments.allowPlainHttp,
+                      "Allow unencrypted HTTP to another computer");
+}
+
+void ArgumentParser::addAccountSelection(CLI::App *command)
+{
+    AccountSelector &account = m_arguments.account;
+    addOption(command, "--username", "NAME", "Select an account by user name", account.username);
+    addOption(command, "--server", "URL", "Select an account by server", account.serverOrigin,
+              parseServerOrigin);
+    addOption(command, "--account-id", "ID", "Select an account by the id from 'status'", account.accountId);
+}
+
+/// Separates options from operands. CLI11 alone would reject a command's options before the command name,
+/// read `-.5` as an option, and take the next word as the value of `--note=`.
+ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
+{
+    QSet<QString> optionsWithValue;
+    for (const CLI::App *command : m_app.get_subcommands({})) {
+        for (const CLI::Option *option : command->get_options()) {
+            if (option->get_items_expected_max() > 0)
+                optionsWithValue.insert(QString::fromStdString(option->get_name()));
+        }
     }
-    if (parser.isSet(QStringLiteral("timeout"))) {
-        TRY_ASSIGN(const auto timeout, positive(parser, QStringLiteral("timeout")));
-        arguments.timeout = std::chrono::seconds(timeout);
+
+    Tokens tokens;
+    for (qsizetype i = 0; i < words.size(); ++i) {
+        const QString &word = words[i];
+        if (word == "--"_L1) {
+            tokens.operands += words.mid(i + 1);
+            break;
+        }
+        if (word.size() < 2 || word[0] != u'-' || word[1].isDigit() || word[1] == u'.') {
+            tokens.operands += word;
+            continue;
+        }
+        const QString name = word.section(u'=', 0, 0);
+        const bool isFlag = !optionsWithValue.contains(name);
+        tokens.optionNames += isFlag ? word : name;
+        if (isFlag)
+            tokens.options += word;
+        else if (word != name)
+            tokens.options << name << word.mid(name.size() + 1);
+        else if (++i < words.size())
+            tokens.options << name << words[i];
+        else
+            tokens.isValueMissing = true;
     }
-    for (const QString &text : parser.values(QStringLiteral("fault"))) {
-        const auto fault = Fault::fromText(text);
-        if (!fault)
-            return usage(fault.error().detail);
-        arguments.faults.append(*fault);
+    return tokens;
+}
+
+/// Reports an unknown command or option by name. CLI11 would list it among other unexpected words.
+Result<void> ArgumentParser::checkTokens(const Tokens &tokens) const
+{
+    const CLI::App *command = &m_app;
+    if (!tokens.operands.isEmpty()) {
+        const std::string name = tokens.operands.first().toStdString();
+        const auto matches =
+            m_app.get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
+        if (matches.empty())
+            return invalidArgument(
+                u"Unknown command '%1'. Run 'daybook-cli --help' for a list."_s.arg(tokens.operands.first()));
+        command = matches.front();
     }
+    for (const QString &option : tokens.optionNames) {
+        const std::string name = option.toStdString();
+        if (command->get_option_no_throw(name) == nullptr && m_app.get_option_no_throw(name) == nullptr)
+            return usageError(tokens.operands, u"Unknown option %1"_s.arg(option));
+    }
+    if (tokens.isValueMissing)
+        return usageError(tokens.operands, u"%1 requires a value"_s.arg(tokens.optionNames.last()));
     return {};
 }
 
-/// An option that the command would ignore is a mistake worth telling.
-Result<void> checkOptions(const QCommandLineParser &parser, const QString &name, const Command &command)
+Result<Arguments> ArgumentParser::parse(const QStringList &words, Console &console)
 {
-    for (const QString &option : parser.optionNames()) {
-        if (option != QLatin1String("data") && option != QLatin1String("json") &&
-            !command.options.contains(option))
-            return usage(QStringLiteral("'%1' does not take --%2").arg(name, option));
-    }
-    return {};
-}
+    const Tokens tokens = tokenize(words);
+    console.setJson(tokens.optionNames.contains("--json"_L1));
+    TRY(checkTokens(tokens));
 
-/// A negative value is an operand, not a row of options: what looks like one and belongs to no option goes
-/// behind `--`.
-QStringList withNegativeOperands(const QStringList &commandLine)
-{
-    static const QStringList flags = {
-        QStringLiteral("--json"),       QStringLiteral("--keep-session-in-file"),
-        QStringLiteral("--sync-first"), QStringLiteral("--discard"),
-        QStringLiteral("--yes"),        QStringLiteral("--dry-run"),
-        QStringLiteral("--add-known"),  QStringLiteral("--allow-plain-http")};
-    QStringList words;
-    QStringList negative;
-    for (const QString &word : commandLine) {
-        const bool looksNegative = word.size() > 1 && word[0] == QLatin1Char('-') &&
-                                   (word[1].isDigit() || word[1] == QLatin1Char('.'));
-        const QString before = words.isEmpty() ? QString() : words.last();
-        const bool isOptionsValue = before.startsWith(QLatin1String("--")) &&
-                                    !before.contains(QLatin1Char('=')) && !flags.contains(before);
-        (looksNegative && !isOptionsValue ? negative : words) += word;
+    QStringList orderedWords = tokens.operands.mid(0, 1) + tokens.options;
+    if (tokens.operands.size() > 1)
+        orderedWords << u"--"_s << tokens.operands.mid(1);
+    std::vector<std::string> reversedWords; // CLI11 consumes the vector from its end.
+    for (auto word = orderedWords.crbegin(); word != orderedWords.crend(); ++word)
+        reversedWords.push_back(word->toStdString());
+
+    try {
+        m_app.parse(reversedWords);
+    } catch (const CLI::Success &helpOrVersionRequest) {
+        std::ostringstream text;
+        m_app.exit(helpOrVersionRequest, text);
+        console.print(QString::fromStdString(text.str()));
+        return Arguments();
+    } catch (const CLI::ParseError &error) {
+        return usageError(tokens.operands, tokens.operands.isEmpty() ? u"No command was given"_s
+                                                                     : QString::fromUtf8(error.what()));
     }
-    return negative.isEmpty() ? words : words << QStringLiteral("--") << negative;
+    return m_arguments;
 }
 
 } // namespace
 
-Result<Arguments> readArguments(const QStringList &cliCommandLine)
+Result<Arguments> parseArguments(const QStringList &words, Console &console)
 {
-    QCommandLineParser parser;
-    describe(parser);
-    if (!parser.parse(withNegativeOperands(cliCommandLine)))
-        return usage(parser.errorText());
-    if (parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")))
-        parser.showHelp(0);
-    if (parser.isSet(QStringLiteral("version")))
-        parser.showVersion();
-    QStringList operands = parser.positionalArguments();
-    if (operands.isEmpty())
-        return usage(QStringLiteral("no command given; try --help"));
-    Arguments arguments;
-    arguments.command = operands.takeFirst();
-    arguments.dataFolder = parser.value(QStringLiteral("data"));
-    if (parser.isSet(QStringLiteral("data")) && arguments.dataFolder.isEmpty())
-        return usage(QStringLiteral("--data needs a folder")); // the user's own is not meant
-    arguments.json = parser.isSet(QStringLiteral("json"));
-    arguments.keepSessionInFile = parser.isSet(QStringLiteral("keep-session-in-file"));
-    arguments.trustedFingerprint = QByteArray::fromHex(parser.value(QStringLiteral("trust")).toLatin1());
-    arguments.syncFirst = parser.isSet(QStringLiteral("sync-first"));
-    arguments.exportPath = parser.value(QStringLiteral("export"));
-    arguments.discard = parser.isSet(QStringLiteral("discard")) || !arguments.exportPath.isEmpty();
-    arguments.isConfirmed = parser.isSet(QStringLiteral("yes"));
-    const auto command = commands().find(arguments.command);
-    if (command == commands().end())
-        return usage(QStringLiteral("there is no command '%1'; try --help").arg(arguments.command));
-    TRY(checkOptions(parser, arguments.command, command->second));
-    if (operands.size() != command->second.operands)
-        return usage(QStringLiteral("usage: daybook-cli %1 %2")
-                         .arg(arguments.command, QString::fromLatin1(command->second.usage)));
-    arguments.operands = operands;
-    TRY(readFields(parser, arguments));
-    if (arguments.command == QLatin1String("import")) {
-        TRY_ASSIGN(const auto request, readImport(parser));
-        arguments.import = request;
-        arguments.import.path = operands.first();
-    }
-    TRY(readAccount(parser, arguments));
-    TRY(readRest(parser, arguments));
-    return arguments;
+    return ArgumentParser().parse(words, console);
 }
 
 } // namespace daybook

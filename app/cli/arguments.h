@@ -1,7 +1,7 @@
 #pragma once
 
+#include "app/cli/console.h"
 #include "app/profile/accountselector.h"
-#include "models/entry/entry.h"
 #include "models/entry/entrysource.h"
 #include "models/io/importtypes.h"
 #include "sync/client/network/faultinjection.h"
@@ -10,51 +10,58 @@
 
 namespace daybook {
 
-/// How the program ends. Part of what scripts rely on: documented in `--help`, never renumbered.
-enum class ExitCode {
-    Success = 0,
-    Failed = 1,         ///< it could not be done; standard error says why
-    Usage = 2,          ///< the command line makes no sense
-    StillWaiting = 3,   ///< sync: something is not on the server yet
-    NeedsAttention = 4, ///< sync: something was refused or is in conflict; import: rows cannot be read
-    SignInNeeded = 5,   ///< no session, or it ended
-    Damaged = 6,        ///< the store is damaged, or breaks an invariant
-};
+struct CommandContext;
 
-/// The command line, read and checked.
+/// Runs one command. The caller prints a returned error and derives the exit status from it.
+using CommandHandler = Result<ExitCode> (*)(const CommandContext &);
+
+/// The version that `resolve` keeps.
+enum class KeptVersion { Local, Remote, Both };
+
+/// The validated command line. Each command reads only the members that its options set.
 struct Arguments
 {
-    QString command;
-    QStringList operands; ///< value or entry id
-    QString dataFolder;   ///< empty for the user's own
-    bool json = false;
+    CommandHandler handler = nullptr; ///< null if the help or the version was requested
+    QString dataFolder;               ///< empty for the default folder
+    QString entryId;                  ///< a complete id or a prefix
+    QString path;                     ///< the file to import or export; "-" is standard input or output
+    bool all = false;
 
-    AccountSelector account;
-    QString displayName;
-    bool keepSessionInFile = false;
-    QByteArray trustedFingerprint; ///< of the server's certificate, where the system does not trust it
-
-    bool syncFirst = false;
-    QString exportPath;       ///< empty for nowhere
-    bool discard = false;     ///< what is unsynced, once it is written there
-    bool isConfirmed = false; ///< that it is to go without having been written anywhere
-
-    QString keep; ///< of `resolve`: mine, theirs or both
-
+    // add, edit
     std::optional<Decimal> value;
     std::optional<OffsetDateTime> recordedAt;
     std::optional<QString> category;
     std::optional<QString> note;
 
-    ImportRequest import;
-
+    // list, retry, resolve
     EntryFilter filter;
-    int limit = 50;
+    std::optional<int> limit;
+    KeptVersion keptVersion = KeptVersion::Remote;
+
+    // sync
     QList<Fault> faults;
-    Milliseconds timeout = std::chrono::seconds(60);
+    int timeoutSeconds = 60;
+
+    // sign-up, sign-in, sign-out, export
+    AccountSelector account;
+    QString displayName;
+    QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
+    bool keepSessionInFile = false;
+    bool allowPlainHttp = false;
+    bool syncFirst = false;
+    bool discard = false;
+    bool skipConfirmation = false;
+
+    // import
+    CsvFormat csvFormat;
+    bool dryRun = false;
+    bool addDuplicates = false;
 };
 
-/// Reads the command line. `--help` and `--version` are answered here and end the process with 0.
-Result<Arguments> readArguments(const QStringList &cliCommandLine);
+/// Parses \p words, which exclude the program name. Fails with InvalidArgument.
+///
+/// Prints the help or the version if requested. If `--json` is present, switches \p console to JSON even if
+/// parsing fails.
+Result<Arguments> parseArguments(const QStringList &words, Console &console);
 
 } // namespace daybook

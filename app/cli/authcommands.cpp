@@ -1,353 +1,267 @@
-#include "app/cli/authcommands.h"
-
-#include "app/cli/output.h"
-#include "app/cli/synccommand.h"
+#include "app/cli/awaiter.h"
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
 #include "app/io/exporter.h"
-#include "app/platform/platform.h"
-#include "app/platform/singleinstance.h"
+#include "app/platform/passwordprompt.h"
 #include "app/profile/accountregistry.h"
-#include "app/profile/profilepaths.h"
 #include "app/profile/signoutjob.h"
-#include "models/store/entrystore.h"
 #include "sync/client/auth/authclient.h"
-#include "sync/core/text.h"
+#include "sync/core/serveraddress.h"
 
 #include <QTextStream>
+#include <QUrl>
 
 #include <cstdio>
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-void warnIfNotRevoked(const Account &account, const SignOutJob::Outcome &outcome)
+enum class AuthMode { SignUp, SignIn };
+
+/// Completes a missing server or user name in \p login from the most recent sign-in that matches it.
+///
+/// The defaults grant no access. The server verifies the password, and its response identifies the account.
+Result<AccountSelector> withPreviousSignIn(const ProfilePaths &folder, AccountSelector login)
+{
+    if (!login.serverOrigin.isEmpty() && !login.username.isEmpty())
+        return login;
+    TRY_ASSIGN(const auto accounts, serverAccounts(folder));
+    for (const Account &account : accounts) {
+        if (login.matches(account))
+            return AccountSelector{account.username, account.serverOrigin, {}};
+    }
+    if (login.serverOrigin.isEmpty() && !accounts.isEmpty()) // A new user joins the most recent server.
+        login.serverOrigin = accounts.first().serverOrigin;
+    return login;
+}
+
+Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
+{
+    if (login.serverOrigin.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify the server with --server."_s};
+    if (login.username.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify the user name with --username."_s};
+    if (requiresPlainHttpConsent(QUrl(login.serverOrigin)) && !allowPlainHttp)
+        return Error{ErrorKind::InvalidArgument,
+                     u"%1 would receive the password and entries unencrypted. Use https://, or add "
+                     "--allow-plain-http if you trust the network."_s.arg(login.serverOrigin)};
+    return {};
+}
+
+/// Requests a session from the server. Retries if the server presents the certificate that `--trust` names.
+Result<AuthClient::SignInResult> requestSession(const CommandContext &context, AuthMode mode,
+                                                const AccountSelector &login, const QString &password)
+{
+    Awaiter<Result<AuthClient::SignInResult>> awaiter;
+    std::optional<ServerCertificate> untrustedCertificate;
+    TrustedCertificates certificates(context.folder.certificatesPath());
+    AuthClient client(certificates);
+    const auto signIn = [&] { client.signIn(login.serverOrigin, login.username, password); };
+    const auto start = [&] {
+        if (mode == AuthMode::SignUp)
+            client.signUp(login.serverOrigin, login.username, password, context.arguments.displayName);
+        else
+            signIn();
+    };
+    QObject::connect(&client, &AuthClient::signedUp, &client, signIn);
+    QObject::connect(&client, &AuthClient::signedIn, &client, awaiter.callback());
+    QObject::connect(&client, &AuthClient::certificateUntrusted, &client,
+                     [&](const ServerCertificate &certificate) { untrustedCertificate = certificate; });
+    QObject::connect(&client, &AuthClient::failed, &client, [&](Error error) {
+        if (const auto certificate = std::exchange(untrustedCertificate, std::nullopt)) {
+            if (certificate->fingerprint == context.arguments.trustedFingerprint &&
+                certificates.trust(*certificate))
+                return start();
+            error.detail += u". The password was not sent. If the server administrator confirms this "
+                            "fingerprint, add --trust %1 to the command."_s.arg(
+                                QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
+        }
+        awaiter.callback()(error);
+    });
+    start();
+    return awaiter.wait();
+}
+
+Result<void> storeSession(const CommandContext &context, const AuthClient::SignInResult &session)
+{
+    Awaiter<Result<void>> awaiter;
+    CredentialStore credentials(context.credentialScope(session.account));
+    credentials.store(session.tokens, awaiter.callback());
+    TRY(awaiter.wait());
+    if (!credentials.isPersistent())
+        return Error{ErrorKind::Credentials,
+                     u"No keychain is available to store the session. Add --keep-session-in-file to store it "
+                     "in a file that only you can read."_s};
+    return {};
+}
+
+SignOutJob::Outcome endSession(const CommandContext &context, const Account &account)
+{
+    Awaiter<SignOutJob::Outcome> awaiter;
+    SignOutJob job(context.folder, account, context.credentialScope(account));
+    QObject::connect(&job, &SignOutJob::finished, &job, awaiter.callback());
+    job.start();
+    return awaiter.wait();
+}
+
+void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob::Outcome &outcome)
 {
     // The caller reports tokens that could be neither read nor removed.
     if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
         return;
-    printError(QStringLiteral("daybook-cli: warning: the session of %1 may still be valid, because %2. To "
-                              "end all sessions, ask the server administrator to reset the password.\n")
-                   .arg(toSingleLine(account.username),
-                        QLatin1StringView(outcome.hadTokens ? "the server did not confirm the sign-out"
-                                                            : "its tokens were not found")));
+    console.printWarning(u"The session of %1 may still be valid, because %2. To end all sessions, ask the "
+                         "server administrator to reset the password."_s.arg(
+                             account.username, outcome.hadTokens
+                                                   ? u"the server did not confirm the sign-out"_s
+                                                   : u"its tokens were not found"_s));
 }
 
-/// `sign-up` and `sign-in`: get a session, keep it, make its account the current one.
-class SignInCommand final : public NetworkCommand
+/// Obtains and stores a session, makes its account current, and ends the sessions of previous accounts.
+Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, const AccountSelector &login)
 {
-public:
-    SignInCommand(const Arguments &arguments, const ProfilePaths &folder)
-        : m_arguments(arguments),
-          m_folder(folder),
-          m_signIn(TrustedCertificates(folder.certificatesPath()))
-    {
-        connect(&m_signIn, &AuthClient::certificateUntrusted, this, &SignInCommand::judge);
-        connect(&m_signIn, &AuthClient::failed, this, [this](const Error &error) {
-            if (std::exchange(m_isNewlyTrusted, false))
-                send();
-            else
-                Q_EMIT finished(fail(error));
-        });
-        connect(&m_signIn, &AuthClient::signedUp, this, [this] {
-            m_signIn.signIn(m_arguments.account.serverOrigin, m_arguments.account.username, m_password);
-        });
-        connect(&m_signIn, &AuthClient::signedIn, this, &SignInCommand::keepSession);
-    }
+    Console &console = context.console;
+    TRY(checkLogin(login, context.arguments.allowPlainHttp));
+    const auto password = readPassword(escapeControlCharacters(
+        u"Password for %1 at %2: "_s.arg(toSingleLine(login.username), login.serverOrigin)));
+    if (!password)
+        return console.printError(password.error(), ExitCode::SignInRequired);
+    TRY_ASSIGN(const auto session, requestSession(context, mode, login, *password));
+    TRY(storeSession(context, session));
+    TRY_ASSIGN(const Account account, setCurrentAccount(context.folder, session.account));
+    context.notifyDataChanged();
 
-    void start() override
-    {
-        m_password = readPassword();
-        send();
-    }
-
-private:
-    void send()
-    {
-        if (m_arguments.command == QLatin1String("sign-up"))
-            m_signIn.signUp(m_arguments.account.serverOrigin, m_arguments.account.username, m_password,
-                            m_arguments.displayName);
-        else
-            m_signIn.signIn(m_arguments.account.serverOrigin, m_arguments.account.username, m_password);
-    }
-
-    void judge(const ServerCertificate &certificate)
-    {
-        m_isNewlyTrusted = certificate.fingerprint == m_arguments.trustedFingerprint &&
-                           TrustedCertificates(m_folder.certificatesPath()).trust(certificate);
-        if (!m_isNewlyTrusted)
-            QTextStream(stderr)
-                << "daybook-cli: nothing was sent. If whoever runs the server tells you the same "
-                   "fingerprint, repeat with --trust "
-                << certificate.fingerprint.toHex(':').toUpper() << "\n";
-    }
-
-    void keepSession(const AuthClient::SignInResult &outcome)
-    {
-        m_password.clear();
-        m_account = outcome.account;
-        m_credentials =
-            std::make_unique<CredentialStore>(placeOf(m_account, m_folder, m_arguments.keepSessionInFile));
-        m_credentials->store(outcome.tokens, [this](const Result<void> &stored) {
-            if (!stored)
-                Q_EMIT finished(fail(stored.error()));
-            else if (!m_credentials->isPersistent())
-                Q_EMIT finished(
-                    fail({ErrorKind::Credentials,
-                          QStringLiteral("this system has no keychain to keep the session in; repeat with "
-                                         "--keep-session-in-file to keep it in a file only you can read")}));
-            else
-                makeAccountCurrent();
-        });
-    }
-
-    void makeAccountCurrent()
-    {
-        const auto account = setCurrentAccount(m_folder, m_account);
-        if (!account) {
-            Q_EMIT finished(fail(account.error()));
-            return;
-        }
-        notifyInstance(m_folder, InstanceMessage::DataChanged);
-        if (const auto left = profileSummary(m_folder))
-            m_localEntries = left->localEntryCount;
-        if (const auto left = accountsWithPendingSignOut(m_folder)) // with whoever was signed in until now
-            m_toBeEnded = *left;
-        m_account = *account;
-        endNextSession();
-    }
-
-    void endNextSession()
-    {
-        if (m_toBeEnded.isEmpty()) {
-            Q_EMIT finished(tell());
-            return;
-        }
-        const Account left = m_toBeEnded.takeFirst();
-        m_end = std::make_unique<SignOutJob>(m_folder, left, placeOf(left, m_folder));
-        connect(m_end.get(), &SignOutJob::finished, this, [left](const SignOutJob::Outcome &outcome) {
+    // The user is now signed in, so the remaining steps must not fail the command.
+    const auto profile = profileSummary(context.folder);
+    const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
+    if (const auto previousAccounts = accountsWithPendingSignOut(context.folder)) {
+        for (const Account &previous : *previousAccounts) {
+            const SignOutJob::Outcome outcome = endSession(context, previous);
             if (!outcome.removal)
-                printError(QStringLiteral("daybook-cli: warning: %1.\n").arg(outcome.removal.error().detail));
-            warnIfNotRevoked(left, outcome);
-        });
-        connect(m_end.get(), &SignOutJob::finished, this, &SignInCommand::endNextSession,
-                Qt::QueuedConnection); // it is replaced by the next one
-        m_end->start();
+                console.printWarning(outcome.removal.error().detail);
+            warnIfNotRevoked(console, previous, outcome);
+        }
     }
-
-    ExitCode tell() const
-    {
-        if (m_arguments.json)
-            print(QJsonObject{{QStringLiteral("username"), m_account.username},
-                              {QStringLiteral("accountId"), m_account.serverAccountId},
-                              {QStringLiteral("server"), m_account.serverOrigin},
-                              {QStringLiteral("localEntries"), m_localEntries}});
-        else
-            print(QStringLiteral("signed in as %1 at %2\n")
-                      .arg(toSingleLine(m_account.username), m_account.serverOrigin) +
-                  adviceAbout(m_localEntries));
-        return ExitCode::Success;
-    }
-
-    const Arguments &m_arguments;
-    const ProfilePaths &m_folder;
-    AuthClient m_signIn;
-    QString m_password;
-    bool m_isNewlyTrusted = false;
-    Account m_account;
-    std::unique_ptr<CredentialStore> m_credentials;
-    qint64 m_localEntries = 0;
-    QList<Account> m_toBeEnded;
-    std::unique_ptr<SignOutJob> m_end;
-};
-
-/// Signing in again does not send these.
-QString adviceAboutHeld(const QueueSummary &summary)
-{
-    const qint64 held = summary.needAttention() + summary.conflict;
-    return held == 0 ? QString()
-                     : QStringLiteral("refused or in conflict, and not sent before that is decided: %1\n")
-                           .arg(held);
+    console.printResult(
+        {{u"username"_s, account.username},
+         {u"accountId"_s, account.serverAccountId},
+         {u"server"_s, account.serverOrigin},
+         {u"localEntries"_s, localEntryCount}},
+        u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin) +
+            adoptionHint(localEntryCount));
+    return ExitCode::Success;
 }
 
-Error isSignedOut(const Account &account)
+Result<QueueSummary> loadQueueSummary(const CommandContext &context, const Account &account)
 {
-    return {ErrorKind::InvalidArgument,
-            QStringLiteral("%1 is signed out already; --export FILE or --discard ends what waits here")
-                .arg(account.username)};
+    TRY_ASSIGN(const auto store, context.openStore(account.id));
+    return store->queueSummary();
 }
 
-/// `sign-out`: the session ends on both sides; what is unsynced stays here for the account, unless told
-/// otherwise.
-class SignOutCommand final : public NetworkCommand
+/// Asks the user to confirm the permanent loss of the unsynced changes of \p account, if there are any.
+Result<void> confirmDiscard(const CommandContext &context, const Account &account)
 {
-public:
-    SignOutCommand(const Arguments &arguments, const ProfilePaths &folder, Clock &clock, Random &random)
-        : m_arguments(arguments),
-          m_folder(folder),
-          m_clock(clock),
-          m_random(random),
-          m_sync(arguments, folder, clock, random)
-    {
-        connect(&m_sync, &SyncCommand::finished, this, [this](ExitCode code) {
-            if (code == ExitCode::Success)
-                leave();
-            else
-                Q_EMIT finished(staySignedIn(code));
-        });
-    }
+    TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
+    if (queue.unfinished() == 0)
+        return {};
+    context.console.printDiagnostic(
+        u"This permanently discards the unsynced changes of %1: %2 pending, %3 rejected, "
+        "%4 in conflict.\nType the user name to confirm:\n"_s.arg(
+            toSingleLine(account.username), QString::number(queue.queued()),
+            QString::number(queue.needAttention()), QString::number(queue.conflict)));
+    if (QTextStream(stdin).readLine().trimmed() == account.username)
+        return {};
+    return Error{ErrorKind::InvalidArgument,
+                 u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
+}
 
-    void start() override
-    {
-        const auto account = selectAccount(m_folder, m_arguments.account);
-        if (!account || account->isLocalOnly()) {
-            Q_EMIT finished(fail(account ? notSignedIn() : account.error()));
-            return;
-        }
-        if (!account->signedIn && (!m_arguments.discard || m_arguments.syncFirst)) {
-            Q_EMIT finished(fail(isSignedOut(*account)));
-            return;
-        }
-        m_account = *account;
-        if (const auto meant = confirmDiscard(); !meant) {
-            Q_EMIT finished(fail(meant.error()));
-            return;
-        }
-        if (m_arguments.syncFirst)
-            m_sync.start();
-        else
-            leave();
+/// Signs \p account out and prints the result. If \p discards is true, also exports and discards its unsynced
+/// changes.
+Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool discards)
+{
+    const QString &exportPath = context.arguments.path;
+    QList<Entry> unsynced;
+    if (discards) {
+        TRY_ASSIGN(unsynced, exportUnsynced(context.folder, account.id, exportPath, ExistingFile::Fail));
     }
+    // Sign out first, so that no change is sent even if discarding it fails.
+    TRY(markSignedOut(context.folder, account.id));
+    const auto discarded = discards
+                               ? discardUnsynced(context.folder, account.id, unsynced, !exportPath.isEmpty())
+                               : Result<void>();
+    context.notifyDataChanged(); // Makes the desktop application stop syncing before the session ends.
+    const SignOutJob::Outcome outcome = endSession(context, account);
+    if (account.signedIn || outcome.hadTokens)
+        warnIfNotRevoked(context.console, account, outcome);
+    TRY(discarded);
+    TRY(outcome.removal);
+    TRY(purgeSearchIndex(context.folder, [] { return true; }));
 
-private:
-    Result<QueueSummary> summary() const
-    {
-        const auto store = EntryStore::open(m_folder.databasePath(), m_account.id, m_clock, m_random);
-        return store ? (*store)->queueSummary() : Result<QueueSummary>(store.error());
-    }
-
-    /// What was never sent and is written nowhere is gone for good.
-    Result<void> confirmDiscard() const
-    {
-        if (!m_arguments.discard || !m_arguments.exportPath.isEmpty() || m_arguments.isConfirmed)
-            return {};
-        const auto there = summary();
-        if (!there || there->unfinished() == 0)
-            return there ? Result<void>() : there.error();
-        printError(QStringLiteral("Of %1 this is unsynced and goes for good: %2 waiting, %3 refused, "
-                                  "%4 in conflict.\nType the user name to confirm: ")
-                       .arg(toSingleLine(m_account.username))
-                       .arg(there->queued())
-                       .arg(there->needAttention())
-                       .arg(there->conflict));
-        if (QTextStream(stdin).readLine().trimmed() == m_account.username)
-            return {};
-        return Error{
-            ErrorKind::InvalidArgument,
-            QStringLiteral("nothing was removed, and nobody signed out; scripts confirm with --yes")};
-    }
-
-    void leave()
-    {
-        const QString &path = m_arguments.exportPath;
-        const auto unsynced = m_arguments.discard
-                                  ? exportUnsynced(m_folder, m_account.id, path, ExistingFile::Fail)
-                                  : Result<QList<Entry>>(QList<Entry>());
-        // Before anything is given up: whatever becomes of that, nothing of it is sent any more.
-        const auto left =
-            unsynced ? markSignedOut(m_folder, m_account.id) : Result<Account>(unsynced.error());
-        if (!left) {
-            Q_EMIT finished(fail(left.error()));
-            return;
-        }
-        const auto givenUp = m_arguments.discard
-                                 ? discardUnsynced(m_folder, m_account.id, *unsynced, !path.isEmpty())
-                                 : Result<void>();
-        notifyInstance(m_folder,
-                       InstanceMessage::DataChanged); // a window sends no more before the session ends
-        m_end = std::make_unique<SignOutJob>(m_folder, m_account, placeOf(m_account, m_folder));
-        connect(m_end.get(), &SignOutJob::finished, this,
-                [this, givenUp](const SignOutJob::Outcome &outcome) {
-                    if (m_account.signedIn || outcome.hadTokens)
-                        warnIfNotRevoked(m_account, outcome);
-                    const Result<void> &failed = givenUp ? outcome.removal : givenUp;
-                    Q_EMIT finished(failed ? tellWhatStays(outcome.isRevoked) : fail(failed.error()));
-                });
-        m_end->start();
-    }
-
-    ExitCode staySignedIn(ExitCode code) const
-    {
-        printError(QStringLiteral("daybook-cli: not everything is synced, so %1 stays signed in.\n")
-                       .arg(toSingleLine(m_account.username)));
-        return code;
-    }
-
-    ExitCode tellWhatStays(bool isRevoked)
-    {
-        if (const auto done = purgeSearchIndex(m_folder, [] { return true; }); !done)
-            return fail(done.error());
-        const auto left = summary();
-        if (!left)
-            return fail(left.error());
-        if (m_arguments.json)
-            print(QJsonObject{{QStringLiteral("username"), m_account.username},
-                              {QStringLiteral("sessionRevoked"), isRevoked},
-                              {QStringLiteral("unsynced"), left->unfinished()}});
-        else
-            print((left->unfinished() == 1
-                       ? QStringLiteral("signed out %1; %2 unsynced change stays here for this account\n")
-                       : QStringLiteral("signed out %1; %2 unsynced changes stay here for this account\n"))
-                      .arg(toSingleLine(m_account.username))
-                      .arg(left->unfinished()) +
-                  adviceAboutHeld(*left));
-        return ExitCode::Success;
-    }
-
-    const Arguments &m_arguments;
-    const ProfilePaths &m_folder;
-    Clock &m_clock;
-    Random &m_random;
-    SyncCommand m_sync; ///< for --sync-first
-    Account m_account;
-    std::unique_ptr<SignOutJob> m_end;
-};
+    TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
+    QString text = u"Signed out %1. Kept %2 %3 on this computer.\n"_s.arg(
+        toSingleLine(account.username), QString::number(queue.unfinished()),
+        queue.unfinished() == 1 ? u"unsynced change"_s : u"unsynced changes"_s);
+    if (const qint64 failed = queue.needAttention() + queue.conflict; failed > 0)
+        text += u"After the next sign-in, %1 will need attention because of a rejection or conflict.\n"_s.arg(
+            formatChangeCount(failed));
+    context.console.printResult({{u"username"_s, account.username},
+                                 {u"sessionRevoked"_s, outcome.isRevoked},
+                                 {u"unsynced"_s, queue.unfinished()}},
+                                text);
+    return ExitCode::Success;
+}
 
 } // namespace
 
-QString adviceAbout(qint64 localEntries)
+Result<ExitCode> runSignUp(const CommandContext &context)
 {
-    if (localEntries == 0)
-        return {};
-    return localEntries == 1
-               ? QStringLiteral("1 entry here belongs to no account; adopt moves it into this one\n")
-               : QStringLiteral("%1 entries here belong to no account; adopt moves them into this one\n")
-                     .arg(localEntries);
+    return authenticate(context, AuthMode::SignUp, context.arguments.account);
 }
 
-CredentialScope placeOf(const Account &account, const ProfilePaths &folder, bool fileAllowed)
+Result<ExitCode> runSignIn(const CommandContext &context)
 {
-    return {folder.path(), account.serverOrigin, account.serverAccountId, fileAllowed,
-            std::make_shared<TokenMemory>()};
+    TRY_ASSIGN(const auto login, withPreviousSignIn(context.folder, context.arguments.account));
+    return authenticate(context, AuthMode::SignIn, login);
 }
 
-Error notSignedIn()
+Result<ExitCode> runSignOut(const CommandContext &context)
 {
-    return {ErrorKind::Credentials, QStringLiteral("nobody is signed in here; use sign-in first")};
+    const Arguments &arguments = context.arguments;
+    if (arguments.path == "-"_L1) // Output to a pipe could be lost after the changes are discarded.
+        return Error{ErrorKind::InvalidArgument,
+                     u"The --export option requires a file, not standard output."_s};
+    TRY_ASSIGN(const Account account, selectAccount(context.folder, arguments.account));
+    if (account.isLocalOnly())
+        return notSignedInError();
+    const bool discards = arguments.discard || !arguments.path.isEmpty();
+    if (!account.signedIn && (!discards || arguments.syncFirst))
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"The account %1 is already signed out. To remove its unsynced changes, use --export FILE or --discard."_s
+                .arg(account.username)};
+    if (discards && arguments.path.isEmpty() && !arguments.skipConfirmation)
+        TRY(confirmDiscard(context, account));
+    if (arguments.syncFirst) {
+        if (const auto code = pushPendingChanges(context); !code || *code != ExitCode::Success) {
+            context.console.printWarning(
+                u"Not all changes are synced, so %1 stays signed in."_s.arg(account.username));
+            return code;
+        }
+    }
+    return signOutAccount(context, account, discards);
 }
 
-bool NetworkCommand::handles(const QString &command)
+Result<ExitCode> runAdopt(const CommandContext &context)
 {
-    return command.startsWith(QLatin1String("sign-")) || command == QLatin1String("sync");
-}
-
-std::unique_ptr<NetworkCommand> NetworkCommand::create(const Arguments &arguments, const ProfilePaths &folder,
-                                                       Clock &clock, Random &random)
-{
-    if (arguments.command == QLatin1String("sync"))
-        return std::make_unique<SyncCommand>(arguments, folder, clock, random);
-    if (arguments.command == QLatin1String("sign-out"))
-        return std::make_unique<SignOutCommand>(arguments, folder, clock, random);
-    return std::make_unique<SignInCommand>(arguments, folder);
+    TRY_ASSIGN(const Account account, currentAccount(context.folder));
+    context.console.showProgress(u"Moving entries..."_s);
+    TRY_ASSIGN(const qint64 count, adoptLocalEntries(context.folder, account.id, [] { return true; }));
+    context.notifyDataChanged();
+    context.console.printResult({{u"adopted"_s, count}},
+                                u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count)));
+    return ExitCode::Success;
 }
 
 } // namespace daybook

@@ -1,8 +1,6 @@
-#include "app/cli/diagnosticcommands.h"
-
-#include "app/cli/output.h"
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
 #include "app/profile/supportreport.h"
-#include "sync/queue/queuemetrics.h"
 #include "sync/sql/connection.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/integrity/integritycheck.h"
@@ -14,110 +12,94 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-ExitCode verify(const Arguments &arguments, Connection &connection)
+Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
-    const auto found = checkIntegrity(connection);
-    if (!found)
-        return fail(found.error());
-    const qint64 findings =
-        std::accumulate(found->violationCounts.begin(), found->violationCounts.end(), qint64(0));
-    QJsonArray array; // of each kind the first ones
-    QString text = QStringLiteral("entries: %1, operations: %2, attempts: %3, %4\n")
-                       .arg(found->entries)
-                       .arg(found->operations)
-                       .arg(found->attempts)
-                       .arg(found->isClean() ? QStringLiteral("every invariant holds")
-                                             : QStringLiteral("findings: %1").arg(findings));
-    for (const Violation &finding : found->violations) {
-        text += QStringLiteral("  invariant %1: %2\n").arg(finding.invariant).arg(finding.detail);
-        array.append(QJsonObject{{QStringLiteral("invariant"), finding.invariant},
-                                 {QStringLiteral("detail"), finding.detail}});
-    }
-    if (arguments.json)
-        print(QJsonObject{{QStringLiteral("entries"), found->entries},
-                          {QStringLiteral("operations"), found->operations},
-                          {QStringLiteral("attempts"), found->attempts},
-                          {QStringLiteral("found"), findings},
-                          {QStringLiteral("findings"), array}});
-    else
-        print(text);
-    return found->isClean() ? ExitCode::Success : ExitCode::Damaged;
+    context.console.showProgress(u"Checking the database..."_s);
+    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    return checkIntegrity(*connection);
 }
 
-ExitCode metrics(const Arguments &arguments, Connection &connection, AccountId account, Instant now)
+/// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.
+qint64 countViolations(const IntegrityReport &report)
 {
-    const auto metrics = queueMetrics(connection, account, now);
-    if (!metrics)
-        return fail(metrics.error());
-    if (arguments.json)
-        print(toJson(*metrics));
-    else
-        print(prometheusText(*metrics, {}, now)); // the server was not asked what time it is
-    return ExitCode::Success;
+    return std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
 }
 
-ExitCode report(const Arguments &arguments, Connection &connection, AccountId account, Instant now)
+QString describeIntegrity(const IntegrityReport &report)
 {
-    const auto text = supportReport(connection, account, {}, now);
-    if (!text)
-        return fail(text.error());
-    if (arguments.json)
-        print(QJsonObject{{QStringLiteral("report"), *text}});
-    else
-        print(*text);
-    return ExitCode::Success;
+    QString text = u"entries: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.entries)
+                       .arg(report.operations)
+                       .arg(report.attempts)
+                       .arg(countViolations(report));
+    for (const Violation &violation : report.violations)
+        text += u"  invariant %1: %2\n"_s.arg(violation.invariant).arg(violation.detail);
+    return text;
 }
 
 } // namespace
 
-ExitCode runRescue(const Arguments &arguments, const QString &path, Clock &clock, Random &random)
+Result<ExitCode> runVerify(const CommandContext &context)
 {
-    const auto rescued = recoverDatabase(path, clock, random);
-    if (!rescued)
-        return fail(rescued.error());
-    const auto connection = Connection::open(path);
-    if (!connection)
-        return fail(connection.error());
-    if (arguments.json) {
-        const auto found = checkIntegrity(**connection);
-        if (!found)
-            return fail(found.error());
-        print(QJsonObject{
-            {QStringLiteral("entries"), rescued->entryCount},
-            {QStringLiteral("unsynced"), rescued->unsyncedCount},
-            {QStringLiteral("lost"), rescued->lostCount ? QJsonValue(*rescued->lostCount) : QJsonValue()},
-            {QStringLiteral("kept"), rescued->damagedFilePath},
-            {QStringLiteral("isSound"), found->isClean()}});
-        return found->isClean() ? ExitCode::Success : ExitCode::Damaged;
-    }
-    print(QStringLiteral("rescued: %1, of these not yet synced: %2, not readable: %3\n"
-                         "the damaged file is kept: %4\n")
-              .arg(rescued->entryCount)
-              .arg(rescued->unsyncedCount)
-              .arg(rescued->lostCount ? QString::number(*rescued->lostCount)
-                                      : QStringLiteral("nobody can tell how many there were"))
-              .arg(rescued->damagedFilePath));
-    return verify(arguments, **connection);
+    TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
+    QJsonArray violations;
+    for (const Violation &violation : report.violations)
+        violations.append(
+            QJsonObject{{u"invariant"_s, violation.invariant}, {u"detail"_s, violation.detail}});
+    context.console.printResult({{u"entries"_s, report.entries},
+                                 {u"operations"_s, report.operations},
+                                 {u"attempts"_s, report.attempts},
+                                 {u"found"_s, countViolations(report)},
+                                 {u"findings"_s, violations}},
+                                describeIntegrity(report));
+    return report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
 }
 
-bool isDiagnosticCommand(const QString &command)
+Result<ExitCode> runRescue(const CommandContext &context)
 {
-    return command == QLatin1String("verify") || command == QLatin1String("metrics") ||
-           command == QLatin1String("report");
+    context.console.showProgress(u"Recovering the database..."_s);
+    TRY_ASSIGN(const auto recovery,
+               recoverDatabase(context.folder.databasePath(), context.clock, context.random));
+    // Print the location of the corrupt file even if the following check fails.
+    if (!context.console.isJson())
+        context.console.print(
+            u"recovered: %1 (%2 unsynced), lost: %3\nThe corrupt file was kept as %4\n"_s.arg(
+                formatEntryCount(recovery.entryCount), QString::number(recovery.unsyncedCount),
+                recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s,
+                recovery.damagedFilePath));
+    TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
+    context.console.printResult({{u"entries"_s, recovery.entryCount},
+                                 {u"unsynced"_s, recovery.unsyncedCount},
+                                 {u"lost"_s, recovery.lostCount ? *recovery.lostCount : QJsonValue()},
+                                 {u"kept"_s, recovery.damagedFilePath},
+                                 {u"isSound"_s, report.isClean()}},
+                                describeIntegrity(report));
+    return report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
 }
 
-ExitCode runDiagnosticCommand(const Arguments &arguments, Connection &connection, Clock &clock)
+Result<ExitCode> runMetrics(const CommandContext &context)
 {
-    if (arguments.command == QLatin1String("verify"))
-        return verify(arguments, connection);
-    const auto account = AccountRepository(connection).current();
-    if (!account)
-        return fail(account.error());
-    if (arguments.command == QLatin1String("metrics"))
-        return metrics(arguments, connection, account->id, clock.now());
-    return report(arguments, connection, account->id, clock.now());
+    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
+    const Instant now = context.clock.now();
+    TRY_ASSIGN(const QueueMetrics metrics, queueMetrics(*connection, account.id, now));
+    // The clock offset is unknown, because this command sends no request.
+    context.console.printResult(toJson(metrics), prometheusText(metrics, std::nullopt, now));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runReport(const CommandContext &context)
+{
+    context.console.showProgress(u"Checking the database..."_s);
+    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
+    TRY_ASSIGN(const QString report,
+               supportReport(*connection, account.id, std::nullopt, context.clock.now()));
+    context.console.printResult({{u"report"_s, report}}, report);
+    return ExitCode::Success;
 }
 
 } // namespace daybook

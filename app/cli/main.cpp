@@ -1,12 +1,6 @@
-#include "app/cli/arguments.h"
-#include "app/cli/authcommands.h"
-#include "app/cli/localcommands.h"
-#include "app/cli/output.h"
+#include "app/cli/commands.h"
 #include "app/platform/platform.h"
-#include "app/profile/profilepaths.h"
-#include "sync/core/clock.h"
 #include "sync/core/outputcheck.h"
-#include "sync/core/random.h"
 #include "sync/queue/retention.h"
 
 #include <QCoreApplication>
@@ -17,17 +11,38 @@ using namespace daybook;
 namespace {
 
 /// Enforces retention after a command that changes entries, because the CLI exits before it is ever idle.
-/// Returns \p code even if the purge fails, since the command itself has completed.
-ExitCode purgeAfter(const QString &command, const ProfilePaths &folder, ExitCode code)
+/// A failure is only a warning, since the command itself has completed.
+void purgeAfterCommand(const CommandContext &context, ExitCode code)
 {
-    const QStringList commands = {QStringLiteral("add"), QStringLiteral("edit"), QStringLiteral("delete"),
-                                  QStringLiteral("sync")};
+    const CommandHandler handler = context.arguments.handler;
+    const bool changesEntries =
+        handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync;
     const bool hasCompleted =
-        code == ExitCode::Success || code == ExitCode::StillWaiting || code == ExitCode::NeedsAttention;
-    if (hasCompleted && commands.contains(command))
-        if (const auto purged = purgeExpiredData(folder.databasePath(), [] { return true; }); !purged)
-            printError(
-                QStringLiteral("daybook-cli: cannot purge expired data: %1\n").arg(purged.error().detail));
+        code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
+    if (!changesEntries || !hasCompleted)
+        return;
+    if (const auto purged = purgeExpiredData(context.folder.databasePath(), [] { return true; }); !purged)
+        context.console.printWarning(
+            QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
+}
+
+Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
+{
+    TRY_ASSIGN(const Arguments arguments, parseArguments(QCoreApplication::arguments().mid(1), console));
+    for (int i = 1; i < argc; ++i) {
+        if (!isDecodableArgument(argv[i]))
+            return Error{ErrorKind::InvalidArgument,
+                         QStringLiteral("Argument %1 is not valid UTF-8.").arg(i)};
+    }
+    if (arguments.handler == nullptr)
+        return ExitCode::Success;
+
+    const ProfilePaths folder(arguments.dataFolder);
+    SystemClock clock;
+    SystemRandom random;
+    const CommandContext context{arguments, folder, console, clock, random};
+    TRY_ASSIGN(const ExitCode code, arguments.handler(context));
+    purgeAfterCommand(context, code);
     return code;
 }
 
@@ -41,25 +56,11 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationName(QStringLiteral("daybook-cli"));
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
 
-    for (int i = 1; i < argc; ++i) {
-        if (!isDecodableArgument(argv[i]))
-            return static_cast<int>(
-                fail({ErrorKind::InvalidArgument, QStringLiteral("argument %1 is not valid UTF-8").arg(i)}));
-    }
-    const auto arguments = readArguments(QCoreApplication::arguments());
-    if (!arguments)
-        return static_cast<int>(fail(arguments.error()));
-    const ProfilePaths folder(arguments->dataFolder);
-    SystemClock clock;
-    SystemRandom random;
-    if (!NetworkCommand::handles(arguments->command))
-        return static_cast<int>(
-            purgeAfter(arguments->command, folder, runLocalCommand(*arguments, folder, clock, random)));
-
-    const auto command = NetworkCommand::create(*arguments, folder, clock, random);
-    QObject::connect(command.get(), &NetworkCommand::finished, &application, [&](ExitCode code) {
-        QCoreApplication::exit(static_cast<int>(purgeAfter(arguments->command, folder, code)));
+    // Run inside exec(), which processes outstanding deleteLater() calls before it returns.
+    QTimer::singleShot(0, &application, [&] {
+        Console console;
+        const auto code = runCommandLine(argc, argv, console);
+        QCoreApplication::exit(static_cast<int>(code ? *code : console.printError(code.error())));
     });
-    QTimer::singleShot(0, command.get(), &NetworkCommand::start);
     return QCoreApplication::exec();
 }

@@ -33,13 +33,18 @@ QString changeType(const Entry &entry)
 /// Returns the server version, or 0 for a new entry. An import uses it to detect later changes.
 qint64 serverVersion(const Entry &entry) { return entry.server ? entry.server->version : 0; }
 
-/// Formats entries as JSON or CSV, depending on the file name.
+bool isJsonPath(const QString &path)
+{
+    return path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive);
+}
+
+/// Formats entries as JSON or CSV.
 class ExportFormatter
 {
 public:
     /// If \p includesSyncState is true, each entry also has its change type, error code and version.
-    ExportFormatter(const QString &path, bool includesSyncState)
-        : m_isJson(path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive)),
+    ExportFormatter(bool isJson, bool includesSyncState)
+        : m_isJson(isJson),
           m_includesSyncState(includesSyncState)
     {
     }
@@ -153,7 +158,7 @@ QJsonObject toJson(const EntryFields &fields)
 
 Result<void> writeEntries(const QString &path, const QList<Entry> &entries, ExistingFile existing)
 {
-    ExportFormatter formatter(path, true);
+    ExportFormatter formatter(isJsonPath(path), true);
     QList<QByteArray> chunks = {formatter.header() + formatter.format(entries) + formatter.footer()};
     return writeFile(path, existing, [&] { return chunks.isEmpty() ? QByteArray() : chunks.takeFirst(); });
 }
@@ -162,19 +167,35 @@ Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, cons
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
 {
     TRY_ASSIGN(const auto cursor, EntryCursor::open(folder.databasePath(), account));
-    ExportFormatter formatter(path, false);
+    ExportFormatter formatter(isJsonPath(path), false);
     QByteArray header = formatter.header();
     QByteArray footer = formatter.footer();
     qint64 count = 0;
-    const auto written = writeFile(path, existing, [&]() -> Result<QByteArray> {
+    TRY(writeFile(path, existing, [&]() -> Result<QByteArray> {
         TRY_ASSIGN(const auto entries, cursor->next());
         count += entries.size();
         if (!shouldContinue(count))
             return Error{ErrorKind::Stale, QStringLiteral("the export was canceled")};
         return std::exchange(header, {}) + formatter.format(entries) +
                (entries.isEmpty() ? std::exchange(footer, {}) : QByteArray());
-    });
-    return written ? Result<qint64>(count) : Result<qint64>(written.error());
+    }));
+    return count;
+}
+
+Result<void> streamEntries(const ProfilePaths &folder, AccountId account, bool isJson,
+                           const std::function<void(const QByteArray &)> &write)
+{
+    TRY_ASSIGN(const auto cursor, EntryCursor::open(folder.databasePath(), account));
+    ExportFormatter formatter(isJson, false);
+    write(formatter.header());
+    for (;;) {
+        TRY_ASSIGN(const auto entries, cursor->next());
+        if (entries.isEmpty())
+            break;
+        write(formatter.format(entries));
+    }
+    write(formatter.footer());
+    return {};
 }
 
 } // namespace daybook

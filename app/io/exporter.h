@@ -35,4 +35,9 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
 Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);
 
+/// Produces the same content as exportEntries(), but passes it to \p write in chunks.
+/// The format is JSON if \p isJson is true, and otherwise CSV.
+Result<void> streamEntries(const ProfilePaths &folder, AccountId account, bool isJson,
+                           const std::function<void(const QByteArray &)> &write);
+
 } // namespace daybook

@@ -30,7 +30,7 @@ struct Importer
 constexpr qint64 importChunkSize = 65'536;
 constexpr QByteArrayView byteOrderMark("\xEF\xBB\xBF");
 constexpr qsizetype maxPreviewEntries = 50;
-constexpr qsizetype maxReportedBadRows = 1000;
+constexpr qsizetype maxReportedInvalidRows = 1000;
 /// The minimum pause between batches. Other writers poll for the database lock every millisecond.
 constexpr qint64 minImportPauseMs = 3;
 
@@ -94,8 +94,8 @@ public:
 
 private:
     /// Passes each chunk of the file to \p handleChunk. Returns false after an error or cancellation.
-    template<typename Take>
-    bool forEachChunk(const Take &handleChunk)
+    template<typename Handler>
+    bool forEachChunk(const Handler &handleChunk)
     {
         m_source.seek(0);
         while (!m_source.atEnd()) {
@@ -110,8 +110,8 @@ private:
         return true;
     }
 
-    template<typename Take>
-    bool forEachRow(const Take &handleRow)
+    template<typename Handler>
+    bool forEachRow(const Handler &handleRow)
     {
         TextDecoder decoder(*m_report.format.encoding);
         if (!decoder.isValid()) {
@@ -168,8 +168,8 @@ private:
                 return;
             }
             const auto parsed = readCsvEntry(row, m_report.format, previousTime);
-            if (const auto *bad = std::get_if<InvalidRow>(&parsed))
-                return append(*bad);
+            if (const auto *invalidRow = std::get_if<InvalidRow>(&parsed))
+                return append(*invalidRow);
             const EntryFields &fields = std::get<EntryFields>(parsed);
             previousTime = fields.recordedAt.instant;
             ImportedEntry entry{fields};
@@ -202,7 +202,7 @@ private:
     void append(const InvalidRow &row)
     {
         ++m_report.invalid;
-        if (m_report.invalidRows.size() < maxReportedBadRows)
+        if (m_report.invalidRows.size() < maxReportedInvalidRows)
             m_report.invalidRows.append(row);
     }
 

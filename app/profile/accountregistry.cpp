@@ -7,6 +7,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
+#include "sync/store/secureerase.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QThread>
@@ -22,8 +23,14 @@ constexpr unsigned long batchPauseMs = 10;
 
 Result<Account> currentAccount(const ProfilePaths &folder)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    return connection ? AccountRepository(**connection).current() : Result<Account>(connection.error());
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    return AccountRepository(*connection).current();
+}
+
+Result<QList<Account>> serverAccounts(const ProfilePaths &folder)
+{
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    return AccountRepository(*connection).serverAccounts();
 }
 
 Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account)
@@ -42,7 +49,8 @@ Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id)
     const auto signedOut = runInTransaction(
         *connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
     failpoint(Failpoint::SignedOutLocally);
-    return signedOut ? accounts.current() : Result<Account>(signedOut.error());
+    TRY(signedOut);
+    return accounts.current();
 }
 
 Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id)
@@ -55,26 +63,22 @@ Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id)
 
 Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    return connection ? AccountRepository(**connection).pendingRevocations()
-                      : Result<QList<Account>>(connection.error());
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    return AccountRepository(*connection).pendingRevocations();
 }
 
 Result<ProfileSummary> profileSummary(const ProfilePaths &folder)
 {
     TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
     const AccountRepository accounts(*connection);
-    const auto knownAccounts = accounts.serverAccounts();
-    TRY_ASSIGN(auto unsyncedAccounts, knownAccounts
-                                          ? accounts.unsyncedSummaries()
-                                          : Result<QList<UnsyncedAccountSummary>>(knownAccounts.error()));
+    TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
+    TRY_ASSIGN(auto unsyncedAccounts, accounts.unsyncedSummaries());
     for (UnsyncedAccountSummary &summary : unsyncedAccounts)
         summary.exportCommand = cliCommandLine(folder, QStringLiteral("export entries.csv"),
-                                               selectorFor(summary.account, *knownAccounts));
+                                               selectorFor(summary.account, knownAccounts));
     TRY_ASSIGN(const auto localEntryCount, accounts.localEntryCount());
-    const auto lastAccount = accounts.lastSignedIn();
-    return lastAccount ? ProfileSummary{unsyncedAccounts, localEntryCount, *lastAccount}
-                       : Result<ProfileSummary>(lastAccount.error());
+    TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
+    return ProfileSummary{unsyncedAccounts, localEntryCount, lastAccount};
 }
 
 Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, const QString &exportPath,
@@ -82,10 +86,10 @@ Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, co
 {
     SystemClock clock;
     SystemRandom random;
-    const auto transfer = AccountTransfer::open(folder.databasePath(), id, clock, random);
-    auto unsynced = transfer ? (*transfer)->unsyncedEntries() : Result<QList<Entry>>(transfer.error());
-    if (unsynced && !exportPath.isEmpty())
-        TRY(writeEntries(exportPath, *unsynced, existing));
+    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto unsynced, erase->unsyncedEntries());
+    if (!exportPath.isEmpty())
+        TRY(writeEntries(exportPath, unsynced, existing));
     return unsynced;
 }
 
@@ -94,11 +98,10 @@ Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QLi
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), id, clock, random));
-    const auto unacknowledged =
-        isExported ? AccountTransfer::InFlightPolicy::Keep : AccountTransfer::InFlightPolicy::Cancel;
-    const auto discarded = transfer->discard(unsynced, unacknowledged);
-    return discarded ? Result<void>() : Result<void>(discarded.error());
+    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), id, clock, random));
+    const auto policy = isExported ? SecureErase::InFlightPolicy::Keep : SecureErase::InFlightPolicy::Cancel;
+    TRY(erase->discard(unsynced, policy));
+    return {};
 }
 
 Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue)
@@ -106,11 +109,11 @@ Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bo
     SystemClock clock;
     SystemRandom random;
     TRY_ASSIGN(const auto current, currentAccount(folder));
-    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), current.id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), current.id, clock, random));
     while (shouldContinue()) {
-        const auto hasPurged = transfer->purgeSearchIndex();
-        if (!hasPurged || !*hasPurged)
-            return hasPurged ? Result<void>() : Result<void>(hasPurged.error());
+        TRY_ASSIGN(const bool hasPurged, erase->purgeSearchIndex());
+        if (!hasPurged)
+            break;
         QThread::msleep(batchPauseMs);
     }
     return {};

@@ -18,6 +18,8 @@ enum class ExistingFile;
 
 /// Returns the signed-in account, or the local-only account if no user is signed in.
 Result<Account> currentAccount(const ProfilePaths &folder);
+/// Returns the accounts that have ever signed in, most recent first.
+Result<QList<Account>> serverAccounts(const ProfilePaths &folder);
 /// Marks \p account as signed in and makes it the current account. Returns the account with its local id.
 Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account);
 /// Marks account \p id as signed out and returns the new current account.

@@ -2,8 +2,6 @@
 
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
-#include "sync/sql/connection.h"
-#include "sync/store/accountrepository.h"
 
 #include <QRegularExpression>
 
@@ -70,9 +68,7 @@ Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector 
 {
     if (selector.isEmpty())
         return currentAccount(folder);
-    const auto connection = Connection::open(folder.databasePath());
-    TRY_ASSIGN(const auto knownAccounts, connection ? AccountRepository(**connection).serverAccounts()
-                                                    : Result<QList<Account>>(connection.error()));
+    TRY_ASSIGN(const auto knownAccounts, serverAccounts(folder));
     QList<Account> matchingAccounts;
     for (const Account &account : knownAccounts)
         if (selector.matches(account))

@@ -109,7 +109,7 @@ void TestAccountLifecycle::r16_signOutKeepsUnsyncedEntries()
     m_system->server.kill();
     const QStringList ids = addEntries(3);
     const ProcessResult signOut = run("sign-out");
-    QVERIFY2(signOut.exitCode == 0 && signOut.output.contains("3 unsynced changes stay here"),
+    QVERIFY2(signOut.exitCode == 0 && signOut.output.contains("Kept 3 unsynced changes on"),
              signOut.description());
     QVERIFY(m_system->server.start());
 
@@ -360,7 +360,7 @@ void TestAccountLifecycle::failedExportDiscardsNothing()
     const QString id = m_system->addEntry(QStringLiteral("1"));
     const ProcessResult signOut = run(
         "sign-out", {QStringLiteral("--export"), m_system->path(QStringLiteral("no such folder/left.csv"))});
-    QVERIFY2(signOut.exitCode != 0 && signOut.errorOutput.contains("cannot write"), signOut.description());
+    QVERIFY2(signOut.exitCode != 0 && signOut.errorOutput.contains("Cannot write"), signOut.description());
     QVERIFY(succeeded(m_system->sync())); // The account is still signed in.
     QCOMPARE(m_system->serverEntries().keys(), QStringList{id});
 }
@@ -442,7 +442,7 @@ void TestAccountLifecycle::adoptsLocalEntries()
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     QVERIFY(succeeded(m_system->sync()));
     QVERIFY(m_system->serverEntries().isEmpty()); // Adoption requires an explicit command.
-    QVERIFY(run("status").output.contains("3 entries here belong to no account"));
+    QVERIFY(run("status").output.contains("3 local entries are not in this account"));
     QCOMPARE(run("adopt", {QStringLiteral("--json")}).json().value(QLatin1String("adopted")).toInt(), 3);
     QVERIFY(succeeded(m_system->sync()));
     QCOMPARE(sorted(m_system->serverEntries().keys()), sorted(ids));
@@ -454,15 +454,16 @@ void TestAccountLifecycle::usesSingularForms()
 {
     addEntries(1);
     const ProcessResult signOut = run("sign-out");
-    QVERIFY2(signOut.output.contains("1 unsynced change stays here"), signOut.description());
+    QVERIFY2(signOut.output.contains("Kept 1 unsynced change on"), signOut.description());
     const ProcessResult status = run("status");
-    QVERIFY2(status.output.contains("1 entry of ana") && status.output.contains(" waits here"),
+    QVERIFY2(status.output.contains("1 entry of ana") && status.output.contains("(signed out)"),
              status.description());
     addEntries(1);
     const ProcessResult signInResult = m_system->signIn(ana, anaPassword);
-    QVERIFY2(signInResult.output.contains("1 entry here belongs to no account"), signInResult.description());
+    QVERIFY2(signInResult.output.contains("1 local entry is not in this account"),
+             signInResult.description());
     const ProcessResult adopted = run("adopt");
-    QVERIFY2(adopted.output.contains("1 entry moved"), adopted.description());
+    QVERIFY2(adopted.output.contains("Moved 1 entry into"), adopted.description());
 }
 
 /// After the server removes the account, the user can still add entries and export them.
@@ -508,7 +509,7 @@ void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     QVERIFY(run("list").output.isEmpty());
     const ProcessResult status = run("status");
-    QVERIFY2(status.output.contains("is no more") &&
+    QVERIFY2(status.output.contains("no longer exists") &&
                  status.output.contains("--account-id " + former.toLatin1()),
              status.description());
 
@@ -545,7 +546,7 @@ void TestAccountLifecycle::exportsUnsyncedEntriesWithoutServer()
     m_system->server.kill();
     const QStringList selectAna = {QStringLiteral("--username"), ana};
     const ProcessResult rejected = run("sign-out", selectAna);
-    QVERIFY2(rejected.exitCode == 2 && rejected.errorOutput.contains("signed out already"),
+    QVERIFY2(rejected.exitCode == 2 && rejected.errorOutput.contains("already signed out"),
              rejected.description());
     QCOMPARE(run("sign-out", {QStringLiteral("--username"), bob, QStringLiteral("--discard")}).exitCode, 2);
     const QString unsyncedExport = m_system->path(QStringLiteral("left.csv"));
@@ -564,7 +565,7 @@ void TestAccountLifecycle::discardRequiresConfirmation()
     for (const QByteArray &input : {QByteArray(), QByteArray("yes\n")}) {
         const ProcessResult rejected = discard(input);
         QVERIFY2(rejected.exitCode == 2 &&
-                     rejected.errorOutput.contains("2 waiting, 0 refused, 0 in conflict"),
+                     rejected.errorOutput.contains("2 pending, 0 rejected, 0 in conflict"),
                  rejected.description());
     }
     const ProcessResult status = run("status");

@@ -49,14 +49,15 @@ void TestCli::rejectsInvalidInput_data()
     row("unknown option", words("list --frobnicate"), 2, "frobnicate");
     row("option of another command", words("add 1 --limit 3"), 2, "--limit");
     row("value missing", words("add"), 2, "VALUE");
-    row("empty value", {QStringLiteral("add"), QString()}, 2, "not a number");
+    row("empty value", {QStringLiteral("add"), QString()}, 2, "must be a number");
     row("negative value with an option of another command", words("add -5 --limit 3"), 2, "--limit");
-    row("two values", words("add 1 2"), 2, "VALUE");
-    row("four decimals", words("add 1.2345"), 2, "3 decimals");
-    row("no number", words("add twelve"), 2, "not a number");
+    row("two values", words("add 1 2"), 2, "not expected: 2");
+    row("four decimals", words("add 1.2345"), 2, "3 decimal places");
+    row("no number", words("add twelve"), 2, "must be a number");
     row("too large", words("add 1000000000000"), 2, "up to 999,999,999,999.999");
-    row("time without offset", words("add 1 --at 2026-01-13T09:10:00"), 2, "RFC 3339");
-    row("no such day", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "RFC 3339");
+    row("ambiguous date", words("add 1 --at 01/02/2026"), 2, "RFC 3339");
+    row("no such local day", words("add 1 --at 2026-02-30"), 2, "does not exist");
+    row("no such day", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
     row("long category",
         {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--category"),
          QString(65, QLatin1Char('x'))},
@@ -76,6 +77,13 @@ void TestCli::rejectsInvalidInput_data()
         row(qPrintable(QStringLiteral("no such entry to %1").arg(command)),
             {command, QStringLiteral("0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}, 1, "entry");
     }
+    row("unknown id prefix", words("show 0190"), 1, "0190");
+    row("history of an unknown entry", words("history 0190a4f2-7f2e-4c3a-9d1e-0123456789ab"), 1, "entry");
+    row("retry without a target", words("retry"), 2, "--all");
+    row("retry with two targets", words("retry 0190 --all"), 2, "--all");
+    row("limit and all", words("list --all --limit 3"), 2, "--limit");
+    row("resolve without a choice", words("resolve 0190"), 2, "--keep");
+    row("sign-out export to standard output", words("sign-out --export -"), 2, "--export");
     row("limit zero", words("list --limit 0"), 2, "--limit");
     row("bad filter", words("list --show some"), 2, "--show");
     row("bad fault", words("sync --fault meteor"), 2, "meteor");
@@ -100,6 +108,15 @@ void TestCli::rejectsInvalidInput()
     QVERIFY2(result.errorOutput.startsWith("daybook-cli: ") && result.errorOutput.count('\n') == 1,
              result.description());
     QVERIFY2(result.errorOutput.contains(expectedText), result.description());
+
+    const ProcessResult json =
+        Installation(folder.path()).runCli(arguments << QStringLiteral("--json"), "some password\n");
+    const QJsonObject error =
+        QJsonDocument::fromJson(json.errorOutput).object().value(QLatin1String("error")).toObject();
+    QVERIFY2(json.exitCode == exitCode && json.output.isEmpty(), json.description());
+    QCOMPARE(error.value(QLatin1String("exitCode")).toInt(), exitCode);
+    QVERIFY2(error.value(QLatin1String("message")).toString().toUtf8().contains(expectedText),
+             json.description());
 }
 
 void TestCli::addsEditsAndDeletes()
@@ -295,7 +312,7 @@ void TestCli::verifyCountsViolations()
     const int found = json.json().value(QLatin1String("found")).toInt();
     QVERIFY2(found >= 3, json.description());
     QCOMPARE(json.json().value(QLatin1String("findings")).toArray().size(), found);
-    QVERIFY2(text.output.contains("findings: " + QByteArray::number(found) + '\n'), text.description());
+    QVERIFY2(text.output.contains("violations: " + QByteArray::number(found) + '\n'), text.description());
 }
 
 void TestCli::acceptsAndDocumentsAllFaults()
@@ -311,7 +328,7 @@ void TestCli::acceptsAndDocumentsAllFaults()
     const ProcessResult result = client.runCli(sync);
     QVERIFY2(result.exitCode == 5,
              result.description()); // The faults are valid, but no account is signed in.
-    const ProcessResult help = client.runCli({QStringLiteral("--help")});
+    const ProcessResult help = client.runCli({QStringLiteral("sync"), QStringLiteral("--help")});
     for (const char *name :
          {"lose-request", "lose-reply", "cut-reply", "endless-reply", "latency=MS",
           "status=CODE[,retry-after=S]", "html", "mix", "412", ",times=N", ",percent=P", ",seed=N"})

@@ -63,7 +63,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->server.addAccount(u"bob"_s, u"another password"_s));
         const ProcessResult result = m_fixture->signIn(u"bob"_s, "another password");
         QCOMPARE(result.exitCode, 0);
-        QVERIFY2(result.errorOutput.contains("cannot remove " + path.toUtf8()), result.description());
+        QVERIFY2(result.errorOutput.contains("Cannot remove " + path.toUtf8()), result.description());
     }
 
     void statusReportsEndedSession()

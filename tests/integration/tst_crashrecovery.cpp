@@ -34,8 +34,8 @@ namespace {
 const int repetitions = testSize(2, 20);
 const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
 
-template<typename Fact>
-using FailpointCases = std::vector<std::pair<Failpoint, Fact>>;
+template<typename Expectation>
+using FailpointCases = std::vector<std::pair<Failpoint, Expectation>>;
 
 /// Failpoints during a save. The flag is true if the entry exists after the crash.
 const FailpointCases<bool> saveFailpoints = {
@@ -84,11 +84,11 @@ const FailpointCases<bool> serverFailpoints = {
     {Failpoint::ServerCommitted, true},
 };
 
-template<typename Fact>
-void addRows(const FailpointCases<Fact> &points, const char *columnName)
+template<typename Expectation>
+void addRows(const FailpointCases<Expectation> &points, const char *columnName)
 {
     QTest::addColumn<Failpoint>("point");
-    QTest::addColumn<Fact>(columnName);
+    QTest::addColumn<Expectation>(columnName);
     for (const auto &[point, value] : points)
         QTest::newRow(failpointName(point)) << point << value;
 }
@@ -140,7 +140,7 @@ void TestCrashRecovery::r04_recoversFromCrashDuringSave()
     QCOMPARE(fixture.serverEntries().size(), saved ? repetitions : 0);
 }
 
-void TestCrashRecovery::r04_recoversFromCrashDuringPush_data() { addRows(pushFailpoints, "acted"); }
+void TestCrashRecovery::r04_recoversFromCrashDuringPush_data() { addRows(pushFailpoints, "isOnServer"); }
 
 void TestCrashRecovery::r04_recoversFromCrashDuringPush()
 {
@@ -175,7 +175,7 @@ void TestCrashRecovery::recoversFromCrashDuringEdit()
     QCOMPARE(fixture.serverEntries(), expected);
 }
 
-void TestCrashRecovery::recoversFromCrashDuringPull_data() { addRows(pullFailpoints, "isTaken"); }
+void TestCrashRecovery::recoversFromCrashDuringPull_data() { addRows(pullFailpoints, "isApplied"); }
 
 void TestCrashRecovery::recoversFromCrashDuringPull()
 {

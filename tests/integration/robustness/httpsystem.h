@@ -17,6 +17,7 @@ public:
 
     /// Passes \p request to the server and returns its response.
     ScriptedServer::Step forward(const QByteArray &request);
+    /// Makes the proxy forward all requests, with the default timeout.
     void restoreServer();
     /// Starts or restarts the client.
     void start();

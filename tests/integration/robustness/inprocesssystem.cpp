@@ -155,8 +155,8 @@ std::optional<Instant> InProcessSystem::nextEventAt() const
     if (const auto pending = client.timer->remainingTime())
         next = client.clock.now() + *pending;
     for (const auto &[request, pending] : m_inFlight) {
-        const Instant at =
-            std::max(pending.at, client.clock.now()); // A response can be overdue after sleep().
+        // A response can be overdue after sleep().
+        const Instant at = std::max(pending.at, client.clock.now());
         next = next ? std::min(*next, at) : at;
     }
     return next;

@@ -284,7 +284,7 @@ void TestRobustnessApplication::quitNeverHangs()
         file.close();
         window().importExport().importFile(file.fileName());
         auto *import =
-            window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
+            window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("importButton"));
         WAIT_VERIFY(import->isEnabled());
         import->click();
         WAIT_VERIFY(notes().size() > 1);

@@ -283,7 +283,7 @@ void TestRobustnessHttp::r08_redirectsAreNotFollowed()
     m_system->start();
     QVERIFY(run(1min));
     QCOMPARE(m_system->client.syncState(id), SyncState::AwaitingReply);
-    QVERIFY(m_system->client.operation(id).lastErrorDetail.contains(QLatin1String("a redirect")));
+    QVERIFY(m_system->client.operation(id).lastErrorDetail.contains(QLatin1String("redirect")));
     m_system->restoreServer();
     QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 1);

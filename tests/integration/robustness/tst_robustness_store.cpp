@@ -155,7 +155,7 @@ void TestRobustnessStore::r26_recoversCorruptFile()
         QCOMPARE(intactUnsentCount(after), unsentCount);
 }
 
-/// The reported loss must be exact, because a user who is told that nothing was lost may delete the corrupt
+/// The reported loss must be exact, because a user who sees no loss may delete the corrupt
 /// file.
 void TestRobustnessStore::r26_reportsLostEntries()
 {
@@ -195,8 +195,8 @@ void TestRobustnessStore::r26_eachRecoveryKeepsBackup()
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
     const QString first = unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath;
-    const QString second =
-        unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath; // Within the same second.
+    // Within the same second.
+    const QString second = unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath;
     QCOMPARE(QDir(folder.path()).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name),
              QList<QFileInfo>({QFileInfo(first), QFileInfo(second), QFileInfo(path)}));
 }

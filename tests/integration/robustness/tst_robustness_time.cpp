@@ -309,12 +309,12 @@ void TestRobustnessTime::r10_backsOffWhileServerIsUnreachable()
         m_system->network = network;
         m_system->start();
         const size_t attempts = m_system->exchanges().size();
-        const int wakeUps = m_system->client.timer->timeoutCount();
+        const int timeoutsBefore = m_system->client.timer->timeoutCount();
         const Milliseconds cpuBefore = cpuTime();
         m_system->run(10min);
         QVERIFY(m_system->exchanges().size() - attempts <= 20);
         QVERIFY(m_system->exchanges().size() - attempts >= 2);
-        QVERIFY(m_system->client.timer->timeoutCount() - wakeUps <= 30);
+        QVERIFY(m_system->client.timer->timeoutCount() - timeoutsBefore <= 30);
         QVERIFY(cpuTime() - cpuBefore < 12s); // 2% of ten minutes.
         const size_t before = m_system->exchanges().size();
         m_system->client.worker->syncNow();
@@ -473,7 +473,7 @@ void TestRobustnessTime::r27_survivesSuspendDuringRequest()
     QCOMPARE(serverCount(), 3);
 }
 
-/// Timers do not run during a suspend. A backoff that has expired meanwhile must not restart.
+/// Timers do not run during a suspend. A backoff that has expired during it must not restart.
 void TestRobustnessTime::r27_survivesSuspendDuringBackoff()
 {
     m_system->client.addEntries(3);

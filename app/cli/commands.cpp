@@ -1,0 +1,32 @@
+#include "app/cli/commands.h"
+
+#include "app/platform/singleinstance.h"
+#include "app/profile/accountregistry.h"
+
+namespace daybook {
+
+Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
+{
+    TRY_ASSIGN(const Account account, currentAccount(folder));
+    return openStore(account.id);
+}
+
+Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account) const
+{
+    return EntryStore::open(folder.databasePath(), account, clock, random);
+}
+
+CredentialScope CommandContext::credentialScope(const Account &account) const
+{
+    return {folder.path(), account.serverOrigin, account.serverAccountId, arguments.keepSessionInFile};
+}
+
+void CommandContext::notifyDataChanged() const { notifyInstance(folder, InstanceMessage::DataChanged); }
+
+Error notSignedInError()
+{
+    return {ErrorKind::Credentials,
+            QStringLiteral("No account is signed in. Run 'daybook-cli sign-in' first.")};
+}
+
+} // namespace daybook

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "app/cli/arguments.h"
+#include "app/profile/profilepaths.h"
+#include "models/store/entrystore.h"
+#include "sync/client/auth/credentialstore.h"
+
+namespace daybook {
+
+/// The arguments and dependencies of a command.
+struct CommandContext
+{
+    const Arguments &arguments;
+    const ProfilePaths &folder;
+    Console &console;
+    Clock &clock;
+    Random &random;
+
+    /// Opens the entries of the current account, which is the local-only account if no user is signed in.
+    Result<std::unique_ptr<EntryStore>> openStore() const;
+    Result<std::unique_ptr<EntryStore>> openStore(AccountId account) const;
+    CredentialScope credentialScope(const Account &account) const;
+    /// Makes a running desktop application reload its data.
+    void notifyDataChanged() const;
+};
+
+/// Returns the error for a command that requires a signed-in account.
+Error notSignedInError();
+
+// entrycommands.cpp
+Result<ExitCode> runAdd(const CommandContext &context);
+Result<ExitCode> runEdit(const CommandContext &context);
+Result<ExitCode> runDelete(const CommandContext &context);
+Result<ExitCode> runUndelete(const CommandContext &context);
+Result<ExitCode> runList(const CommandContext &context);
+Result<ExitCode> runShow(const CommandContext &context);
+Result<ExitCode> runHistory(const CommandContext &context);
+Result<ExitCode> runRetry(const CommandContext &context);
+Result<ExitCode> runResend(const CommandContext &context);
+Result<ExitCode> runDiscard(const CommandContext &context);
+Result<ExitCode> runResolve(const CommandContext &context);
+
+// synccommands.cpp
+Result<ExitCode> runSync(const CommandContext &context);
+/// Syncs like runSync(), but prints no summary and succeeds even if the pull is incomplete.
+Result<ExitCode> pushPendingChanges(const CommandContext &context);
+Result<ExitCode> runStatus(const CommandContext &context);
+
+// authcommands.cpp
+Result<ExitCode> runSignUp(const CommandContext &context);
+Result<ExitCode> runSignIn(const CommandContext &context);
+Result<ExitCode> runSignOut(const CommandContext &context);
+Result<ExitCode> runAdopt(const CommandContext &context);
+
+// filecommands.cpp
+Result<ExitCode> runImport(const CommandContext &context);
+Result<ExitCode> runExport(const CommandContext &context);
+
+// diagnosticcommands.cpp
+Result<ExitCode> runVerify(const CommandContext &context);
+Result<ExitCode> runRescue(const CommandContext &context);
+Result<ExitCode> runMetrics(const CommandContext &context);
+Result<ExitCode> runReport(const CommandContext &context);
+
+} // namespace daybook

@@ -1,0 +1,102 @@
+#include "app/cli/console.h"
+
+#include "app/platform/platform.h"
+#include "sync/core/text.h"
+
+#include <QJsonDocument>
+#include <QTextStream>
+
+#include <cstdio>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString serializeJson(const QJsonObject &object, QJsonDocument::JsonFormat format)
+{
+    return escapeControlCharacters(QString::fromUtf8(QJsonDocument(object).toJson(format)),
+                                   EscapeStyle::Json);
+}
+
+/// Capitalizes \p message, unless it starts with a URL, and ends it with a period.
+QString toSentence(const QString &message)
+{
+    QString sentence = toSingleLine(message);
+    if (!sentence.isEmpty() && !sentence.startsWith("http"_L1))
+        sentence[0] = sentence[0].toUpper();
+    return sentence.endsWith(u'.') ? sentence : sentence + u'.';
+}
+
+ExitCode exitCodeFor(ErrorKind kind)
+{
+    switch (kind) {
+    case ErrorKind::InvalidArgument: return ExitCode::Usage;
+    case ErrorKind::Credentials: return ExitCode::SignInRequired;
+    case ErrorKind::StoreCorrupt: return ExitCode::CorruptDatabase;
+    default: return ExitCode::Failure;
+    }
+}
+
+} // namespace
+
+void Console::printResult(const QJsonObject &json, const QString &text)
+{
+    print(m_isJson ? serializeJson(json, QJsonDocument::Indented) : text);
+}
+
+void Console::print(const QString &text)
+{
+    clearProgress();
+    QTextStream(stdout) << escapeControlCharacters(text);
+}
+
+void Console::writeData(const QByteArray &data)
+{
+    if (isTerminal(stdout))
+        print(QString::fromUtf8(data).replace("\r\n"_L1, "\n"_L1));
+    else // checkStandardOutputAtExit() reports a failed write.
+        std::fwrite(data.constData(), 1, static_cast<std::size_t>(data.size()), stdout);
+}
+
+void Console::printDiagnostic(const QString &text)
+{
+    clearProgress();
+    QTextStream(stderr) << escapeControlCharacters(text);
+}
+
+void Console::printWarning(const QString &message)
+{
+    printMessage(u"warning"_s, {}, u"warning: "_s, message);
+}
+
+ExitCode Console::printError(const Error &error, std::optional<ExitCode> exitCode)
+{
+    const ExitCode code = exitCode.value_or(exitCodeFor(error.kind));
+    printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {},
+                 error.detail);
+    return code;
+}
+
+void Console::printMessage(const QString &jsonKey, QJsonObject json, const QString &prefix,
+                           const QString &message)
+{
+    const QString sentence = toSentence(message);
+    json[u"message"_s] = sentence;
+    printDiagnostic(m_isJson ? serializeJson({{jsonKey, json}}, QJsonDocument::Compact) + u'\n'
+                             : u"daybook-cli: %1%2\n"_s.arg(prefix, sentence));
+}
+
+void Console::showProgress(const QString &text)
+{
+    if (text == m_progress || !isTerminal(stderr))
+        return;
+    // Spaces erase the rest of the previous text without requiring escape sequences.
+    QTextStream(stderr) << '\r' << text.leftJustified(m_progress.size()) << '\r';
+    m_progress = text;
+}
+
+void Console::clearProgress() { showProgress({}); }
+
+} // namespace daybook

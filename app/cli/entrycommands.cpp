@@ -1,0 +1,254 @@
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/profile/accountregistry.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int defaultListLimit = 50;
+constexpr int listPageSize = 1000;
+
+/// Returns the id that \p text spells out, or the only id in \p store that starts with \p text.
+Result<ClientEntryId> resolveEntryId(const EntryStore &store, const QString &text)
+{
+    if (const auto id = ClientEntryId::fromString(text))
+        return *id;
+    static const QRegularExpression prefixPattern(u"^[0-9a-fA-F]{4,32}$"_s);
+    const QString digits = QString(text).remove(u'-');
+    if (!prefixPattern.match(digits).hasMatch())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"'%1' is not an entry id. Use at least the first 4 characters of an id from 'list'."_s.arg(
+                text)};
+
+    const auto paddedId = [&digits](QChar fill) {
+        return ClientEntryId(
+            QUuid::fromRfc4122(QByteArray::fromHex(digits.leftJustified(32, fill).toLatin1())));
+    };
+    TRY_ASSIGN(const auto ids, store.idsInRange(paddedId(u'0'), paddedId(u'f'), 2));
+    if (ids.isEmpty())
+        return Error{ErrorKind::NotFound, u"No entry has an id that starts with '%1'."_s.arg(text)};
+    if (ids.size() > 1)
+        return Error{ErrorKind::InvalidArgument,
+                     u"'%1' matches several entries, including %2 and %3. Use a longer prefix."_s.arg(
+                         text, ids[0].toString(), ids[1].toString())};
+    return ids.first();
+}
+
+QJsonObject deletedEntryJson(const ClientEntryId &id)
+{
+    return {{u"clientEntryId"_s, id.toString()}, {u"deleted"_s, true}};
+}
+
+/// Notifies the desktop application of a change to entry \p id, and prints the entry.
+ExitCode reportChange(const CommandContext &context, const EntryStore &store, const ClientEntryId &id)
+{
+    context.notifyDataChanged();
+    const auto entry = store.entry(id);
+    context.console.printResult(entry ? toJson(*entry) : deletedEntryJson(id), id.toString() + u'\n');
+    return ExitCode::Success;
+}
+
+/// Applies \p mutate to the entry that the command line names.
+Result<ExitCode> mutateEntry(const CommandContext &context,
+                             const std::function<Result<void>(EntryStore &, const ClientEntryId &)> &mutate)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    TRY(mutate(*store, id));
+    return reportChange(context, *store, id);
+}
+
+/// Returns \p fields with the values that the command line sets.
+EntryFields withFieldOptions(EntryFields fields, const Arguments &arguments)
+{
+    fields.value = arguments.value.value_or(fields.value);
+    fields.recordedAt = arguments.recordedAt.value_or(fields.recordedAt);
+    fields.category = arguments.category.value_or(fields.category);
+    fields.note = arguments.note.value_or(fields.note);
+    return fields;
+}
+
+/// Warns if a user has signed out. A user who has never signed in does not expect entries to sync.
+void warnIfSignedOut(const CommandContext &context, const Account &account)
+{
+    if (!account.isLocalOnly())
+        return;
+    if (const auto accounts = serverAccounts(context.folder); accounts && !accounts->isEmpty())
+        context.console.printWarning(u"You are signed out, so this entry is saved on this computer only. "
+                                     "To sync it, run 'daybook-cli sign-in' and then 'daybook-cli adopt'."_s);
+}
+
+Result<ExitCode> retryAllRejected(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto groups, store->attentionCauses());
+    qint64 total = 0;
+    for (const FailureGroup &group : groups) {
+        if (const auto &cause = context.arguments.filter.errorCode; cause && *cause != group.errorCode)
+            continue;
+        TRY_ASSIGN(const qint64 count, store->retryRejected(group.errorCode));
+        total += count;
+    }
+    context.notifyDataChanged();
+    context.console.printResult({{u"retried"_s, total}},
+                                u"Queued %1 for the next sync.\n"_s.arg(formatChangeCount(total)));
+    return ExitCode::Success;
+}
+
+} // namespace
+
+Result<ExitCode> runAdd(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    EntryFields defaults;
+    defaults.recordedAt = withLocalOffset(context.clock.now());
+    TRY_ASSIGN(const auto id, store->addEntry(withFieldOptions(defaults, context.arguments)));
+    warnIfSignedOut(context, store->account());
+    return reportChange(context, *store, id);
+}
+
+Result<ExitCode> runEdit(const CommandContext &context)
+{
+    return mutateEntry(context, [&context](EntryStore &store, const ClientEntryId &id) -> Result<void> {
+        TRY_ASSIGN(const Entry entry, store.entry(id));
+        const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
+        return store.editEntry(
+            {id, entry.fields, baseVersion, withFieldOptions(entry.fields, context.arguments)});
+    });
+}
+
+Result<ExitCode> runDelete(const CommandContext &context)
+{
+    return mutateEntry(context,
+                       [](EntryStore &store, const ClientEntryId &id) { return store.deleteEntries({id}); });
+}
+
+Result<ExitCode> runUndelete(const CommandContext &context)
+{
+    return mutateEntry(context, &EntryStore::undoDeletion);
+}
+
+Result<ExitCode> runResend(const CommandContext &context)
+{
+    return mutateEntry(context, &EntryStore::sendAsNew);
+}
+
+Result<ExitCode> runDiscard(const CommandContext &context)
+{
+    return mutateEntry(context, &EntryStore::discardChange);
+}
+
+Result<ExitCode> runRetry(const CommandContext &context)
+{
+    if (context.arguments.all)
+        return retryAllRejected(context);
+    if (context.arguments.entryId.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
+    return mutateEntry(context, [](EntryStore &store, const ClientEntryId &id) {
+        const auto entry = store.entry(id);
+        const bool isAlreadyPending = entry && entry->sync.state == SyncState::Pending;
+        return isAlreadyPending ? Result<void>() : store.retryChange(id);
+    });
+}
+
+Result<ExitCode> runResolve(const CommandContext &context)
+{
+    const KeptVersion kept = context.arguments.keptVersion;
+    return mutateEntry(context, [kept](EntryStore &store, const ClientEntryId &id) -> Result<void> {
+        TRY_ASSIGN(const EntryDetails details, store.details(id));
+        const auto conflict = findConflict(details);
+        if (!conflict)
+            return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
+        return store.resolveConflict({id, conflict->serverVersion,
+                                      kept == KeptVersion::Local ? conflict->local : conflict->remote,
+                                      kept == KeptVersion::Both ? conflict->local : std::nullopt});
+    });
+}
+
+Result<ExitCode> runList(const CommandContext &context)
+{
+    const Arguments &arguments = context.arguments;
+    Console &console = context.console;
+    TRY_ASSIGN(const auto store, context.openStore());
+    int remaining =
+        arguments.all ? std::numeric_limits<int>::max() : arguments.limit.value_or(defaultListLimit);
+    QJsonArray entries;
+    std::optional<EntryKey> lastKey;
+    bool hasMore = true;
+    while (hasMore && remaining > 0) {
+        const int pageSize = std::min(remaining, listPageSize);
+        // The extra entry shows whether the list continues.
+        TRY_ASSIGN(const auto page, store->entriesAfter(arguments.filter, lastKey, pageSize + 1));
+        hasMore = page.size() > pageSize;
+        remaining -= pageSize;
+        QString text;
+        for (const Entry &entry : page.mid(0, pageSize)) {
+            if (console.isJson())
+                entries.append(toJson(entry));
+            else
+                text += toLine(entry);
+            lastKey = keyOf(entry);
+        }
+        console.print(text);
+    }
+    console.printResult({{u"entries"_s, entries}, {u"hasMore"_s, hasMore}}, {});
+    if (hasMore && !arguments.limit && !console.isJson())
+        console.printDiagnostic(
+            u"Showing the newest %1 entries. Use --all or --limit to see more.\n"_s.arg(defaultListLimit));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runShow(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    const auto details = store->details(id);
+    TRY_ASSIGN(const auto operations, store->operations(id));
+    // The operations of a deleted entry remain until they are purged.
+    if (!details && (details.error().kind != ErrorKind::NotFound || operations.isEmpty()))
+        return details.error();
+
+    QJsonObject json = details ? toJson(details->entry) : deletedEntryJson(id);
+    QString text = details ? toLine(details->entry) : u"deleted  %1\n"_s.arg(id.toString());
+    if (const auto conflict = details ? findConflict(*details) : std::nullopt) {
+        json[u"conflict"_s] = toJson(*conflict);
+        text += toText(*conflict);
+    }
+    QJsonArray operationArray;
+    for (const Operation &operation : operations) {
+        TRY_ASSIGN(const auto attempts, store->attempts(operation.id));
+        operationArray.append(toJson(operation, attempts));
+        text += toText(operation, attempts);
+    }
+    json[u"operations"_s] = operationArray;
+    context.console.printResult(json, text);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runHistory(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    TRY_ASSIGN(const auto revisions, store->revisions(id));
+    QString text;
+    if (revisions.isEmpty()) {
+        TRY(store->entry(id));
+        text = u"The entry has no earlier revisions.\n"_s;
+    }
+    QJsonArray revisionArray;
+    for (const Revision &revision : revisions) {
+        revisionArray.append(toJson(revision));
+        text += toLine(revision);
+    }
+    context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
+    return ExitCode::Success;
+}
+
+} // namespace daybook

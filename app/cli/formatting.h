@@ -1,0 +1,39 @@
+#pragma once
+
+#include "sync/client/network/faultinjection.h"
+#include "sync/core/account.h"
+#include "sync/queue/queuemetrics.h"
+#include "sync/record/conflict.h"
+
+#include <QJsonObject>
+
+namespace daybook {
+
+// JSON output. Scripts depend on the keys.
+QJsonObject toJson(const Entry &entry);
+QJsonObject toJson(const Revision &revision);
+QJsonObject toJson(const EntryConflict &conflict);
+QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts);
+QJsonObject toJson(const QueueSummary &summary);
+QJsonObject toJson(const QueueMetrics &metrics);
+QJsonObject toJson(const FaultHit &hit);
+
+// Text output. Each result ends with a line feed.
+QString toLine(const Entry &entry);
+QString toLine(const Revision &revision);
+QString toLine(const FaultHit &hit);
+QString toText(const EntryConflict &conflict);
+QString toText(const Operation &operation, const QList<Attempt> &attempts);
+
+/// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.
+QLatin1StringView name(SyncState state);
+/// Returns \p instant in RFC 3339 format, in UTC.
+QString formatInstant(Instant instant);
+/// Returns "1 entry" or, for example, "2 entries".
+QString formatEntryCount(qint64 count);
+/// Returns "1 change" or, for example, "2 changes".
+QString formatChangeCount(qint64 count);
+/// Returns a line that suggests the `adopt` command, or an empty string if \p localEntryCount is 0.
+QString adoptionHint(qint64 localEntryCount);
+
+} // namespace daybook

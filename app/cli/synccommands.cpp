@@ -1,0 +1,222 @@
+#include "app/cli/awaiter.h"
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/profile/accountregistry.h"
+#include "sync/client/syncservice.h"
+
+#include <QJsonArray>
+#include <QTimer>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The state after one run of the sync service.
+struct SyncRun
+{
+    ServiceStatus status;
+    QJsonArray faultHits;
+    QueueSummary queue;
+    EntryCounts entries;
+};
+
+/// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
+Result<SyncRun> syncOnce(const CommandContext &context)
+{
+    TRY_ASSIGN(const Account account, currentAccount(context.folder));
+    if (account.isLocalOnly() || !account.signedIn)
+        return notSignedInError();
+    TRY_ASSIGN(const auto store, context.openStore(account.id));
+
+    SyncRun run;
+    std::optional<Error> storeError;
+    std::optional<ServiceStatus> finalStatus;
+    QEventLoop loop;
+    SyncService service(
+        {context.folder.databasePath(),
+         account.id,
+         [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
+         context.arguments.faults,
+         storeRetryInterval,
+         {},
+         TrustedCertificates(context.folder.certificatesPath())});
+    const auto stop = [&] {
+        if (!finalStatus) // Stopping aborts the requests in flight, which changes the status.
+            finalStatus = service.status();
+        service.stop();
+    };
+    const auto showProgress = [&context](const ServiceStatus &status) {
+        context.console.showProgress(
+            u"Syncing: %1 sent, %2 received"_s.arg(status.totalSent).arg(status.totalReceived));
+    };
+    QObject::connect(&service, &SyncService::statusChanged, &loop, showProgress);
+    QObject::connect(&service, &SyncService::faultHit, &loop, [&](const FaultHit &hit) {
+        run.faultHits.append(toJson(hit));
+        context.console.printDiagnostic(toLine(hit));
+    });
+    QObject::connect(&service, &SyncService::storeFailed, &loop,
+                     [&](const Error &error) { storeError = error; });
+    QObject::connect(&service, &SyncService::idle, &loop, stop);
+    QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
+    QTimer::singleShot(std::chrono::seconds(context.arguments.timeoutSeconds), &loop, stop);
+    showProgress({});
+    service.syncNow(); // Queue this first, or the service could report idle during a backoff.
+    service.start();
+    loop.exec();
+
+    context.notifyDataChanged();
+    if (storeError)
+        return *storeError;
+    run.status = finalStatus.value_or(service.status());
+    TRY_ASSIGN(run.queue, store->queueSummary());
+    TRY_ASSIGN(run.entries, store->entryCounts());
+    return run;
+}
+
+/// Returns the exit status for the state of the queue after \p run, and prints why changes are pending.
+Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
+{
+    if (run.status.connection == ServiceStatus::Connection::SignInNeeded)
+        return Error{ErrorKind::Credentials,
+                     u"The session has ended. Run 'daybook-cli sign-in' to sign in again."_s};
+    if (run.queue.sending > 0)
+        console.printWarning(u"Another process is sending changes. If it does not finish, they can be "
+                             "retried within 90 seconds."_s);
+    // Each failed operation blocks one entry, including the operations that are queued behind it.
+    // Another process may have written between the two reads, so the entry count only refines the summary.
+    const qint64 failed = run.queue.needAttention() + run.queue.conflict;
+    if (run.queue.queued() > 0 && (failed == 0 || run.entries.notSynced > failed)) {
+        if (!run.status.lastErrorDetail.isEmpty())
+            console.printError({ErrorKind::Network, run.status.lastErrorDetail, run.status.lastErrorCode},
+                               ExitCode::ChangesPending);
+        return ExitCode::ChangesPending;
+    }
+    return run.queue.unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
+}
+
+/// Returns true if the tokens of \p account can be loaded. Sends no request: the sync worker removes the
+/// tokens when the server rejects the refresh token.
+bool hasStoredSession(const CommandContext &context, const Account &account)
+{
+    Awaiter<Result<std::optional<TokenPair>>> awaiter;
+    CredentialStore credentials(context.credentialScope(account));
+    credentials.load(awaiter.callback());
+    const auto tokens = awaiter.wait();
+    return tokens && tokens->has_value();
+}
+
+QJsonObject accountIdentityJson(const Account &account)
+{
+    return {{u"username"_s, account.username},
+            {u"server"_s, account.serverOrigin},
+            {u"accountId"_s, account.serverAccountId}};
+}
+
+QString describeAccount(const Account &account)
+{
+    if (account.isLocalOnly())
+        return u"none (entries stay on this computer)"_s;
+    return u"%1 at %2%3"_s.arg(toSingleLine(account.username), account.serverOrigin,
+                               account.signedIn ? QString()
+                                                : u" (no stored session; run 'daybook-cli sign-in')"_s);
+}
+
+QString describeQueue(const QueueSummary &queue)
+{
+    QString text =
+        u"pending: %1 (%2 ready, %3 in flight, %4 waiting to retry)\nneeds attention: %5, conflicts: %6\n"_s
+            .arg(queue.queued())
+            .arg(queue.pending)
+            .arg(queue.sending)
+            .arg(queue.retryWaiting)
+            .arg(queue.needAttention())
+            .arg(queue.conflict);
+    const auto addTime = [&text](const QString &label, const std::optional<Instant> &time) {
+        if (time)
+            text += u"%1: %2\n"_s.arg(label, formatInstant(*time));
+    };
+    addTime(u"oldest pending change"_s, queue.oldestQueuedAt);
+    addTime(u"next attempt"_s, queue.nextAttemptAt);
+    addTime(u"deferred by the server until"_s, queue.blockedUntil);
+    addTime(u"last acknowledgment"_s, queue.lastAcknowledgedAt);
+    return text;
+}
+
+QString describeUnsyncedAccount(const UnsyncedAccountSummary &summary)
+{
+    return u"unsynced: %1 of %2 at %3 (%4)\n  export without signing in: %5\n"_s.arg(
+        formatEntryCount(summary.unsyncedCount), toSingleLine(summary.account.username),
+        summary.account.serverOrigin,
+        summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
+        toSingleLine(summary.exportCommand));
+}
+
+} // namespace
+
+Result<ExitCode> runSync(const CommandContext &context)
+{
+    TRY_ASSIGN(const SyncRun run, syncOnce(context));
+    const ServiceStatus &status = run.status;
+    QJsonObject json = toJson(run.queue);
+    json[u"sent"_s] = status.totalSent;
+    json[u"received"_s] = status.totalReceived;
+    json[u"faultHits"_s] = run.faultHits;
+    json[u"clockDifferenceSeconds"_s] =
+        status.clockOffset ? std::chrono::duration<double>(*status.clockOffset).count() : QJsonValue();
+    context.console.printResult(
+        json,
+        u"sent: %1, received: %2\npending: %3, needs attention: %4, conflicts: %5\n"_s.arg(status.totalSent)
+            .arg(status.totalReceived)
+            .arg(run.queue.queued())
+            .arg(run.queue.needAttention())
+            .arg(run.queue.conflict));
+
+    TRY_ASSIGN(const ExitCode code, checkQueue(context.console, run));
+    const bool isUpToDate =
+        status.connection == ServiceStatus::Connection::Online && !status.isBusy && status.isPullComplete;
+    if (code == ExitCode::ChangesPending || isUpToDate)
+        return code;
+    return Error{ErrorKind::Network,
+                 status.lastErrorDetail.isEmpty() ? u"Not all changes were fetched. Run the command again."_s
+                                                  : status.lastErrorDetail,
+                 status.lastErrorCode};
+}
+
+Result<ExitCode> pushPendingChanges(const CommandContext &context)
+{
+    TRY_ASSIGN(const SyncRun run, syncOnce(context));
+    return checkQueue(context.console, run);
+}
+
+Result<ExitCode> runStatus(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const QueueSummary queue, store->queueSummary());
+    TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.folder));
+    Account account = store->account();
+    account.signedIn = account.signedIn && hasStoredSession(context, account);
+
+    QJsonObject accountJson = accountIdentityJson(account);
+    accountJson[u"signedIn"_s] = account.signedIn;
+    QString text = u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue);
+    QJsonArray unsyncedAccounts;
+    for (const UnsyncedAccountSummary &summary : profile.unsyncedAccounts) {
+        QJsonObject json = accountIdentityJson(summary.account);
+        json[u"replaced"_s] = summary.isReplaced;
+        json[u"entries"_s] = summary.unsyncedCount;
+        unsyncedAccounts.append(json);
+        text += describeUnsyncedAccount(summary);
+    }
+    if (!account.isLocalOnly())
+        text += adoptionHint(profile.localEntryCount);
+    context.console.printResult({{u"account"_s, accountJson},
+                                 {u"queue"_s, toJson(queue)},
+                                 {u"kept"_s, unsyncedAccounts},
+                                 {u"localEntries"_s, profile.localEntryCount}},
+                                text);
+    return ExitCode::Success;
+}
+
+} // namespace daybook

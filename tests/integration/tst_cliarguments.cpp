@@ -1,0 +1,209 @@
+#include "tests/integration/systemfixture.h"
+#include "tests/support/files.h"
+#include "tests/support/testing.h"
+
+#include <QRegularExpression>
+
+namespace daybook::tst_cliarguments {
+
+using namespace Qt::StringLiterals;
+
+/// Tests the syntax, help, entry ids and standard streams of daybook-cli, without a server.
+class TestCliArguments : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_client = std::make_unique<Installation>(m_folder->path());
+        m_client->setEnvironment(u"TZ"_s, u"Europe/Berlin"_s);
+    }
+
+    void parsesOptionsInAnyPosition_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<double>("value");
+        QTest::addColumn<QString>("note");
+        const auto row = [](const char *line, double value, const char *note) {
+            QTest::newRow(line) << QString::fromLatin1(line) << value << QString::fromLatin1(note);
+        };
+        row("--json --note x add 1", 1, "x");
+        row("--note list add --json -2", -2, "list");
+        row("add -.5 --json", -0.5, "");
+        row("add --note= 3 --json", 3, "");
+        row("add --note=a=b 3 --json", 3, "a=b");
+        row("add 1 --note --help --json", 1, "--help");
+        row("add 1 --note first --note [a,b] --json", 1, "[a,b]");
+    }
+
+    void parsesOptionsInAnyPosition()
+    {
+        QFETCH(QString, line);
+        const ProcessResult result = run(line);
+        QVERIFY2(result.exitCode == 0, result.description());
+        QTEST(result.json()["value"_L1].toDouble(), "value");
+        QTEST(result.json()["note"_L1].toString(), "note");
+    }
+
+    void everyCommandHasOwnHelp()
+    {
+        const QString overview = QString::fromUtf8(run(u"--help"_s).output);
+        const QRegularExpression commandPattern(u"^  ([a-z][a-z-]+)  "_s,
+                                                QRegularExpression::MultilineOption);
+        int commandCount = 0;
+        for (auto matches = commandPattern.globalMatch(overview); matches.hasNext(); ++commandCount) {
+            const QString command = matches.next().captured(1);
+            const ProcessResult help = run(command + " --help"_L1);
+            QVERIFY2(help.exitCode == 0 &&
+                         help.output.contains("Examples:\n  daybook-cli " + command.toUtf8()),
+                     help.description());
+            QVERIFY2(help.output.contains("--data") && help.output.count('\n') < 45, help.output);
+            QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
+        }
+        QCOMPARE(commandCount, 23);
+        QVERIFY(run(u"--help-all"_s).output.contains("--account-id"));
+        QVERIFY(run(u"list -v"_s).output.startsWith("daybook-cli "));
+    }
+
+    void parsesTime_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected"); // Empty if the time is invalid.
+        const auto row = [](const char *text, const char *expected) {
+            QTest::newRow(text) << QString::fromLatin1(text) << QString::fromLatin1(expected);
+        };
+        row("2026-05-01", "2026-05-01T00:00:00+02:00");
+        row("2026-05-01 09:00", "2026-05-01T09:00:00+02:00");
+        row("2026-01-13T09:10:30", "2026-01-13T09:10:30+01:00");
+        row("2026-05-01 09:00-05:00", "2026-05-01T09:00:00-05:00");
+        row("2026-05-01T09:00Z", "2026-05-01T09:00:00Z");
+        row("2026-10-25 02:30", "2026-10-25T02:30:00+02:00"); // Daylight saving time repeats this hour.
+        row("2026-03-29 02:30", "");                          // Daylight saving time skips this hour.
+        row("2026-05-01 25:00", "");
+        row("2026-13-01", "");
+    }
+
+    void parsesTime()
+    {
+        QFETCH(QString, text);
+        QFETCH(QString, expected);
+        const ProcessResult result = m_client->runCli({u"add"_s, u"1"_s, u"--json"_s, u"--at"_s, text});
+        QCOMPARE(result.exitCode, expected.isEmpty() ? 2 : 0);
+        QCOMPARE(stringField(result.json(), "recordedAt"), expected);
+    }
+
+    void resolvesIdPrefix_data()
+    {
+        QTest::addColumn<QString>("prefix");
+        QTest::addColumn<int>("exitCode");
+        QTest::addColumn<int>("value");
+        QTest::newRow("shortest") << u"ffff"_s << 0 << 3;
+        QTest::newRow("odd length, upper case") << u"ABCD2"_s << 0 << 2;
+        QTest::newRow("with hyphen") << u"abcd1111-00"_s << 0 << 1;
+        QTest::newRow("ambiguous") << u"abcd"_s << 2 << 0;
+        QTest::newRow("too short") << u"fff"_s << 2 << 0;
+        QTest::newRow("unknown") << u"abce"_s << 1 << 0;
+    }
+
+    void resolvesIdPrefix()
+    {
+        QFETCH(QString, prefix);
+        QJsonArray entries;
+        for (const QString &start : {u"abcd1111"_s, u"abcd2222"_s, u"ffffffff"_s})
+            entries.append(
+                QJsonObject{{u"clientEntryId"_s, QString(start + "-0000-4000-8000-000000000000"_L1)},
+                            {u"value"_s, entries.size() + 1},
+                            {u"recordedAt"_s, u"2026-05-01T00:00:00Z"_s},
+                            {u"category"_s, u""_s},
+                            {u"note"_s, u""_s}});
+        QCOMPARE(run(u"import -"_s, QJsonDocument(entries).toJson()).exitCode, 0);
+        const ProcessResult result = run(u"show --json "_s + prefix);
+        QTEST(result.exitCode, "exitCode");
+        QTEST(result.json()["value"_L1].toInt(), "value");
+    }
+
+    void listReportsTruncation_data()
+    {
+        QTest::addColumn<int>("entryCount");
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<int>("listedCount");
+        QTest::addColumn<bool>("hasNotice");
+        QTest::newRow("exactly the default limit") << 50 << QString() << 50 << false;
+        QTest::newRow("above the default limit") << 51 << QString() << 50 << true;
+        QTest::newRow("explicit limit") << 51 << u"--limit 3"_s << 3 << false;
+        QTest::newRow("all, across pages") << 1001 << u"--all"_s << 1001 << false;
+    }
+
+    void listReportsTruncation()
+    {
+        QFETCH(int, entryCount);
+        QFETCH(QString, options);
+        QFETCH(int, listedCount);
+        QByteArray csv = "date,value\n";
+        for (int value = 1; value <= entryCount; ++value)
+            csv += "2026-04-03," + QByteArray::number(value) + '\n';
+        QCOMPARE(run(u"import -"_s, csv).exitCode, 0);
+
+        const ProcessResult text = run(u"list "_s + options);
+        const QByteArrayList lines = text.output.trimmed().split('\n');
+        QCOMPARE(lines.size(), listedCount);
+        QCOMPARE(QSet(lines.begin(), lines.end()).size(), listedCount);
+        QTEST(text.errorOutput.contains("--all"), "hasNotice");
+        const QJsonObject json = run(u"list --json "_s + options).json();
+        QCOMPARE(json["entries"_L1].toArray().size(), listedCount);
+        QCOMPARE(json["hasMore"_L1], QJsonValue(listedCount < entryCount));
+    }
+
+    void listsRevisionsOfDeletedEntry()
+    {
+        const QString prefix = QString::fromUtf8(run(u"add 70"_s).output.left(8));
+        QVERIFY(run(u"history "_s + prefix).output.contains("no earlier revisions"));
+        QCOMPARE(run(u"edit --value 71 "_s + prefix).exitCode, 0);
+        QCOMPARE(run(u"delete "_s + prefix).exitCode, 0);
+
+        QStringList revisions;
+        const QJsonObject json = run(u"history --json "_s + prefix).json();
+        for (const QJsonValue &revision : json["revisions"_L1].toArray())
+            revisions += u"%1 %2"_s.arg(stringField(revision, "reason")).arg(revision["value"_L1].toInt());
+        QCOMPARE(revisions, (QStringList{u"deleted 71"_s, u"edited 70"_s}));
+        QCOMPARE(run(u"history "_s + prefix).output.count('\n'), 2);
+    }
+
+    void exportsToStandardOutput_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("fileName");
+        QTest::newRow("CSV") << QString() << u"entries.csv"_s;
+        QTest::newRow("JSON") << u"--json"_s << u"entries.json"_s;
+    }
+
+    void exportsToStandardOutput()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, fileName);
+        QCOMPARE(run(u"add 72.4 --note a\x1bz"_s).exitCode, 0);
+        const QString path = m_folder->filePath(fileName);
+        QCOMPARE(m_client->runCli({u"export"_s, path}).output, QByteArray("Exported 1 entry.\n"));
+        const ProcessResult result = run(u"export - "_s + options);
+        QCOMPARE(result.exitCode, 0);
+        QCOMPARE(result.output, fileContents(path));
+        QVERIFY(!QFile::exists(u"-"_s));
+    }
+
+private:
+    ProcessResult run(const QString &line, const QByteArray &input = {}) const
+    {
+        return m_client->runCli(line.split(u' ', Qt::SkipEmptyParts), input);
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Installation> m_client;
+};
+
+DAYBOOK_TEST(TestCliArguments)
+
+} // namespace daybook::tst_cliarguments
+
+#include "tst_cliarguments.moc"

@@ -1,0 +1,138 @@
+#include "tests/integration/systemfixture.h"
+#include "tests/support/files.h"
+#include "tests/support/testing.h"
+
+#include <csignal>
+#include <fcntl.h>
+#include <termios.h>
+#include <unistd.h>
+
+namespace daybook::tst_cliterminal {
+
+using namespace Qt::StringLiterals;
+
+/// Tests the password prompt and progress output on a pseudoterminal.
+class TestCliTerminal : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_system = std::make_unique<SystemFixture>();
+        QVERIFY(m_system->isReady());
+        m_terminal = ::posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
+        QVERIFY(m_terminal >= 0 && ::grantpt(m_terminal) == 0 && ::unlockpt(m_terminal) == 0);
+        m_screen.clear();
+    }
+
+    void cleanup()
+    {
+        m_process.reset();
+        ::close(m_terminal);
+        m_system.reset();
+    }
+
+    void signalAtPromptRestoresEcho_data()
+    {
+        QTest::addColumn<QString>("commandLine");
+        QTest::addColumn<int>("signalNumber");
+        QTest::newRow("CLI, SIGINT") << u"daybook-cli sign-in --data FOLDER/client/data"_s << SIGINT;
+        QTest::newRow("CLI, SIGTERM") << u"daybook-cli sign-in --data FOLDER/client/data"_s << SIGTERM;
+        QTest::newRow("server, SIGINT")
+            << u"daybook-server account add --username bob --database sqlite://FOLDER/server.sqlite"_s
+            << SIGINT;
+    }
+
+    void signalAtPromptRestoresEcho()
+    {
+        QFETCH(QString, commandLine);
+        QFETCH(int, signalNumber);
+        start(commandLine);
+        WAIT_VERIFY(screen().contains("Password"));
+        QVERIFY(!isEchoEnabled());
+        ::kill(static_cast<pid_t>(m_process->processId()), signalNumber);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        QCOMPARE(m_process->exitStatus(), QProcess::CrashExit);
+        QVERIFY(isEchoEnabled());
+    }
+
+    void promptNamesAccountAndHidesPassword()
+    {
+        start(u"daybook-cli sign-in --keep-session-in-file --data FOLDER/client/data"_s);
+        WAIT_VERIFY(screen().contains("Password for ana at http://"));
+        const QByteArray password = "a long password\n";
+        QCOMPARE(::write(m_terminal, password.constData(), static_cast<size_t>(password.size())),
+                 password.size());
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        QCOMPARE(m_process->exitCode(), 0);
+        QVERIFY2(!screen().contains("long"), m_screen);
+        QVERIFY(isEchoEnabled());
+    }
+
+    void showsAndClearsProgress_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QByteArray>("progress");
+        QTest::newRow("sync") << u"sync"_s << QByteArray("Syncing: 1 sent, 0 received");
+        QTest::newRow("import") << u"import FOLDER/in.csv"_s << QByteArray("Importing: 100%");
+        QTest::newRow("export") << u"export FOLDER/out.csv"_s << QByteArray("Exporting: 1 entry");
+        QTest::newRow("verify") << u"verify"_s << QByteArray("Checking the database");
+    }
+
+    void showsAndClearsProgress()
+    {
+        QFETCH(QString, command);
+        QFETCH(QByteArray, progress);
+        m_system->addEntry(u"1"_s);
+        QVERIFY(overwriteFile(m_system->path(u"in.csv"_s), "date,value\n2026-04-03,1\n2026-04-04,x\n"));
+        start(u"daybook-cli --json --data FOLDER/client/data "_s + command);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        QVERIFY(QJsonDocument::fromJson(m_process->readAllStandardOutput()).isObject());
+        WAIT_VERIFY(screen().endsWith("   \r"));
+        QVERIFY2(m_screen.contains(progress), m_screen);
+    }
+
+private:
+    /// Starts \p commandLine with standard input and standard error on the terminal.
+    void start(const QString &commandLine)
+    {
+        const QStringList words =
+            commandLine.split(u' ').replaceInStrings(u"FOLDER/"_s, m_system->path({}) + u'/');
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"XDG_CONFIG_HOME"_s, m_system->path(u"client/home/config"_s));
+        environment.remove(u"DBUS_SESSION_BUS_ADDRESS"_s); // Disables the keychain.
+        m_process = std::make_unique<QProcess>();
+        m_process->setProcessEnvironment(environment);
+        m_process->setStandardInputFile(QString::fromLatin1(::ptsname(m_terminal)));
+        m_process->setStandardErrorFile(QString::fromLatin1(::ptsname(m_terminal)));
+        // A shell without job control starts background jobs, and thus this test, with SIGINT ignored.
+        m_process->setChildProcessModifier([] { std::signal(SIGINT, SIG_DFL); });
+        m_process->start(programFolder() + u'/' + words.first(), words.mid(1));
+    }
+
+    /// Returns all output that the terminal has received so far.
+    const QByteArray &screen()
+    {
+        for (char byte = 0; ::read(m_terminal, &byte, 1) == 1;)
+            m_screen += byte;
+        return m_screen;
+    }
+
+    bool isEchoEnabled() const
+    {
+        termios settings = {};
+        return ::tcgetattr(m_terminal, &settings) == 0 && (settings.c_lflag & ECHO) != 0;
+    }
+
+    std::unique_ptr<SystemFixture> m_system;
+    std::unique_ptr<QProcess> m_process;
+    int m_terminal = -1; ///< the master side of the pseudoterminal
+    QByteArray m_screen;
+};
+
+DAYBOOK_TEST(TestCliTerminal)
+
+} // namespace daybook::tst_cliterminal
+
+#include "tst_cliterminal.moc"
