@@ -1,11 +1,11 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
-  account/signindialog.cpp account/signindialog.h
-  account/signoutdialog.cpp account/signoutdialog.h
+  account/signindialog.cpp account/signindialog.h account/signindialog.ui
+  account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
   chart/axisticks.cpp chart/axisticks.h
   chart/trendchart.cpp chart/trendchart.h
   chart/trendpanel.cpp chart/trendpanel.h
-  conflict/conflictdialog.cpp conflict/conflictdialog.h
+  conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
   conflict/conflictgrid.cpp conflict/conflictgrid.h
   conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
   details/attemptproxymodel.cpp details/attemptproxymodel.h
@@ -15,9 +15,9 @@ add_library(daybook_ui STATIC
   details/historyview.cpp details/historyview.h
   details/syncdetailspanel.cpp details/syncdetailspanel.h
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
-  diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h
+  diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h diagnostics/diagnosticsdialog.ui
   editor/categoryedit.cpp editor/categoryedit.h
-  editor/entryeditdialog.cpp editor/entryeditdialog.h
+  editor/entryeditdialog.cpp editor/entryeditdialog.h editor/entryeditdialog.ui
   editor/entryvalidation.cpp editor/entryvalidation.h
   editor/quickentrybar.cpp editor/quickentrybar.h
   editor/timestampedit.cpp editor/timestampedit.h
@@ -33,15 +33,12 @@ add_library(daybook_ui STATIC
   importexport/csvoptionsform.cpp importexport/csvoptionsform.h
   importexport/importdialog.cpp importexport/importdialog.h
   importexport/importexportcontroller.cpp importexport/importexportcontroller.h
-  mainwindow/arrangement.cpp mainwindow/arrangement.h
   mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
   mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
-  mainwindow/windowleave.cpp
-  mainwindow/windowparts.cpp mainwindow/windowparts.h
   networklab/faultbanner.cpp networklab/faultbanner.h
   networklab/faulteditor.cpp networklab/faulteditor.h
   networklab/faultlogmodel.cpp networklab/faultlogmodel.h
@@ -72,14 +69,20 @@ add_library(daybook_ui STATIC
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
 target_link_libraries(daybook_ui PUBLIC daybook_items Qt6::Widgets)
-set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON)
+set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON AUTOUIC ON)
 daybook_use_pch(widgets daybook_ui)
 
-# Embeds Daybook's translations and those of Qt.
-qt_add_lrelease(daybook_ui
-  TS_FILES ${CMAKE_SOURCE_DIR}/resources/translations/daybook_ko.ts
-  QM_FILES_OUTPUT_VARIABLE translations)
-list(APPEND translations ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/qtbase_ko.qm)
+# Embeds every translation of Daybook, and Qt's own translation for the same language if it is installed.
+file(GLOB ts_files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/daybook_*.ts)
+qt_add_lrelease(daybook_ui TS_FILES ${ts_files} QM_FILES_OUTPUT_VARIABLE translations)
+foreach(ts_file IN LISTS ts_files)
+  get_filename_component(name ${ts_file} NAME_WE)
+  string(REPLACE daybook_ qtbase_ name ${name})
+  set(qt_translation ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/${name}.qm)
+  if(EXISTS ${qt_translation})
+    list(APPEND translations ${qt_translation})
+  endif()
+endforeach()
 foreach(translation IN LISTS translations)
   get_filename_component(name ${translation} NAME)
   set_source_files_properties(${translation} PROPERTIES QT_RESOURCE_ALIAS ${name})

@@ -10,6 +10,7 @@
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/networklab/networklabdialog.h"
+#include "ui/presentation/translations.h"
 #include "ui/widgets/elidedlabel.h"
 
 #include <QAccessible>
@@ -160,17 +161,17 @@ class TestAccessibility : public QObject
 
 private Q_SLOTS:
     void initTestCase() { WindowFixture::initEnvironment(); }
-    void cleanup() { applyLanguage(Language::English); }
+    void cleanup() { applyLanguage(QStringLiteral("en")); }
 
     void meetsAccessibilityRules_data()
     {
         QTest::addColumn<OpenWindow>("open");
-        QTest::addColumn<Language>("language");
+        QTest::addColumn<QString>("language");
         QTest::addColumn<QByteArray>("className");
         const auto add = [](const char *name, const QMetaObject &type, const OpenWindow &open) {
             const QByteArray className = type.className();
-            QTest::addRow("%s", name) << open << Language::English << className;
-            QTest::addRow("%s in Korean", name) << open << Language::Korean << className;
+            for (const QString &language : availableLanguages())
+                QTest::addRow("%s (%s)", name, qPrintable(language)) << open << language << className;
         };
         add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
         add("chart", MainWindow::staticMetaObject,
@@ -187,7 +188,7 @@ private Q_SLOTS:
             [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntrySource::entry(1), {}, f.clock); });
         add("conflict", ConflictDialog::staticMetaObject, [](WindowFixture &f) {
             EntryFields local = SyntheticEntrySource::entry(1).fields;
-            local.note = QStringLiteral("mine");
+            local.note = QStringLiteral("local");
             dialogs(f).openConflict({SyntheticEntrySource::idAt(1), SyntheticEntrySource::entry(2).fields,
                                      local, SyntheticEntrySource::entry(1).fields, 4});
         });
@@ -198,7 +199,7 @@ private Q_SLOTS:
                 {{WindowFixture::signedInState().account, 3, true,
                   QStringLiteral("daybook-cli export entries.csv --account-id "
                                  "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
-            childNamed<QPushButton>(*dialogs(f).signInDialog(), "keptWorkButton")->click();
+            childNamed<QPushButton>(*dialogs(f).signInDialog(), "unsyncedAccountButton")->click();
         });
         add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
@@ -225,7 +226,7 @@ private Q_SLOTS:
         });
         add("diagnostics", DiagnosticsDialog::staticMetaObject, [](WindowFixture &f) {
             f.window.diagnostics().show();
-            f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Words"), {}, {}}});
+            f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Label"), {}, {}}});
             f.window.diagnostics().setVerificationResult(
                 {false, QStringLiteral("Found"), {QStringLiteral("Rule 1")}});
         });
@@ -234,7 +235,7 @@ private Q_SLOTS:
     void meetsAccessibilityRules()
     {
         QFETCH(OpenWindow, open);
-        QFETCH(Language, language);
+        QFETCH(QString, language);
         applyLanguage(language);
         WindowFixture fixture(std::make_unique<SyntheticEntrySource>(30));
         fixture.window.setViewState(fixture.crowdedState());
@@ -266,7 +267,7 @@ private:
     {
         Account account = WindowFixture::signedInState().account;
         account.serverOrigin = QStringLiteral("http://sync.example"); // Shows the plain HTTP warning.
-        dialogs(fixture).openSignIn(account, true);
+        dialogs(fixture).createSignIn(account, true)->open();
         dialogs(fixture).signInDialog()->setUnsyncedAccounts({{account, 3}});
         dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));
     }

@@ -43,10 +43,10 @@ private Q_SLOTS:
     void signInDialogShowsUsernameLiterally()
     {
         SignInDialog dialog(Account(), false);
-        UnsyncedAccountSummary work;
-        work.account = m_state.account;
-        work.unsyncedCount = 1;
-        dialog.setUnsyncedAccounts({work});
+        UnsyncedAccountSummary summary;
+        summary.account = m_state.account;
+        summary.unsyncedCount = 1;
+        dialog.setUnsyncedAccounts({summary});
         verifyLiteral(dialog);
     }
 

@@ -4,14 +4,15 @@
 
 #include <QDialog>
 
-class QCheckBox;
-class QLabel;
-class QLineEdit;
+#include <memory>
+
 class QPushButton;
 
 namespace daybook {
 
-class InlineMessage;
+namespace Ui {
+class SignInDialog;
+}
 
 /// Asks for a server address, username and password to sign in or to create an account.
 ///
@@ -24,6 +25,7 @@ public:
     /// Prefills the form from \p account. If \p hasLocalEntries is true, the dialog explains that entries
     /// created without an account can be moved later.
     explicit SignInDialog(const Account &account, bool hasLocalEntries = false, QWidget *parent = nullptr);
+    ~SignInDialog() override;
     void showError(const QString &text);
     /// Lists the accounts that have unsynced entries on this device. Clicking an account prefills the form.
     /// For an account that no longer exists, the dialog explains how to export the entries.
@@ -41,30 +43,18 @@ Q_SIGNALS:
                          const QString &displayName, bool keepSessionInFile);
 
 private:
-    void setupUi(bool hasLocalEntries);
     void updateMode();
     void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);
-    QString accountName(const UnsyncedAccountSummary &summary,
-                        const QList<UnsyncedAccountSummary> &summaries) const;
+    QString unsyncedAccountText(const UnsyncedAccountSummary &summary,
+                                const QList<UnsyncedAccountSummary> &summaries) const;
     void selectAccount(const Account &account);
     void showExportHint();
     void setBusy(bool busy);
 
-    QLabel *m_keptCaption = nullptr;
-    QWidget *m_kept;
-    QPushButton *m_cannotSignIn = nullptr; ///< Hidden while the export hint is visible.
-    QLabel *m_export;
-    QLineEdit *m_server;
-    QLabel *m_serverWarning;
-    QCheckBox *m_signUp;
-    QLineEdit *m_username;
-    QLabel *m_displayNameCaption = nullptr;
-    QLineEdit *m_displayName;
-    QLineEdit *m_password;
-    QCheckBox *m_keepInFile;
-    InlineMessage *m_error;
-    QPushButton *m_submit;
+    std::unique_ptr<Ui::SignInDialog> ui;
+    QPushButton *m_submitButton = nullptr;
+    QPushButton *m_cannotSignInButton = nullptr; ///< Hidden while the export hint is visible.
     QString m_allowedPlainHttpOrigin;
 };
 

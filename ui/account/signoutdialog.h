@@ -3,19 +3,17 @@
 #include "ui/presentation/viewstate.h"
 
 #include <QDialog>
-#include <QHash>
 #include <QTimer>
 
-class QLabel;
-class QLineEdit;
-class QProgressBar;
+#include <memory>
+
 class QPushButton;
-class QRadioButton;
-class QVBoxLayout;
 
 namespace daybook {
 
-class InlineMessage;
+namespace Ui {
+class SignOutDialog;
+}
 
 /// Asks how to handle unsynced changes when the user signs out.
 ///
@@ -27,6 +25,7 @@ class SignOutDialog final : public QDialog
 
 public:
     explicit SignOutDialog(const ViewState &state, QWidget *parent = nullptr);
+    ~SignOutDialog() override;
 
     void setViewState(const ViewState &state);
     void showError(const QString &text);
@@ -47,33 +46,20 @@ protected:
 private:
     enum class Phase { InitialSync, Choosing, Syncing, Discarding, SignedOut };
 
-    void setupUi();
-    QRadioButton *addChoice(QVBoxLayout *column, const QString &text);
     void setPhase(Phase phase);
     void updateControls();
-    void setHint(QRadioButton *choice, const QString &hint);
     void updateHints();
+    QString syncStatusText(bool isSyncing) const;
     void submit();
     void chooseExportFile();
     QString countsText() const;
 
+    std::unique_ptr<Ui::SignOutDialog> ui;
+    QPushButton *m_signOutButton = nullptr;
     ViewState m_viewState;
     Phase m_phase = Phase::InitialSync;
     qint64 m_syncTotal = 0; ///< The number of pending changes when syncing started; the progress maximum.
     QTimer m_initialSyncTimer;
-
-    QLabel *m_counts;
-    QLabel *m_activity;
-    QProgressBar *m_progress;
-    QRadioButton *m_keep;
-    QRadioButton *m_sync;
-    QRadioButton *m_export;
-    QRadioButton *m_discard;
-    QLabel *m_confirmationLabel;
-    QHash<QRadioButton *, QLabel *> m_hints; ///< The explanation below each radio button.
-    QLineEdit *m_confirmation;
-    InlineMessage *m_error;
-    QPushButton *m_submit;
 };
 
 } // namespace daybook

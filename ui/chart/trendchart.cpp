@@ -128,10 +128,10 @@ QString TrendChart::summary() const
     if (m_trend.points.isEmpty())
         return tr("No values");
     if (m_trend.count == 1)
-        return tr("1 value: %1").arg(pointText(m_trend.points.first()));
+        return tr("Single value: %1").arg(pointText(m_trend.points.first()));
     const auto [lowest, highest] = valueBounds(m_trend.points);
-    return tr("%1 values, from %2 to %3")
-        .arg(locale().toString(m_trend.count), lowest.toUserText(locale()), highest.toUserText(locale()));
+    return tr("%Ln value(s) from %1 to %2", nullptr, static_cast<int>(m_trend.count))
+        .arg(lowest.toUserText(locale()), highest.toUserText(locale()));
 }
 
 TrendChart::Scale TrendChart::scale() const

@@ -4,15 +4,13 @@
 
 #include <QDialog>
 
-class QLabel;
-class QPushButton;
-class QScrollArea;
-class QVBoxLayout;
+#include <memory>
 
 namespace daybook {
 
-class ConflictGrid;
-class InlineMessage;
+namespace Ui {
+class ConflictDialog;
+}
 
 /// Lets the user resolve a conflict between the local and the server version of an entry.
 ///
@@ -24,6 +22,7 @@ class ConflictDialog final : public QDialog
 
 public:
     explicit ConflictDialog(const EntryConflict &conflict, QWidget *parent = nullptr);
+    ~ConflictDialog() override;
 
     const ClientEntryId &entryId() const { return m_conflict.id; }
     /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
@@ -39,8 +38,6 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void setupUi();
-    QLayout *createKeepButtons();
     void updateConflict();
     void setKeepBoth(bool enabled);
     void updateControls();
@@ -48,18 +45,9 @@ private:
     QString outcomeText() const;
     void submit();
 
+    std::unique_ptr<Ui::ConflictDialog> ui;
     EntryConflict m_conflict;
     bool m_isResolved = false; ///< The conflict was resolved outside this dialog.
-    QLabel *m_headline;
-    QLabel *m_description;
-    ConflictGrid *m_grid;
-    QScrollArea *m_scrollArea;
-    QPushButton *m_keepLocalButton;
-    QPushButton *m_keepServerButton;
-    QPushButton *m_keepBothButton;
-    QLabel *m_outcome;
-    InlineMessage *m_message;
-    QPushButton *m_saveButton;
 };
 
 } // namespace daybook

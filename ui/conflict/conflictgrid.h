@@ -18,7 +18,7 @@ class WrappingRadioButton;
 /// Shows the merge base, the local version and the server version of an entry side by side.
 ///
 /// Each differing field has a row in which the user selects a side. If one side deleted the entry, a single
-/// row stands for the whole entry.
+/// row represents the whole entry.
 class ConflictGrid final : public QWidget
 {
     Q_OBJECT

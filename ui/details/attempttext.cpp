@@ -93,7 +93,7 @@ constexpr std::array attemptResultRows = {
     AttemptResultRow{AttemptResult::AuthenticationFailed, QLatin1StringView("session"), Severity::Warning,
                      true, QT_TRANSLATE_NOOP("AttemptText", "Authentication failed")},
     AttemptResultRow{AttemptResult::Rejected, QLatin1StringView("needs-attention"), Severity::Error, true,
-                     QT_TRANSLATE_NOOP("AttemptText", "Rejected")},
+                     QT_TRANSLATE_NOOP("AttemptText", "Rejected by the server")},
     AttemptResultRow{AttemptResult::Conflict, QLatin1StringView("conflict"), Severity::Conflict, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Conflict")},
     AttemptResultRow{

@@ -112,7 +112,7 @@ void HistoryView::populate()
     const Instant now = m_clock.now();
     for (const Revision &revision : std::as_const(m_revisions)) {
         const QString heading =
-            tr("%1, %2").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
+            tr("%1 (%2)").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
         auto *item = new QStandardItem(
             themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
             heading + QLatin1Char('\n') +

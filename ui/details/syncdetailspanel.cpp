@@ -117,6 +117,7 @@ SyncDetailsPanel::Private::Private(SyncDetailsPanel *detailsPanel, const Clock &
     copyButton->setObjectName(QStringLiteral("copyDetailsButton"));
     attemptView->setObjectName(QStringLiteral("attemptView"));
     proxyModel.setSourceModel(&attemptModel);
+    attemptView->setAccessibleName(tr("Operations and attempts"));
     attemptView->setModel(&proxyModel);
     countdownTimer->setInterval(1s);
     setupUi();
@@ -294,9 +295,9 @@ void SyncDetailsPanel::setDetails(const std::optional<EntryDetails> &details)
 void SyncDetailsPanel::setSelectedCount(int count)
 {
     d->placeholderLabel->setText(
-        count > 1 ? tr("%1 entries are selected.\nSelect one to see why it is, or is not, synced.")
-                        .arg(locale().toString(count))
-                  : tr("Select an entry to see its sync details."));
+        count > 1
+            ? tr("%Ln entry(s) selected.\nSelect a single entry to see its sync details.", nullptr, count)
+            : tr("Select an entry to see its sync details."));
 }
 
 void SyncDetailsPanel::setBlocker(const SyncBlocker &blocker)

@@ -94,18 +94,18 @@ DatabaseErrorDialog::Action DatabaseErrorDialog::selectedAction() const
 
 QString recoveryReportText(const RecoveryReport &report)
 {
-    const QLocale locale;
     QStringList lines;
     if (report.entryCount == 0 && report.unsyncedCount == 0)
         lines += DatabaseErrorDialog::tr("No entries could be recovered from the damaged database.");
     else
-        lines += DatabaseErrorDialog::tr("Entries rescued: %1, of these not yet synced: %2.")
-                     .arg(locale.toString(report.entryCount), locale.toString(report.unsyncedCount));
+        lines += DatabaseErrorDialog::tr("%Ln entry(s) recovered (%1 not synced yet).", nullptr,
+                                         static_cast<int>(report.entryCount))
+                     .arg(QLocale().toString(report.unsyncedCount));
     if (!report.lostCount && report.entryCount > 0)
         lines += DatabaseErrorDialog::tr("Some entries may be lost. Their number could not be determined.");
     else if (report.lostCount > 0)
-        lines += DatabaseErrorDialog::tr("Entries that could not be read: %1.")
-                     .arg(locale.toString(*report.lostCount));
+        lines += DatabaseErrorDialog::tr("%Ln entry(s) could not be recovered.", nullptr,
+                                         static_cast<int>(*report.lostCount));
     lines +=
         DatabaseErrorDialog::tr("Synced entries are downloaded again automatically while you are signed in.");
     lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")

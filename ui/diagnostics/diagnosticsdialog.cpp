@@ -1,28 +1,19 @@
 #include "ui/diagnostics/diagnosticsdialog.h"
 
 #include "ui/presentation/themedicon.h"
-#include "ui/widgets/iconlabel.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/placeholderlabel.h"
 #include "ui/widgets/savefiledialog.h"
 #include "ui/widgets/secondarytextdelegate.h"
 #include "ui/widgets/treerows.h"
 #include "ui/widgets/widgetutils.h"
+#include "ui_diagnosticsdialog.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QDate>
 #include <QDir>
 #include <QGuiApplication>
-#include <QHBoxLayout>
-#include <QHeaderView>
-#include <QLabel>
-#include <QPlainTextEdit>
-#include <QProgressBar>
-#include <QPushButton>
 #include <QScreen>
-#include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace daybook {
 
@@ -32,147 +23,68 @@ enum MetricColumn { LabelColumn, ValueColumn, NameColumn, MetricColumnCount };
 
 } // namespace
 
-struct DiagnosticsDialog::Private
+DiagnosticsDialog::DiagnosticsDialog(QWidget *parent)
+    : QDialog(parent),
+      ui(std::make_unique<Ui::DiagnosticsDialog>())
 {
-    explicit Private(DiagnosticsDialog *d)
-        : dialog(d),
-          metrics(new QTreeWidget),
-          outcomeIcon(new IconLabel),
-          outcome(new QLabel),
-          busy(new QProgressBar),
-          violations(new QPlainTextEdit),
-          saved(new QLabel),
-          error(new InlineMessage),
-          verify(new QPushButton(themedIcon(QLatin1StringView("verify")), tr("&Verify")))
-    {
-    }
-
-    void setupUi();
-    void setupMetricsView();
-    QLayout *outcomeRow();
-    QLayout *buttons();
-    void updateGroup(QTreeWidgetItem *group, const QList<DiagnosticMetric> &rows) const;
-    void setVerifying(bool verifying);
-    void showVerifyHint();
-    void setStatus(const QString &text, const QIcon &icon);
-    void copy() const;
-    void saveReport();
-
-    DiagnosticsDialog *dialog;
-    QTreeWidget *metrics;
-    IconLabel *outcomeIcon;
-    QLabel *outcome;
-    QProgressBar *busy;
-    QPlainTextEdit *violations;
-    QLabel *saved;
-    InlineMessage *error;
-    QPushButton *verify;
-};
-
-void DiagnosticsDialog::Private::setupUi()
-{
+    ui->setupUi(this);
+    resize(QSize(fontMetrics().averageCharWidth() * 136, fontMetrics().lineSpacing() * 36)
+               .boundedTo(screen()->availableSize() * 9 / 10));
     setupMetricsView();
-    violations->setReadOnly(true);
-    violations->setTabChangesFocus(true);
-    violations->setLineWrapMode(QPlainTextEdit::NoWrap);
-    violations->setAccessibleName(tr("What Verify found"));
-    violations->setMinimumHeight(violations->fontMetrics().lineSpacing() * 4);
-    violations->hide();
-    for (QLabel *label : {outcome, saved}) {
-        label->setWordWrap(true);
-        label->setTextFormat(Qt::PlainText);
-        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    }
-    outcome->setObjectName(QStringLiteral("outcomeLabel"));
-    saved->setObjectName(QStringLiteral("savedLabel"));
-    saved->hide();
-    auto *column = new QVBoxLayout(dialog);
-    column->addWidget(metrics, 3);
-    column->addLayout(outcomeRow());
-    column->addWidget(violations, 1);
-    column->addWidget(saved);
-    column->addWidget(error);
-    column->addLayout(buttons());
-    busy->hide();
+    ui->refreshButton->setIcon(themedIcon(QLatin1StringView("sync-now")));
+    ui->verifyButton->setIcon(themedIcon(QLatin1StringView("verify")));
+    ui->saveReportButton->setIcon(themedIcon(QLatin1StringView("save-report")));
+    ui->violationsEdit->setMinimumHeight(fontMetrics().lineSpacing() * 4);
+    ui->violationsEdit->hide();
+    ui->savedLabel->hide();
+    ui->progressBar->setFixedSize(fontMetrics().averageCharWidth() * 16, fontMetrics().height());
+    QSizePolicy policy = ui->progressBar->sizePolicy();
+    policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
+    ui->progressBar->setSizePolicy(policy);
+    setVerifying(false);
     showVerifyHint();
+
+    connect(ui->refreshButton, &QPushButton::clicked, this, [this] {
+        ui->errorMessage->clear();
+        Q_EMIT metricsRequested();
+    });
+    connect(ui->verifyButton, &QPushButton::clicked, this, &DiagnosticsDialog::verify);
+    connect(ui->saveReportButton, &QPushButton::clicked, this, &DiagnosticsDialog::saveReport);
+    connect(ui->closeButton, &QPushButton::clicked, this, &QDialog::reject);
 }
 
-void DiagnosticsDialog::Private::setupMetricsView()
+DiagnosticsDialog::~DiagnosticsDialog() = default;
+
+void DiagnosticsDialog::setupMetricsView()
 {
-    metrics->setAccessibleName(tr("Figures"));
-    metrics->setHeaderLabels({tr("Figure"), tr("Value"), tr("Name in Prometheus text")});
-    metrics->headerItem()->setTextAlignment(ValueColumn, Qt::AlignRight | Qt::AlignVCenter);
-    metrics->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    metrics->setUniformRowHeights(true);
-    metrics->setAllColumnsShowFocus(true);
-    metrics->setItemDelegateForColumn(NameColumn, new SecondaryTextDelegate(metrics));
-    QHeaderView *header = metrics->header();
-    header->setStretchLastSection(false);
+    QTreeWidget *tree = ui->metricsTree;
+    tree->headerItem()->setTextAlignment(ValueColumn, Qt::AlignRight | Qt::AlignVCenter);
+    tree->setItemDelegateForColumn(NameColumn, new SecondaryTextDelegate(tree));
+    QHeaderView *header = tree->header();
     header->setSectionsMovable(false);
     header->setSectionResizeMode(LabelColumn, QHeaderView::Stretch);
     header->setSectionResizeMode(ValueColumn, QHeaderView::ResizeToContents);
     header->setSectionResizeMode(NameColumn, QHeaderView::Stretch);
-    new PlaceholderLabel(tr("Reading the figures…"), metrics);
+    new PlaceholderLabel(tr("Loading…"), tree);
 
-    auto *copyAction = new QAction(themedIcon(QLatin1StringView("copy")), tr("Copy"), metrics);
+    auto *copyAction = new QAction(themedIcon(QLatin1StringView("copy")), tr("Copy"), tree);
     copyAction->setShortcut(QKeySequence::Copy);
     copyAction->setShortcutContext(Qt::WidgetShortcut);
-    connect(copyAction, &QAction::triggered, dialog, [this] { copy(); });
-    metrics->addAction(copyAction);
-    metrics->setContextMenuPolicy(Qt::ActionsContextMenu);
+    connect(copyAction, &QAction::triggered, this, &DiagnosticsDialog::copySelection);
+    tree->addAction(copyAction);
 }
 
-QLayout *DiagnosticsDialog::Private::outcomeRow()
+void DiagnosticsDialog::verify()
 {
-    busy->setRange(0, 0);
-    busy->setTextVisible(false);
-    busy->setFixedWidth(dialog->fontMetrics().averageCharWidth() * 16);
-    busy->setMaximumHeight(dialog->fontMetrics().height());
-    busy->setAccessibleName(tr("Verifying"));
-    QSizePolicy policy = busy->sizePolicy();
-    policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
-    busy->setSizePolicy(policy);
-    auto *row = new QHBoxLayout;
-    row->addWidget(outcomeIcon);
-    row->addWidget(outcome, 1);
-    row->addWidget(busy);
-    return row;
+    ui->errorMessage->clear();
+    ui->violationsEdit->hide();
+    setVerifying(true);
+    setStatus(tr("Verifying…"), themedIcon(QLatin1StringView("verify"), Severity::Muted));
+    Q_EMIT verifyRequested();
 }
 
-QLayout *DiagnosticsDialog::Private::buttons()
-{
-    auto *refresh = new QPushButton(themedIcon(QLatin1StringView("sync-now")), tr("&Refresh"));
-    auto *save = new QPushButton(themedIcon(QLatin1StringView("save-report")), tr("&Save report…"));
-    auto *close = new QPushButton(tr("&Close"));
-    refresh->setObjectName(QStringLiteral("refreshButton"));
-    verify->setObjectName(QStringLiteral("verifyButton"));
-    save->setObjectName(QStringLiteral("saveReportButton"));
-    close->setObjectName(QStringLiteral("closeButton"));
-    refresh->setToolTip(tr("Read the figures once more"));
-    save->setToolTip(tr("All figures and findings in a file, without values, notes and sessions"));
-    connect(refresh, &QPushButton::clicked, dialog, [this] {
-        error->clear();
-        Q_EMIT dialog->metricsRequested();
-    });
-    connect(verify, &QPushButton::clicked, dialog, [this] {
-        error->clear();
-        violations->hide();
-        setVerifying(true);
-        setStatus(tr("Verifying…"), themedIcon(QLatin1StringView("verify"), Severity::Muted));
-        Q_EMIT dialog->verifyRequested();
-    });
-    connect(save, &QPushButton::clicked, dialog, [this] { saveReport(); });
-    connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
-    auto *row = new QHBoxLayout;
-    for (QPushButton *button : {refresh, verify, save})
-        row->addWidget(button);
-    row->addStretch(1);
-    row->addWidget(close);
-    return row;
-}
-
-void DiagnosticsDialog::Private::updateGroup(QTreeWidgetItem *group,
-                                             const QList<DiagnosticMetric> &rows) const
+/// Updates the children of \p group in place, which preserves the selection and the scroll position.
+void DiagnosticsDialog::updateGroup(QTreeWidgetItem *group, const QList<DiagnosticMetric> &rows) const
 {
     QStringList keys;
     for (const DiagnosticMetric &metric : rows)
@@ -181,7 +93,7 @@ void DiagnosticsDialog::Private::updateGroup(QTreeWidgetItem *group,
     for (int row = 0; row < rows.size(); ++row) {
         QTreeWidgetItem *item = group->child(row);
         item->setText(LabelColumn, rows[row].label);
-        item->setText(ValueColumn, rows[row].value.isEmpty() ? tr("not known") : rows[row].value);
+        item->setText(ValueColumn, rows[row].value.isEmpty() ? tr("Unknown") : rows[row].value);
         item->setText(NameColumn, rows[row].name);
         item->setTextAlignment(ValueColumn, Qt::AlignRight | Qt::AlignVCenter);
         for (const MetricColumn column : {LabelColumn, NameColumn})
@@ -189,28 +101,28 @@ void DiagnosticsDialog::Private::updateGroup(QTreeWidgetItem *group,
     }
 }
 
-void DiagnosticsDialog::Private::setVerifying(bool verifying)
+void DiagnosticsDialog::setVerifying(bool verifying)
 {
-    busy->setVisible(verifying);
-    verify->setEnabled(!verifying);
+    ui->progressBar->setVisible(verifying);
+    ui->verifyButton->setEnabled(!verifying);
 }
 
-void DiagnosticsDialog::Private::showVerifyHint()
+void DiagnosticsDialog::showVerifyHint()
 {
-    setStatus(tr("Verify reads the whole data file and checks that everything in it agrees."),
+    setStatus(tr("Click Verify to check the integrity of the database."),
               themedIcon(QLatin1StringView("verify"), Severity::Muted));
 }
 
-void DiagnosticsDialog::Private::setStatus(const QString &text, const QIcon &icon)
+void DiagnosticsDialog::setStatus(const QString &text, const QIcon &icon)
 {
-    outcome->setText(text);
-    outcomeIcon->setIcon(icon);
+    ui->outcomeLabel->setText(text);
+    ui->statusIcon->setIcon(icon);
 }
 
-void DiagnosticsDialog::Private::copy() const
+void DiagnosticsDialog::copySelection() const
 {
     QString text;
-    for (QTreeWidgetItemIterator it(metrics, QTreeWidgetItemIterator::Selected); *it; ++it) {
+    for (QTreeWidgetItemIterator it(ui->metricsTree, QTreeWidgetItemIterator::Selected); *it; ++it) {
         QStringList cells;
         for (int column = LabelColumn; column < MetricColumnCount; ++column)
             cells.append((*it)->text(column));
@@ -221,25 +133,16 @@ void DiagnosticsDialog::Private::copy() const
     QGuiApplication::clipboard()->setText(text);
 }
 
-void DiagnosticsDialog::Private::saveReport()
+void DiagnosticsDialog::saveReport()
 {
     const QString name = QStringLiteral("daybook-report-%1").arg(QDate::currentDate().toString(Qt::ISODate));
-    openSaveFileDialog(dialog, tr("Save report"), {tr("Text (*.txt)")}, name, [this](const QString &path) {
-        error->clear();
-        saved->hide();
-        Q_EMIT dialog->saveReportRequested(path);
-    });
+    openSaveFileDialog(this, tr("Save Report"), {tr("Text files (*.txt)")}, name,
+                       [this](const QString &path) {
+                           ui->errorMessage->clear();
+                           ui->savedLabel->hide();
+                           Q_EMIT saveReportRequested(path);
+                       });
 }
-
-DiagnosticsDialog::DiagnosticsDialog(QWidget *parent) : QDialog(parent), d(std::make_unique<Private>(this))
-{
-    setWindowTitle(tr("Diagnostics"));
-    d->setupUi();
-    resize(QSize(fontMetrics().averageCharWidth() * 136, fontMetrics().lineSpacing() * 36)
-               .boundedTo(screen()->availableSize() * 9 / 10));
-}
-
-DiagnosticsDialog::~DiagnosticsDialog() = default;
 
 void DiagnosticsDialog::setMetrics(const QList<DiagnosticMetric> &metrics)
 {
@@ -248,7 +151,7 @@ void DiagnosticsDialog::setMetrics(const QList<DiagnosticMetric> &metrics)
         if (!groups.contains(metric.group))
             groups.append(metric.group);
     }
-    QTreeWidgetItem *root = d->metrics->invisibleRootItem();
+    QTreeWidgetItem *root = ui->metricsTree->invisibleRootItem();
     updateChildItems(root, groups);
     for (int row = 0; row < groups.size(); ++row) {
         QTreeWidgetItem *item = root->child(row);
@@ -261,7 +164,7 @@ void DiagnosticsDialog::setMetrics(const QList<DiagnosticMetric> &metrics)
         item->setFont(LabelColumn, font);
         item->setText(LabelColumn, groups[row]);
         item->setFirstColumnSpanned(true);
-        d->updateGroup(item, members);
+        updateGroup(item, members);
         if (isNew)
             item->setExpanded(true);
     }
@@ -269,26 +172,26 @@ void DiagnosticsDialog::setMetrics(const QList<DiagnosticMetric> &metrics)
 
 void DiagnosticsDialog::setVerificationResult(const VerificationResult &result)
 {
-    d->setVerifying(false);
-    d->setStatus(result.summary, result.isClean
-                                     ? themedIcon(QLatin1StringView("synced"), Severity::Information)
-                                     : themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
-    d->violations->setPlainText(result.violations.join(QLatin1Char('\n')));
-    d->violations->setVisible(!result.violations.isEmpty());
+    setVerifying(false);
+    setStatus(result.summary, result.isClean
+                                  ? themedIcon(QLatin1StringView("synced"), Severity::Information)
+                                  : themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
+    ui->violationsEdit->setPlainText(result.violations.join(QLatin1Char('\n')));
+    ui->violationsEdit->setVisible(!result.violations.isEmpty());
 }
 
 void DiagnosticsDialog::showReportSaved(const QString &path)
 {
-    d->saved->setText(tr("The report is saved in %1").arg(QDir::toNativeSeparators(path)));
-    d->saved->show();
+    ui->savedLabel->setText(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)));
+    ui->savedLabel->show();
 }
 
 void DiagnosticsDialog::showError(const QString &text)
 {
-    if (d->busy->isVisibleTo(this))
-        d->showVerifyHint();
-    d->setVerifying(false);
-    d->error->showError(text);
+    if (ui->progressBar->isVisibleTo(this))
+        showVerifyHint();
+    setVerifying(false);
+    ui->errorMessage->showError(text);
 }
 
 void DiagnosticsDialog::showEvent(QShowEvent *event)

@@ -3,9 +3,14 @@
 #include <QDialog>
 
 #include <memory>
-#include <optional>
+
+class QTreeWidgetItem;
 
 namespace daybook {
+
+namespace Ui {
+class DiagnosticsDialog;
+}
 
 /// A row in the diagnostics dialog.
 struct DiagnosticMetric
@@ -52,8 +57,16 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    struct Private;
-    std::unique_ptr<Private> d;
+    void setupMetricsView();
+    void updateGroup(QTreeWidgetItem *group, const QList<DiagnosticMetric> &rows) const;
+    void verify();
+    void setVerifying(bool verifying);
+    void showVerifyHint();
+    void setStatus(const QString &text, const QIcon &icon);
+    void copySelection() const;
+    void saveReport();
+
+    std::unique_ptr<Ui::DiagnosticsDialog> ui;
 };
 
 } // namespace daybook

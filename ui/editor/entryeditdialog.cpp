@@ -1,15 +1,8 @@
 #include "ui/editor/entryeditdialog.h"
 
-#include "ui/editor/categoryedit.h"
 #include "ui/editor/entryvalidation.h"
-#include "ui/editor/timestampedit.h"
-#include "ui/editor/valueedit.h"
-#include "ui/widgets/inlinemessage.h"
+#include "ui_entryeditdialog.h"
 
-#include <QDialogButtonBox>
-#include <QFormLayout>
-#include <QPlainTextEdit>
-#include <QPushButton>
 #include <QShortcut>
 
 namespace daybook {
@@ -17,75 +10,59 @@ namespace daybook {
 EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
                                  QWidget *parent)
     : QDialog(parent),
-      m_entry(entry),
-      m_value(new ValueEdit),
-      m_category(new CategoryEdit),
-      m_time(new TimestampEdit(clock)),
-      m_note(new QPlainTextEdit),
-      m_error(new InlineMessage)
+      ui(std::make_unique<Ui::EntryEditDialog>()),
+      m_entry(entry)
 {
-    setWindowTitle(tr("Edit entry"));
-    m_value->setObjectName(QStringLiteral("valueEdit"));
-    m_category->setObjectName(QStringLiteral("categoryEdit"));
-    m_time->setObjectName(QStringLiteral("timeEdit"));
-    m_note->setObjectName(QStringLiteral("noteEdit"));
-    m_value->setText(entry.fields.value.toUserText(locale()));
-    m_category->setCategories(categories);
-    m_category->setText(entry.fields.category);
-    m_time->setRecordedAt(entry.fields.recordedAt);
-    m_note->setPlainText(entry.fields.note);
-    m_note->setTabChangesFocus(true);
-    m_initialValue = m_value->text();
-    m_initialCategory = m_category->text();
-    m_initialNote = m_note->document()->toRawText();
+    ui->setupUi(this);
+    ui->timeEdit->setClock(clock);
+    ui->timeEdit->setEditorAccessibleName(ui->timeEdit->accessibleName());
+    ui->valueEdit->setText(entry.fields.value.toUserText(locale()));
+    ui->categoryEdit->setCategories(categories);
+    ui->categoryEdit->setText(entry.fields.category);
+    ui->timeEdit->setRecordedAt(entry.fields.recordedAt);
+    ui->noteEdit->setPlainText(entry.fields.note);
+    ui->valueEdit->selectAll();
+    m_initialValue = ui->valueEdit->text();
+    m_initialCategory = ui->categoryEdit->text();
+    m_initialNote = ui->noteEdit->document()->toRawText();
 
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
-    connect(buttons, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(ui->buttonBox, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
+    connect(ui->buttonBox, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
-    connect(m_value, &QLineEdit::textEdited, m_error, &InlineMessage::clear);
-    connect(m_error, &InlineMessage::suggestionChosen, this, [this](const QString &value) {
-        m_value->setText(value);
+    connect(ui->valueEdit, &QLineEdit::textEdited, ui->errorMessage, &InlineMessage::clear);
+    connect(ui->errorMessage, &InlineMessage::suggestionChosen, this, [this](const QString &value) {
+        ui->valueEdit->setText(value);
         save();
     });
 
-    auto *form = new QFormLayout(this);
-    const auto addField = [form](const QString &label, QWidget *field, const QString &name) {
-        field->setAccessibleName(name);
-        form->addRow(label, field);
-    };
-    addField(tr("&Value"), m_value, tr("Value"));
-    addField(tr("&Category"), m_category, tr("Category"));
-    addField(tr("&Time"), m_time, tr("Time"));
-    m_time->setEditorAccessibleName(tr("Time"));
-    addField(tr("&Note"), m_note, tr("Note"));
-    form->addRow(m_error);
-    form->addRow(buttons);
-    m_value->selectAll();
     // A plain Enter starts a new line in the note.
     for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter})
         new QShortcut(Qt::CTRL | enter, this, this, &EntryEditDialog::save);
 }
 
-void EntryEditDialog::showError(const QString &text) { m_error->showError(text); }
+EntryEditDialog::~EntryEditDialog() = default;
+
+void EntryEditDialog::showError(const QString &text) { ui->errorMessage->showError(text); }
 
 bool EntryEditDialog::hasUnsavedChanges() const
 {
-    const auto recordedAt = m_time->recordedAt();
-    return m_value->text() != m_initialValue || !recordedAt || *recordedAt != m_entry.fields.recordedAt ||
-           category() != m_entry.fields.category || note() != m_entry.fields.note;
+    const auto recordedAt = ui->timeEdit->recordedAt();
+    return ui->valueEdit->text() != m_initialValue || !recordedAt ||
+           *recordedAt != m_entry.fields.recordedAt || category() != m_entry.fields.category ||
+           note() != m_entry.fields.note;
 }
 
 /// Returns the category to save. An unchanged category is not trimmed.
 QString EntryEditDialog::category() const
 {
-    return m_category->text() == m_initialCategory ? m_entry.fields.category : m_category->text().trimmed();
+    return ui->categoryEdit->text() == m_initialCategory ? m_entry.fields.category
+                                                         : ui->categoryEdit->text().trimmed();
 }
 
 /// Returns the note to save. An unchanged note keeps its original line endings, which the widget normalizes.
 QString EntryEditDialog::note() const
 {
-    QString text = m_note->document()->toRawText();
+    QString text = ui->noteEdit->document()->toRawText();
     if (text == m_initialNote)
         return m_entry.fields.note;
     return text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
@@ -93,18 +70,19 @@ QString EntryEditDialog::note() const
 
 void EntryEditDialog::save()
 {
-    const auto result = validateEntry({m_value->text(), m_time->recordedAt(), category(), note()}, locale());
+    const auto result =
+        validateEntry({ui->valueEdit->text(), ui->timeEdit->recordedAt(), category(), note()}, locale());
     if (const auto *error = std::get_if<FieldError>(&result)) {
-        m_error->showSuggestions(error->text, error->suggestions, m_value);
+        ui->errorMessage->showSuggestions(error->text, error->suggestions, ui->valueEdit);
         switch (error->field) {
-        case EntryField::Value: m_value->setFocus(); break;
-        case EntryField::RecordedAt: m_time->setFocus(); break;
-        case EntryField::Category: m_category->setFocus(); break;
-        case EntryField::Note: m_note->setFocus(); break;
+        case EntryField::Value: ui->valueEdit->setFocus(); break;
+        case EntryField::RecordedAt: ui->timeEdit->setFocus(); break;
+        case EntryField::Category: ui->categoryEdit->setFocus(); break;
+        case EntryField::Note: ui->noteEdit->setFocus(); break;
         }
         return;
     }
-    m_error->clear();
+    ui->errorMessage->clear();
     const auto baseVersion = m_entry.server ? std::optional(m_entry.server->version) : std::nullopt;
     Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, std::get<EntryFields>(result)});
 }

@@ -4,14 +4,13 @@
 
 #include <QDialog>
 
-class QLineEdit;
-class QPlainTextEdit;
+#include <memory>
 
 namespace daybook {
 
-class CategoryEdit;
-class InlineMessage;
-class TimestampEdit;
+namespace Ui {
+class EntryEditDialog;
+}
 
 /// A dialog for editing an entry.
 ///
@@ -24,6 +23,7 @@ public:
     /// \p clock must outlive the dialog.
     EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
                     QWidget *parent = nullptr);
+    ~EntryEditDialog() override;
 
     const ClientEntryId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
@@ -38,12 +38,8 @@ private:
     QString category() const;
     QString note() const;
 
+    std::unique_ptr<Ui::EntryEditDialog> ui;
     Entry m_entry;
-    QLineEdit *m_value;
-    CategoryEdit *m_category;
-    TimestampEdit *m_time;
-    QPlainTextEdit *m_note;
-    InlineMessage *m_error;
 
     // The initial widget contents. The widgets' modified flags miss changes such as a completion.
     QString m_initialValue;

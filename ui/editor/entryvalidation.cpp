@@ -1,19 +1,19 @@
 #include "ui/editor/entryvalidation.h"
 
-#include "ui/presentation/errortext.h"
-
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
+#include <cmath>
 
 namespace daybook {
 
 namespace {
 
 /// The translation context of this file.
-struct FieldReader
+struct EntryValidation
 {
-    Q_DECLARE_TR_FUNCTIONS(FieldReader)
+    Q_DECLARE_TR_FUNCTIONS(EntryValidation)
 };
 
 qsizetype codePointCount(const QString &text) { return text.toUcs4().size(); }
@@ -31,37 +31,46 @@ QString withoutUnit(const QString &text)
     return QString(begin, end - begin);
 }
 
+/// Explains why \p text is not a valid value. Names a limit only if the text exceeds it.
+QString invalidNumberText(const QString &text, const QLocale &locale)
+{
+    static const QRegularExpression excessDecimals(QStringLiteral(R"(^[-+]?[\d.,]*[.,]\d{4,}$)"));
+    constexpr double limit = Decimal::maximumThousandths / 1000.0;
+    const QString excerpt = text.left(40);
+    if (std::abs(locale.toDouble(text)) > limit)
+        return EntryValidation::tr("“%1” is out of range. Enter a number between %2 and %3.")
+            .arg(excerpt, locale.toString(-limit, 'f', 3), locale.toString(limit, 'f', 3));
+    if (text.contains(excessDecimals))
+        return EntryValidation::tr("“%1” has too many decimal places. Enter at most 3.").arg(excerpt);
+    return EntryValidation::tr("“%1” is not a number. Enter a number, for example %2.")
+        .arg(excerpt, Decimal::fromThousandths(72'500)->toUserText(locale));
+}
+
 FieldError invalidValueError(const QString &text, const QList<Decimal> &candidates, const QLocale &locale)
 {
     if (text.trimmed().isEmpty())
-        return {EntryField::Value, FieldReader::tr("Enter a value.")};
+        return {EntryField::Value, EntryValidation::tr("Enter a value.")};
     if (candidates.size() == 2) {
         const QStringList suggestions{candidates[0].toUserText(locale), candidates[1].toUserText(locale)};
         return {EntryField::Value,
-                FieldReader::tr("“%1” can mean %2 or %3. Choose the correct value.")
+                EntryValidation::tr("“%1” can mean %2 or %3. Choose the correct value.")
                     .arg(text.trimmed(), suggestions[0], suggestions[1]),
                 suggestions};
     }
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
         return {EntryField::Value,
-                FieldReader::tr("The decimal separator is “%1”. Did you mean %2?")
+                EntryValidation::tr("The decimal separator is “%1”. Did you mean %2?")
                     .arg(locale.decimalPoint(), suggestion),
                 {suggestion}};
     }
     if (const auto unitless = Decimal::parseCandidates(withoutUnit(text), locale); unitless.size() == 1) {
         const QString suggestion = unitless.first().toUserText(locale);
         return {EntryField::Value,
-                FieldReader::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
+                EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
-    const QString example = Decimal::fromThousandths(72'500)->toUserText(locale);
-    const QString limit = locale.toString(Decimal::maximumThousandths / 1000.0, 'f', 3);
-    return {EntryField::Value,
-            FieldReader::tr(
-                "“%1” is not a value that can be kept. Type a number such as %2, up to %3 and with at "
-                "most 3 decimals.")
-                .arg(text.trimmed().left(40), example, limit)};
+    return {EntryField::Value, invalidNumberText(text.trimmed(), locale)};
 }
 
 } // namespace
@@ -74,19 +83,19 @@ std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, con
     if (!input.recordedAt)
         return FieldError{
             EntryField::RecordedAt,
-            FieldReader::tr(
+            EntryValidation::tr(
                 "This time does not exist because the clocks move forward. Choose another time.")};
     const QString category = removeUnstorableCharacters(input.category);
     if (const auto length = codePointCount(category); length > maximumCategoryCodePoints)
         return FieldError{EntryField::Category,
-                          FieldReader::tr("The category has %1 characters; at most %2 fit. Shorten it.")
-                              .arg(length)
+                          EntryValidation::tr("The category has %n character(s). Shorten it to %1 or fewer.",
+                                              nullptr, static_cast<int>(length))
                               .arg(maximumCategoryCodePoints)};
     const QString note = removeUnstorableCharacters(input.note);
     if (const auto length = codePointCount(note); length > maximumNoteCodePoints)
         return FieldError{EntryField::Note,
-                          FieldReader::tr("The note has %1 characters; at most %2 fit. Shorten it.")
-                              .arg(length)
+                          EntryValidation::tr("The note has %n character(s). Shorten it to %1 or fewer.",
+                                              nullptr, static_cast<int>(length))
                               .arg(maximumNoteCodePoints)};
     return EntryFields{candidates.first(), *input.recordedAt, category, note};
 }

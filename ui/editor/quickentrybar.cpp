@@ -17,7 +17,7 @@ QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_value(new ValueEdit),
       m_category(new CategoryEdit),
-      m_time(new TimestampEdit(clock)),
+      m_time(new TimestampEdit),
       m_note(new QLineEdit),
       m_saveButton(new QPushButton(tr("&Save"))),
       m_error(new InlineMessage)
@@ -62,6 +62,7 @@ QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
         save();
     });
     setFocusProxy(m_value);
+    m_time->setClock(clock);
     m_time->followClock();
 }
 

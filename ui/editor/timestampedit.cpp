@@ -51,9 +51,8 @@ QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 
 } // namespace
 
-TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
+TimestampEdit::TimestampEdit(QWidget *parent)
     : QWidget(parent),
-      m_clock(clock),
       m_edit(new SingleTabStopDateTimeEdit),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
@@ -109,7 +108,7 @@ void TimestampEdit::followClock()
 
 void TimestampEdit::tick()
 {
-    display(withLocalOffset(m_clock.now()));
+    display(withLocalOffset(m_clock->now()));
     constexpr auto minute = std::chrono::minutes(1);
     const Instant now = m_initial.instant;
     m_tickTimer->start(std::chrono::floor<std::chrono::minutes>(now) + minute - now);
@@ -166,7 +165,7 @@ void TimestampEdit::updateCandidates()
 Result<OffsetDateTime> TimestampEdit::recordedAt() const
 {
     if (m_nowButton->isChecked())
-        return withLocalOffset(m_clock.now());
+        return withLocalOffset(m_clock->now());
     if (m_candidates.isEmpty())
         return Error{ErrorKind::InvalidTime,
                      QStringLiteral("the time does not exist in the local time zone")};

@@ -22,8 +22,10 @@ class TimestampEdit final : public QWidget
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the widget.
-    explicit TimestampEdit(const Clock &clock, QWidget *parent = nullptr);
+    explicit TimestampEdit(QWidget *parent = nullptr);
+
+    /// Sets the source of the current time. Call this function first. \p clock must outlive the widget.
+    void setClock(const Clock &clock) { m_clock = &clock; }
 
     /// Shows the current time and updates it every minute until the user edits the field.
     void followClock();
@@ -32,6 +34,7 @@ public:
     /// Returns the time. Fails with InvalidTime if the time is skipped at the start of daylight saving time.
     Result<OffsetDateTime> recordedAt() const;
 
+    /// Sets the accessible name of the inner date and time field, which receives the focus.
     void setEditorAccessibleName(const QString &name);
 
 private:
@@ -40,7 +43,7 @@ private:
     void stopFollowingClock();
     void tick();
 
-    const Clock &m_clock;
+    const Clock *m_clock = nullptr;
     QDateTimeEdit *m_edit;
     QLabel *m_offset;
     QComboBox *m_occurrence; ///< Selects an element of m_candidates.

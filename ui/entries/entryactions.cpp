@@ -23,21 +23,17 @@ constexpr int maxEntriesPerAction = 10'000;
 QString confirmationSummary(const Entry &entry)
 {
     const QLocale locale;
-    QStringList parts{entry.fields.value.toUserText(locale)};
-    if (!entry.fields.category.isEmpty())
-        parts << entry.fields.category;
-    return parts.join(QLatin1Char(' ')) + QStringLiteral(", ") +
+    return headlineText(entry.fields, locale) + QStringLiteral(", ") +
            dateTimeText(entry.fields.recordedAt, locale);
 }
 
 } // namespace
 
 EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
-                           const Clock &clock, QObject *parent)
+                           QObject *parent)
     : QObject(parent),
       m_browser(browser),
-      m_dialogs(dialogs),
-      m_clock(clock)
+      m_dialogs(dialogs)
 {
     const auto connectAction = [this](const QAction *action, const auto &handler) {
         connect(action, &QAction::triggered, this, handler);
@@ -47,27 +43,15 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connectAction(actions.undoDeletion,
                   [this] { emitForSelectedEntry(&EntryActions::undoDeletionRequested); });
     connectAction(actions.copyEntries, [this] { copyEntries(); });
-    connectAction(actions.pasteEntries,
-                  [this] { Q_EMIT pasteRequested(QGuiApplication::clipboard()->text()); });
     connectAction(actions.resolveConflict, [this] { resolveConflict(); });
     connectAction(actions.retry, [this] { emitForSelectedEntry(&EntryActions::retryRequested); });
     connectAction(actions.sendAsNew, [this] { emitForSelectedEntry(&EntryActions::sendAsNewRequested); });
     connectAction(actions.discard, [this] { discard(); });
     connectAction(actions.copyDetails, [this] { copyDetails(); });
     connect(&browser.table(), &EntryTableView::openRequested, this, &EntryActions::edit);
-    connect(&dialogs, &DialogController::resolveRequested, this, &EntryActions::resolveRequested);
-    connectDetailsPanel();
-}
-
-void EntryActions::connectDetailsPanel()
-{
-    const SyncDetailsPanel *panel = &m_browser.detailsPanel();
+    const SyncDetailsPanel *panel = &browser.detailsPanel();
     connect(panel, &SyncDetailsPanel::editRequested, this, &EntryActions::edit);
     connect(panel, &SyncDetailsPanel::resolveRequested, this, &EntryActions::resolveConflict);
-    connect(panel, &SyncDetailsPanel::restoreRequested, this, &EntryActions::restoreRequested);
-    connect(panel, &SyncDetailsPanel::undoDeletionRequested, this, &EntryActions::undoDeletionRequested);
-    connect(panel, &SyncDetailsPanel::retryRequested, this, &EntryActions::retryRequested);
-    connect(panel, &SyncDetailsPanel::sendAsNewRequested, this, &EntryActions::sendAsNewRequested);
     connect(panel, &SyncDetailsPanel::discardRequested, this, &EntryActions::discard);
 }
 
@@ -77,19 +61,19 @@ void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const Clien
         Q_EMIT(this->*signal)(entry->id);
 }
 
-/// Opens the conflict dialog for an entry in conflict, because the editor would show only the local version.
+/// Requests the conflict dialog for an entry in conflict, because the editor shows only the local version.
 void EntryActions::edit()
 {
     if (m_browser.conflict())
         resolveConflict();
     else if (const auto entry = m_browser.selectedEntry(); entry && !entry->deleted)
-        m_dialogs.openEditor(*entry, m_categories, m_clock);
+        Q_EMIT editorRequested(*entry);
 }
 
 void EntryActions::resolveConflict()
 {
     if (const auto conflict = m_browser.conflict())
-        m_dialogs.openConflict(*conflict);
+        Q_EMIT conflictDialogRequested(*conflict);
 }
 
 QList<Entry> EntryActions::selectedEntries()
@@ -102,15 +86,15 @@ QList<Entry> EntryActions::selectedEntries()
 
 void EntryActions::remove()
 {
-    if (const auto conflict = m_browser.conflict();
-        conflict && !conflict->local) { // The entry is already deleted locally.
+    // A conflicting entry that is already deleted locally can only be resolved.
+    if (const auto conflict = m_browser.conflict(); conflict && !conflict->local) {
         resolveConflict();
         return;
     }
     const QLocale locale;
     if (const int count = m_browser.table().selectedCount(); count > maxEntriesPerAction) {
-        Q_EMIT failed(tr("At most %1 entries can be deleted at once; %2 are selected.")
-                          .arg(locale.toString(maxEntriesPerAction), locale.toString(count)));
+        Q_EMIT failed(tr("Cannot delete %Ln entry(s) at once. Select at most %1.", nullptr, count)
+                          .arg(locale.toString(maxEntriesPerAction)));
         return;
     }
     QList<Entry> entries = selectedEntries();
@@ -121,13 +105,13 @@ void EntryActions::remove()
     for (const Entry &entry : entries)
         ids.append(entry.id);
     const bool isSingle = ids.size() == 1;
-    m_dialogs.confirm(
-        isSingle ? tr("Delete this entry?") : tr("Delete %1 entries?").arg(locale.toString(ids.size())),
-        isSingle ? confirmationSummary(entries.first()) : QString(), tr("&Delete"), [this, ids] {
-            const int row = m_browser.table().firstSelectedRow();
-            Q_EMIT deleteRequested(ids);
-            m_browser.table().selectNearestRow(row);
-        });
+    m_dialogs.confirm(tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
+                      isSingle ? confirmationSummary(entries.first()) : QString(), tr("&Delete"),
+                      [this, ids] {
+                          const int row = m_browser.table().firstSelectedRow();
+                          Q_EMIT deleteRequested(ids);
+                          m_browser.table().selectNearestRow(row);
+                      });
 }
 
 void EntryActions::discard()
@@ -147,9 +131,9 @@ void EntryActions::copyEntries()
 {
     const QLocale locale;
     if (const int count = m_browser.table().selectedCount(); count > maxEntriesPerAction)
-        Q_EMIT failed(tr("At most %1 entries can be copied at once; %2 are selected. Export writes all of "
-                         "them to a file.")
-                          .arg(locale.toString(maxEntriesPerAction), locale.toString(count)));
+        Q_EMIT failed(
+            tr("Cannot copy %Ln entry(s) at once. Select at most %1, or use File > Export.", nullptr, count)
+                .arg(locale.toString(maxEntriesPerAction)));
     else if (const QList<Entry> entries = selectedEntries(); !entries.isEmpty())
         QGuiApplication::clipboard()->setText(clipboardText(entries, locale));
 }

@@ -1,10 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
 #include "sync/record/conflict.h"
 
 #include <QObject>
-#include <QStringList>
 
 namespace daybook {
 
@@ -22,10 +20,8 @@ class EntryActions final : public QObject
 
 public:
     EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
-                 const Clock &clock, QObject *parent);
-    /// Sets the categories that the edit dialog suggests.
-    void setCategories(const QStringList &categories) { m_categories = categories; }
-    void resolveConflict(); ///< Opens the conflict dialog if the selected entry has a conflict.
+                 QObject *parent);
+    void resolveConflict(); ///< Requests the conflict dialog if the selected entry has a conflict.
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::ClientEntryId> &ids);
@@ -33,13 +29,11 @@ Q_SIGNALS:
     void undoDeletionRequested(const daybook::ClientEntryId &id);
     void sendAsNewRequested(const daybook::ClientEntryId &id);
     void discardRequested(const daybook::ClientEntryId &id);
-    void resolveRequested(const daybook::ConflictResolution &resolution);
-    void restoreRequested(const daybook::EntryEdit &edit);
-    void pasteRequested(const QString &rows);
+    void editorRequested(const daybook::Entry &entry);
+    void conflictDialogRequested(const daybook::EntryConflict &conflict);
     void failed(const QString &reason); ///< \p reason is a message for the user.
 
 private:
-    void connectDetailsPanel();
     void emitForSelectedEntry(void (EntryActions::*signal)(const ClientEntryId &));
     void edit();
     QList<Entry> selectedEntries();
@@ -50,8 +44,6 @@ private:
 
     EntryBrowser &m_browser;
     DialogController &m_dialogs;
-    const Clock &m_clock;
-    QStringList m_categories;
 };
 
 } // namespace daybook

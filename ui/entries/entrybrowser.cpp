@@ -54,7 +54,6 @@ EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
         m_filterBar->setSyncFilter(EntryFilter::Sync::Conflicts);
         m_table->setFocus();
     });
-    connect(m_failureSummary, &FailureSummary::retryCauseRequested, this, &EntryBrowser::retryCauseRequested);
     connect(m_table, &EntryTableView::showAllRequested, this, [this] {
         m_failureSummary->selectCause({});
         m_filterBar->reset();
@@ -342,9 +341,9 @@ void EntryBrowser::updatePlaceholderText()
     };
     const QString localEntriesHint =
         m_localEntryCount > 0 && !isFiltered
-            ? QStringLiteral("\n\n") +
-                  tr("Recorded here without an account: %1. The menu Account can move that into this one.")
-                      .arg(locale().toString(m_localEntryCount))
+            ? QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
+                                          "local entries, choose Account > Move Local Entries to Account.",
+                                          nullptr, static_cast<int>(m_localEntryCount))
             : QString();
     m_table->setPlaceholderText(text() + localEntriesHint, isFiltered);
 }

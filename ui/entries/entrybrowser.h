@@ -50,6 +50,7 @@ public:
     bool revealAddedEntry(const ClientEntryId &id);
 
     FilterBar &filterBar() { return *m_filterBar; }
+    FailureSummary &failureSummary() { return *m_failureSummary; }
     EntryTableView &table() { return *m_table; }
     SyncDetailsPanel &detailsPanel() { return *m_detailsPanel; }
     TrendPanel &trendPanel() { return *m_trendPanel; }
@@ -69,7 +70,6 @@ Q_SIGNALS:
     void selectionChangedOrUpdated();
     void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< Answer with setDetails().
     void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
-    void retryCauseRequested(const QString &errorCode);
 
 protected:
     void showEvent(QShowEvent *event) override;

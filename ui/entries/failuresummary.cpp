@@ -25,10 +25,9 @@ QString causeText(const FailureGroup &cause)
             ? ProblemText{FailureSummary::tr("the change was made by a newer version of Daybook"),
                           FailureSummary::tr("Install the latest version of Daybook.")}
             : problemText(cause.errorCode);
-    const QString summary = cause.entryCount == 1
-                                ? FailureSummary::tr("1 entry: %1.").arg(description.reason)
-                                : FailureSummary::tr("%1 entries: %2.")
-                                      .arg(QLocale().toString(cause.entryCount), description.reason);
+    const QString summary = FailureSummary::tr("%Ln entry(s) could not be synced: %1.", nullptr,
+                                               static_cast<int>(cause.entryCount))
+                                .arg(description.reason);
     return description.advice.isEmpty() ? summary : summary + QLatin1Char(' ') + description.advice;
 }
 
@@ -151,10 +150,8 @@ void FailureSummary::addConflictsRow()
 
 void FailureSummary::setConflictCount(qint64 count)
 {
-    m_conflictsLabel->setText(count == 1
-                                  ? tr("1 entry was changed here and elsewhere. Decide what stays.")
-                                  : tr("%1 entries were changed here and elsewhere. Decide what stays.")
-                                        .arg(locale().toString(count)));
+    m_conflictsLabel->setText(tr("%Ln entry(s) also changed on another device. Choose which version to keep.",
+                                 nullptr, static_cast<int>(count)));
     m_conflictsRow->setVisible(count > 0);
     updateHeight();
 }

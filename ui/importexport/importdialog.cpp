@@ -102,7 +102,7 @@ void ImportDialog::setupUi()
     m_invalidRowsTree = addTreeTab(tr("Invalid Rows"), {tr("Line"), tr("Problem"), tr("Content")});
     m_invalidRowsPlaceholder = new PlaceholderLabel({}, m_invalidRowsTree);
     m_importButton->setDefault(true);
-    m_importButton->setObjectName(QStringLiteral("import"));
+    m_importButton->setObjectName(QStringLiteral("importButton"));
     m_closeButton->setObjectName(QStringLiteral("closeButton"));
     m_copyButton->setObjectName(QStringLiteral("copyButton"));
     m_skipDuplicates->setObjectName(QStringLiteral("skipKnownCheckBox"));
@@ -169,7 +169,7 @@ void ImportDialog::setProgress(qint64 added, double fraction)
 {
     m_progress->setRange(0, progressSteps);
     m_progress->setValue(static_cast<int>(fraction * progressSteps));
-    m_summary->setText(tr("Entries added: %1").arg(locale().toString(added)));
+    m_summary->setText(tr("%Ln entry(s) added so far…", nullptr, static_cast<int>(added)));
 }
 
 void ImportDialog::setReport(const ImportReport &report)
@@ -240,28 +240,20 @@ void ImportDialog::updatePreview()
 
 QString ImportDialog::summaryText() const
 {
-    const auto formatCount = [this](qint64 number) { return locale().toString(number); };
     const ImportReport &report = m_report;
     if (report.isCsv && !report.format.isComplete())
         return {};
-    QStringList sentences;
-    if (m_state == State::Finished)
-        sentences << (report.added == 1 ? tr("1 entry was added.")
-                                        : tr("%1 entries were added.").arg(formatCount(report.added)));
-    else
-        sentences << (report.added == 1 ? tr("1 entry can be added.")
-                                        : tr("%1 entries can be added.").arg(formatCount(report.added)));
-    if (report.changed > 0)
-        sentences << (m_state == State::Finished ? tr("Unsynced changes made again: %1.")
-                                                 : tr("Unsynced changes that can be made again: %1."))
-                         .arg(formatCount(report.changed));
+    const bool isFinished = m_state == State::Finished;
+    const auto added = static_cast<int>(report.added);
+    QStringList sentences{isFinished ? tr("%Ln entry(s) added.", nullptr, added)
+                                     : tr("%Ln entry(s) can be added.", nullptr, added)};
+    if (const auto changed = static_cast<int>(report.changed); changed > 0)
+        sentences << (isFinished ? tr("%Ln unsynced change(s) reapplied.", nullptr, changed)
+                                 : tr("%Ln unsynced change(s) can be reapplied.", nullptr, changed));
     if (report.duplicates > 0)
-        sentences << (report.duplicates == 1
-                          ? tr("1 is here already.")
-                          : tr("%1 are here already.").arg(formatCount(report.duplicates)));
+        sentences << tr("%Ln entry(s) already exist.", nullptr, static_cast<int>(report.duplicates));
     if (report.invalid > 0)
-        sentences << (report.invalid == 1 ? tr("1 row cannot be read.")
-                                          : tr("%1 rows cannot be read.").arg(formatCount(report.invalid)));
+        sentences << tr("%Ln row(s) cannot be read.", nullptr, static_cast<int>(report.invalid));
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -172,14 +172,13 @@ void ImportExportController::setImportReport(const ImportReport &report)
 void ImportExportController::setExportProgress(qint64 count)
 {
     if (m_exportDialog)
-        m_exportDialog->setLabelText(tr("Entries exported: %1").arg(QLocale().toString(count)));
+        m_exportDialog->setLabelText(tr("%Ln entry(s) exported so far…", nullptr, static_cast<int>(count)));
 }
 
 void ImportExportController::handleExportFinished(qint64 count, const QString &path)
 {
     closeExportDialog();
-    Q_EMIT succeeded(count == 1 ? tr("1 entry was exported to %1.").arg(path)
-                                : tr("%1 entries were exported to %2.").arg(QLocale().toString(count), path));
+    Q_EMIT succeeded(tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(count)).arg(path));
 }
 
 void ImportExportController::handleExportFailed(const Error &error)

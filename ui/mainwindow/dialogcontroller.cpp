@@ -7,7 +7,6 @@
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/widgetutils.h"
 
-#include <QLocale>
 #include <QPushButton>
 
 namespace daybook {
@@ -38,42 +37,41 @@ SignInDialog *DialogController::signInDialog() const { return m_signInDialog; }
 
 SignOutDialog *DialogController::signOutDialog() const { return m_signOutDialog; }
 
-void DialogController::openEditor(const Entry &entry, const QStringList &categories, const Clock &clock)
+EntryEditDialog *DialogController::openEditor(const Entry &entry, const QStringList &categories,
+                                              const Clock &clock)
 {
-    if (m_editor)
-        return;
     m_editor = new EntryEditDialog(entry, categories, clock, m_window);
     m_editor->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_editor, &EntryEditDialog::saveRequested, this, &DialogController::editEntryRequested);
     m_editor->open();
+    return m_editor;
 }
 
-void DialogController::openConflict(const EntryConflict &conflict)
+ConflictDialog *DialogController::openConflict(const EntryConflict &conflict)
 {
-    if (m_conflictDialog)
-        return;
     m_conflictDialog = new ConflictDialog(conflict, m_window);
     m_conflictDialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_conflictDialog, &ConflictDialog::resolveRequested, this, &DialogController::resolveRequested);
     m_conflictDialog->open();
+    return m_conflictDialog;
 }
 
-void DialogController::openSignIn(const Account &account, bool hasLocalEntries)
+SignOutDialog *DialogController::openSignOut(const ViewState &viewState)
 {
-    if (m_signInDialog)
-        return;
+    m_signOutDialog = new SignOutDialog(viewState, m_window);
+    m_signOutDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_signOutDialog->open();
+    return m_signOutDialog;
+}
+
+SignInDialog *DialogController::createSignIn(const Account &account, bool hasLocalEntries)
+{
     m_signInDialog = new SignInDialog(account, hasLocalEntries, m_window);
     m_signInDialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_signInDialog, &SignInDialog::signInRequested, this, &DialogController::signInRequested);
-    connect(m_signInDialog, &SignInDialog::signUpRequested, this, &DialogController::signUpRequested);
-    connect(m_signInDialog, &QDialog::rejected, this, &DialogController::signInCancelled);
-    Q_EMIT unsyncedAccountsRequested();
-    m_signInDialog->open();
+    return m_signInDialog;
 }
 
 void DialogController::openMessageBox(QMessageBox *box)
 {
-    dismissDialog(m_messageBox, this);
+    dismissDialog(m_messageBox, m_window);
     m_messageBox = box;
     box->setAttribute(Qt::WA_DeleteOnClose);
     disableRichText(*box);
@@ -116,31 +114,13 @@ void DialogController::askAboutCertificate(const ServerCertificate &certificate)
     openMessageBox(box);
 }
 
-void DialogController::openSignOut(const ViewState &viewState)
-{
-    if (m_signOutDialog)
-        return;
-    m_signOutDialog = new SignOutDialog(viewState, m_window);
-    m_signOutDialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_signOutDialog, &SignOutDialog::syncRequested, this, &DialogController::syncNowRequested);
-    connect(m_signOutDialog, &SignOutDialog::signOutRequested, this, &DialogController::signOutRequested);
-    connect(m_signOutDialog, &SignOutDialog::discardRequested, this,
-            &DialogController::discardUnsyncedRequested);
-    m_signOutDialog->open();
-}
-
 void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated)
 {
-    const QString text = count == 1
-                             ? tr("1 entry here belongs to no account.")
-                             : tr("%1 entries here belong to no account.").arg(QLocale().toString(count));
+    const QString text = tr("Move %Ln local entry(s) to the account “%1”?", nullptr, static_cast<int>(count))
+                             .arg(account.username);
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    box->setInformativeText(
-        (count == 1 ? tr("Shall it move into the account of %1 and be synced? Otherwise it stays on this "
-                         "computer, and the menu Account can move it later.")
-                    : tr("Shall they move into the account of %1 and be synced? Otherwise they stay on this "
-                         "computer, and the menu Account can move them later."))
-            .arg(account.username));
+    box->setInformativeText(tr("Local entries stay on this device and are not synced. You can also move them "
+                               "later from the Account menu."));
     // The box can open while the user is typing. The buttons have no mnemonics, and the default button then
     // postpones the decision.
     auto *moveButton = box->addButton(tr("Move to Account"), QMessageBox::AcceptRole);
@@ -165,10 +145,10 @@ void DialogController::showInformation(const QString &title, const QString &text
 
 void DialogController::dismissAll()
 {
-    dismissDialog(m_editor, this);
-    dismissDialog(m_conflictDialog, this);
-    dismissDialog(m_messageBox, this);
-    dismissDialog(m_signOutDialog, this);
+    dismissDialog(m_editor, m_window);
+    dismissDialog(m_conflictDialog, m_window);
+    dismissDialog(m_messageBox, m_window);
+    dismissDialog(m_signOutDialog, m_window);
 }
 
 } // namespace daybook

@@ -18,7 +18,7 @@ class SignInDialog;
 class SignOutDialog;
 struct ViewState;
 
-/// Opens the dialogs of the main window with QDialog::open(), at most one of each kind.
+/// Creates and tracks the window-modal dialogs of the main window, at most one of each kind.
 ///
 /// The window is the parent of this object and of the dialogs.
 class DialogController final : public QObject
@@ -33,10 +33,15 @@ public:
     ConflictDialog *conflictDialog() const;
     SignInDialog *signInDialog() const;
     SignOutDialog *signOutDialog() const;
-    void openEditor(const Entry &entry, const QStringList &categories, const Clock &clock);
-    void openConflict(const EntryConflict &conflict);
-    /// Opens the sign-in dialog with the server and user name of \p account.
-    void openSignIn(const Account &account, bool hasLocalEntries);
+
+    // These functions return the new dialog, so that the window can connect to its signals. A dialog of the
+    // same kind must not be open.
+    EntryEditDialog *openEditor(const Entry &entry, const QStringList &categories, const Clock &clock);
+    ConflictDialog *openConflict(const EntryConflict &conflict);
+    SignOutDialog *openSignOut(const ViewState &viewState);
+    /// Creates the sign-in dialog with the server and username of \p account. The caller opens it.
+    SignInDialog *createSignIn(const Account &account, bool hasLocalEntries);
+
     /// Opens a confirmation with the buttons \p acceptText and Cancel, and returns it. Calls \p onAccepted if
     /// the user accepts.
     QDialog *confirm(const QString &question, const QString &details, const QString &acceptText,
@@ -44,7 +49,6 @@ public:
     /// Asks whether to trust \p certificate. If the user agrees while the sign-in dialog is open, the sign-in
     /// is retried.
     void askAboutCertificate(const ServerCertificate &certificate);
-    void openSignOut(const ViewState &viewState);
     /// Asks whether to move \p count local entries to \p account. Moving is the default button only if \p
     /// isUserInitiated is true.
     void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated);
@@ -53,18 +57,7 @@ public:
     void dismissAll();
 
 Q_SIGNALS:
-    void editEntryRequested(const daybook::EntryEdit &edit);
-    void resolveRequested(const daybook::ConflictResolution &resolution);
-    void signInRequested(const QString &serverOrigin, const QString &username, const QString &password,
-                         bool keepSessionInFile);
-    void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
-                         const QString &displayName, bool keepSessionInFile);
-    void signInCancelled();
-    void unsyncedAccountsRequested(); ///< Emitted before the sign-in dialog is shown.
     void trustRequested(const daybook::ServerCertificate &certificate);
-    void syncNowRequested();
-    void signOutRequested();
-    void discardUnsyncedRequested(const QString &exportPath);
     void moveLocalEntriesRequested();
     void keepLocalEntriesRequested();
 

@@ -4,37 +4,111 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/chart/trendpanel.h"
 #include "ui/conflict/conflictdialog.h"
+#include "ui/details/syncdetailspanel.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/quickentrybar.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/entries/entryactions.h"
 #include "ui/entries/entrybrowser.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/entries/failuresummary.h"
 #include "ui/entries/filterbar.h"
 #include "ui/importexport/importexportcontroller.h"
-#include "ui/mainwindow/arrangement.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
-#include "ui/mainwindow/windowparts.h"
 #include "ui/networklab/faultbanner.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
+#include "ui/presentation/themedicon.h"
+#include "ui/presentation/translations.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
+#include <QClipboard>
 #include <QCloseEvent>
+#include <QGuiApplication>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QScreen>
+#include <QStatusBar>
+#include <QStyle>
+#include <QTimer>
+#include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace daybook {
 
-using PendingRequest = WindowParts::PendingRequest;
+namespace {
+
+// The keys of saveUiState(). They are stored in the settings file.
+constexpr QLatin1StringView geometryKey("place");
+constexpr QLatin1StringView detailsVisibleKey("why");
+constexpr QLatin1StringView columnsKey("columns");
+constexpr QLatin1StringView keepRunningKey("keeps-running");
+constexpr QLatin1StringView notificationsKey("notifies");
+
+/// Unless the user decides otherwise, the Sync Details panel is shown from this window width, in pixels.
+constexpr int minWidthForDetails = 900;
+
+/// Moves and shrinks \p window to fit its screen, which may have changed since the geometry was saved.
+void fitToScreen(QWidget &window)
+{
+    const QRect screen = window.screen()->availableGeometry();
+    if (window.isMaximized() || window.isFullScreen() || screen.contains(window.geometry()))
+        return;
+    QRect geometry(window.geometry().topLeft(), window.size().boundedTo(screen.size()));
+    geometry.moveRight(std::min(geometry.right(), screen.right()));
+    geometry.moveBottom(std::min(geometry.bottom(), screen.bottom()));
+    geometry.moveLeft(std::max(geometry.left(), screen.left()));
+    geometry.moveTop(std::max(geometry.top(), screen.top()));
+    window.setGeometry(geometry);
+}
+
+void showAndActivateDialog(QDialog &dialog)
+{
+    dialog.show();
+    dialog.raise();
+    dialog.activateWindow();
+}
+
+} // namespace
 
 MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     : QMainWindow(parent),
-      m_parts(std::make_unique<WindowParts>(this, clock))
+      m_clock(clock),
+      m_actions(this)
 {
+    // Connect this first, so that it does not clear a message that the action itself produces.
+    for (const QAction *action : findChildren<QAction *>())
+        connect(action, &QAction::triggered, this, &MainWindow::clearTransientMessage);
+
+    m_dialogs = new DialogController(this);
+    m_importExport = new ImportExportController(this);
+    m_quickEntry = new QuickEntryBar(clock);
+    m_signInBanner = createSignInBanner();
+    m_faultBanner = new FaultBanner;
+    m_message = new InlineMessage(InlineMessage::CloseMode::CloseButton);
+    m_browser = new EntryBrowser(clock);
+    m_entryActions = new EntryActions(m_actions, *m_browser, *m_dialogs, this);
+    m_syncStatusBar = new SyncStatusBar(clock);
+    m_trayIcon = new TrayIcon(m_actions, this);
+    m_notificationPolicy = new NotificationPolicy(this);
+
+    setupUi();
+    connectActions();
+    connectViewActions();
+    connectWidgets();
+    connectDesktopIntegration();
+    connectEntryActions();
+    updateForWidth();
     setViewState({});
 }
 
@@ -42,106 +116,126 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::setEntryModel(EntryTableModel *model)
 {
-    m_parts->dialogs->dismissAll();
-    m_parts->importExport->closeDialogs();
-    m_parts->message->clear();
-    if (!m_parts->viewState.account.isLocalOnly())
-        m_parts->quickEntry->clear(); // The input belongs to the previous account.
-    if (m_parts->lab)
-        m_parts->lab->clearLog();
-    if (m_parts->diagnostics)
-        m_parts->diagnostics->setMetrics({});
-    m_parts->browser->setEntryModel(model);
+    m_dialogs->dismissAll();
+    m_importExport->closeDialogs();
+    m_message->clear();
+    if (!m_viewState.account.isLocalOnly())
+        m_quickEntry->clear(); // The input belongs to the previous account.
+    if (m_networkLab)
+        m_networkLab->clearLog();
+    if (m_diagnostics)
+        m_diagnostics->setMetrics({});
+    m_browser->setEntryModel(model);
 }
 
 void MainWindow::setViewState(const ViewState &viewState)
 {
     using Connection = ViewState::Connection;
-    const ViewState previous = std::exchange(m_parts->viewState, viewState);
+    const ViewState previous = std::exchange(m_viewState, viewState);
     if (previous.connection == Connection::Paused && viewState.connection != Connection::Paused &&
-        m_parts->message->text() == m_parts->syncErrorText)
-        m_parts->message->clear();
-    m_parts->actions.updateForState(viewState);
-    m_parts->browser->setViewState(viewState);
-    m_parts->signInBanner->setVisible(viewState.connection == Connection::SignInAgain);
-    m_parts->faultBanner->setFaults(viewState.faults);
-    m_parts->statusBar->setViewState(viewState);
-    m_parts->tray->setViewState(viewState);
-    m_parts->notifications->setViewState(viewState);
-    m_parts->updateNetworkLab();
-    m_parts->dismissOutdatedConfirmation();
-    if (SignOutDialog *dialog = m_parts->dialogs->signOutDialog())
+        m_message->text() == m_syncErrorText)
+        m_message->clear();
+    m_actions.updateForState(viewState);
+    m_browser->setViewState(viewState);
+    m_signInBanner->setVisible(viewState.connection == Connection::SignInAgain);
+    m_faultBanner->setFaults(viewState.faults);
+    m_syncStatusBar->setViewState(viewState);
+    m_trayIcon->setViewState(viewState);
+    m_notificationPolicy->setViewState(viewState);
+    updateNetworkLab();
+    dismissOutdatedConfirmation();
+    if (SignOutDialog *dialog = m_dialogs->signOutDialog())
         dialog->setViewState(viewState);
 }
 
 void MainWindow::setCategories(const QStringList &categories)
 {
-    m_parts->entryActions->setCategories(categories);
-    m_parts->importExport->setCategories(categories);
-    m_parts->quickEntry->setCategories(categories);
-    m_parts->browser->setCategories(categories);
+    m_categories = categories;
+    m_importExport->setCategories(categories);
+    m_quickEntry->setCategories(categories);
+    m_browser->setCategories(categories);
 }
 
 void MainWindow::setDetails(const std::optional<EntryDetails> &details)
 {
-    m_parts->browser->setDetails(details);
+    m_browser->setDetails(details);
     // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
-    if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog();
-        dialog && m_parts->pendingRequest != PendingRequest::Resolve)
-        dialog->setConflict(m_parts->browser->conflict());
+    if (ConflictDialog *dialog = m_dialogs->conflictDialog();
+        dialog && m_pendingRequest != PendingRequest::Resolve)
+        dialog->setConflict(m_browser->conflict());
 }
 
 void MainWindow::setChart(bool visible, TrendSpan span)
 {
-    m_parts->browser->trendPanel().setSpan(span);
-    m_parts->actions.chart->setChecked(visible);
+    m_browser->trendPanel().setSpan(span);
+    m_actions.chart->setChecked(visible);
 }
 
 void MainWindow::setTrend(const TrendRange &range, const Trend &trend)
 {
-    m_parts->browser->trendPanel().setTrend(range, trend);
+    m_browser->trendPanel().setTrend(range, trend);
 }
 
-void MainWindow::setTheme(Theme theme) { m_parts->actions.themeAction(theme)->setChecked(true); }
+void MainWindow::setTheme(Theme theme) { m_actions.themeAction(theme)->setChecked(true); }
 
-void MainWindow::setLanguage(Language language)
+void MainWindow::setLanguage(const QString &language)
 {
-    m_parts->actions.languageAction(language)->setChecked(true);
+    m_actions.languageAction(language)->setChecked(true);
 }
 
-bool MainWindow::isSigningOut() const { return m_parts->dialogs->signOutDialog() != nullptr; }
+bool MainWindow::isSigningOut() const { return m_dialogs->signOutDialog() != nullptr; }
 
 void MainWindow::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &accounts)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
         dialog->setUnsyncedAccounts(accounts);
 }
 
 void MainWindow::setLastAccount(const Account &account)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
         dialog->setLastAccount(account);
 }
 
 void MainWindow::askAboutLocalEntries(qint64 count)
 {
-    m_parts->dialogs->askAboutLocalEntries(m_parts->viewState.account, count, false);
+    m_dialogs->askAboutLocalEntries(m_viewState.account, count, false);
 }
 
 void MainWindow::showOrphanedAccountWarning(const UnsyncedAccountSummary &summary)
 {
-    m_parts->message->showError(
-        (summary.unsyncedCount == 1
-             ? tr("1 entry waits here for an earlier account %1, which the server does not have any more.")
-                   .arg(summary.account.username)
-             : tr("%1 entries wait here for an earlier account %2, which the server does not have any more.")
-                   .arg(locale().toString(summary.unsyncedCount), summary.account.username)) +
-        QLatin1Char(' ') + tr("Switch account, in the menu Account, tells how to get at them."));
+    m_message->showError(
+        tr("This device has %Ln unsynced entry(s) from an earlier account “%1” that no longer exists on the "
+           "server. Choose Account > Switch Account to see how to export the data.",
+           nullptr, static_cast<int>(summary.unsyncedCount))
+            .arg(summary.account.username));
 }
 
-QVariantMap MainWindow::saveUiState() const { return saveWindowState(*m_parts); }
+QVariantMap MainWindow::saveUiState() const
+{
+    QVariantMap state = m_browser->splitterState();
+    state[geometryKey] = saveGeometry();
+    state[columnsKey] = m_browser->table().columnLayout().saveState();
+    state[keepRunningKey] = m_actions.keepRunning->isChecked();
+    state[notificationsKey] = m_actions.notifications->isChecked();
+    if (m_hasDetailsPreference)
+        state[detailsVisibleKey] = m_actions.syncDetails->isChecked();
+    return state;
+}
 
-void MainWindow::restoreUiState(const QVariantMap &state) { restoreWindowState(*m_parts, state); }
+void MainWindow::restoreUiState(const QVariantMap &state)
+{
+    restoreGeometry(state.value(geometryKey).toByteArray());
+    fitToScreen(*this);
+    if (state.contains(detailsVisibleKey)) {
+        m_hasDetailsPreference = true;
+        m_actions.syncDetails->setChecked(state.value(detailsVisibleKey).toBool());
+    }
+    m_browser->restoreSplitterState(state);
+    m_browser->table().columnLayout().restoreState(state.value(columnsKey).toStringList());
+    m_actions.keepRunning->setChecked(state.value(keepRunningKey, false).toBool());
+    m_actions.notifications->setChecked(state.value(notificationsKey, true).toBool());
+}
 
 void MainWindow::showAndActivate()
 {
@@ -159,127 +253,125 @@ void MainWindow::quit()
 
 NetworkLabDialog &MainWindow::networkLab()
 {
-    if (!m_parts->lab) {
-        m_parts->lab = new NetworkLabDialog(m_parts->clock, this);
-        connect(m_parts->lab, &NetworkLabDialog::faultsRequested, this, &MainWindow::faultsRequested);
-        connect(m_parts->lab, &NetworkLabDialog::workOfflineRequested, this,
+    if (!m_networkLab) {
+        m_networkLab = new NetworkLabDialog(m_clock, this);
+        connect(m_networkLab, &NetworkLabDialog::faultsRequested, this, &MainWindow::faultsRequested);
+        connect(m_networkLab, &NetworkLabDialog::workOfflineRequested, this,
                 &MainWindow::workOfflineRequested);
-        m_parts->updateNetworkLab();
+        updateNetworkLab();
     }
-    return *m_parts->lab;
+    return *m_networkLab;
 }
 
 DiagnosticsDialog &MainWindow::diagnostics()
 {
-    if (!m_parts->diagnostics)
-        m_parts->diagnostics = new DiagnosticsDialog(this);
-    return *m_parts->diagnostics;
+    if (!m_diagnostics)
+        m_diagnostics = new DiagnosticsDialog(this);
+    return *m_diagnostics;
 }
 
-ImportExportController &MainWindow::importExport() { return *m_parts->importExport; }
+ImportExportController &MainWindow::importExport() { return *m_importExport; }
 
 void MainWindow::entryAdded(const ClientEntryId &id)
 {
-    m_parts->pendingRequest = PendingRequest::None;
-    m_parts->message->clear();
-    if (!m_parts->browser->revealAddedEntry(id))
-        m_parts->message->showSuccess(tr("Saved. The search or a filter hides it from the list."));
-    m_parts->quickEntry->clear();
+    m_pendingRequest = PendingRequest::None;
+    m_message->clear();
+    if (!m_browser->revealAddedEntry(id))
+        m_message->showSuccess(tr("The entry was saved, but the current filter hides it."));
+    m_quickEntry->clear();
 }
 
 void MainWindow::entryEdited(const ClientEntryId &id)
 {
-    m_parts->pendingRequest = PendingRequest::None;
-    m_parts->message->clear();
-    if (EntryEditDialog *editor = m_parts->dialogs->editor(); editor && editor->entryId() == id)
+    m_pendingRequest = PendingRequest::None;
+    m_message->clear();
+    if (EntryEditDialog *editor = m_dialogs->editor(); editor && editor->entryId() == id)
         editor->accept();
 }
 
 void MainWindow::conflictResolved(const ClientEntryId &id)
 {
-    m_parts->pendingRequest = PendingRequest::None;
-    m_parts->message->clear();
-    if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog(); dialog && dialog->entryId() == id)
+    m_pendingRequest = PendingRequest::None;
+    m_message->clear();
+    if (ConflictDialog *dialog = m_dialogs->conflictDialog(); dialog && dialog->entryId() == id)
         dialog->accept();
 }
 
 void MainWindow::requestFailed(const Error &error)
 {
-    const PendingRequest request = std::exchange(m_parts->pendingRequest, PendingRequest::None);
-    if (EntryEditDialog *editor = m_parts->dialogs->editor(); request == PendingRequest::Edit && editor)
+    const PendingRequest request = std::exchange(m_pendingRequest, PendingRequest::None);
+    if (EntryEditDialog *editor = m_dialogs->editor(); request == PendingRequest::Edit && editor)
         editor->showError(errorText(error));
-    else if (ConflictDialog *dialog = m_parts->dialogs->conflictDialog();
+    else if (ConflictDialog *dialog = m_dialogs->conflictDialog();
              request == PendingRequest::Resolve && dialog)
         dialog->showError(errorText(error));
     else if (request == PendingRequest::Add)
-        m_parts->quickEntry->showError(errorText(error));
+        m_quickEntry->showError(errorText(error));
     else
-        m_parts->message->showError(errorText(error));
+        m_message->showError(errorText(error));
 }
 
 void MainWindow::syncFailed(const Error &error)
 {
-    m_parts->syncErrorText = serviceErrorText(error);
-    m_parts->message->showError(m_parts->syncErrorText);
+    m_syncErrorText = serviceErrorText(error);
+    m_message->showError(m_syncErrorText);
 }
 
 void MainWindow::signInFailed(const Error &error)
 {
-    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
         dialog->showError(errorText(error));
     else
-        m_parts->message->showError(errorText(error));
+        m_message->showError(errorText(error));
 }
 
 void MainWindow::askAboutCertificate(const ServerCertificate &certificate)
 {
-    m_parts->dialogs->askAboutCertificate(certificate);
+    m_dialogs->askAboutCertificate(certificate);
 }
 
 void MainWindow::signedIn()
 {
-    m_parts->message->clear();
-    if (SignInDialog *dialog = m_parts->dialogs->signInDialog())
+    m_message->clear();
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
         dialog->accept();
 }
 
 void MainWindow::signOutFailed(const Error &error)
 {
-    if (SignOutDialog *dialog = m_parts->dialogs->signOutDialog())
+    if (SignOutDialog *dialog = m_dialogs->signOutDialog())
         dialog->showError(errorText(error));
     else
-        m_parts->message->showError(errorText(error));
+        m_message->showError(errorText(error));
 }
 
 void MainWindow::showTokenRemovalWarning()
 {
-    m_parts->message->appendError(tr("The previous session could not be removed from this device. Check that "
-                                     "the keychain is unlocked, then restart Daybook to try again."));
+    m_message->appendError(tr("The previous session could not be removed from this device. Check that "
+                              "the keychain is unlocked, then restart Daybook to try again."));
 }
 
 void MainWindow::showRevocationWarning()
 {
-    m_parts->message->appendError(
-        tr("The server did not confirm the sign-out, so the previous session may still "
-           "be valid. To end it, ask the server administrator to reset the password."));
+    m_message->appendError(tr("The server did not confirm the sign-out, so the previous session may still "
+                              "be valid. To end it, ask the server administrator to reset the password."));
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_parts->actions.keepRunning->isChecked() && m_parts->tray->isVisible() &&
-        !m_parts->isSessionEnding) {
+    if (m_actions.keepRunning->isChecked() && m_trayIcon->isVisible() && !m_isSessionEnding) {
         Q_EMIT uiStateChanged();
         event->ignore();
         hide();
     } else {
-        event->setAccepted(m_parts->quit());
+        event->setAccepted(confirmQuit());
     }
 }
 
 void MainWindow::resizeEvent(QResizeEvent *event)
 {
     QMainWindow::resizeEvent(event);
-    m_parts->updateForWidth();
+    updateForWidth();
 }
 
 /// Lets the window's Undo and Redo shortcuts through if the focused line edit has nothing to undo or redo.
@@ -294,6 +386,332 @@ bool MainWindow::eventFilter(QObject *watched, QEvent *event)
     if (isForWindow)
         event->ignore();
     return isForWindow || QMainWindow::eventFilter(watched, event);
+}
+
+Banner *MainWindow::createSignInBanner() const
+{
+    QLabel *label = createWrappingLabel();
+    label->setText(tr(
+        "Your session has expired. Changes are saved on this device and will be synced after you sign in."));
+    auto *button = new QPushButton(tr("Sign In…"));
+    button->setObjectName(QStringLiteral("signInAgainButton"));
+    connect(button, &QPushButton::clicked, m_actions.signIn, &QAction::trigger);
+    auto *banner = new Banner;
+    banner->setupUi(QLatin1StringView("sign-in"), label, button);
+    return banner;
+}
+
+/// Clears the message about the previous action. A sync error stays until syncing resumes.
+void MainWindow::clearTransientMessage()
+{
+    if (m_message->text() != m_syncErrorText)
+        m_message->clear();
+}
+
+void MainWindow::setupUi()
+{
+    setWindowTitle(tr("Daybook"));
+    setWindowIcon(applicationIcon());
+    setContextMenuPolicy(Qt::NoContextMenu); // The default menu could hide the toolbar.
+    auto *central = new QWidget;
+    auto *centralLayout = new QVBoxLayout(central);
+    centralLayout->addWidget(m_quickEntry);
+    centralLayout->addWidget(m_signInBanner);
+    centralLayout->addWidget(m_faultBanner);
+    centralLayout->addWidget(m_message);
+    centralLayout->addWidget(m_browser, 1);
+    setCentralWidget(central);
+    statusBar()->addWidget(m_syncStatusBar, 1);
+    const int titleBarHeight = style()->pixelMetric(QStyle::PM_TitleBarHeight);
+    resize(QSize(960, 640).boundedTo(screen()->availableSize() - QSize(0, titleBarHeight)));
+
+    m_browser->table().addActions({m_actions.edit, m_actions.remove, m_actions.undoDeletion,
+                                   m_actions.copyEntries, m_actions.pasteEntries, m_actions.resolveConflict,
+                                   m_actions.retry, m_actions.sendAsNew, m_actions.discard,
+                                   m_actions.copyDetails, m_actions.syncDetails});
+    // These shortcuts apply only in the table, so that Del in a line edit deletes a character.
+    m_actions.edit->setShortcutContext(Qt::WidgetShortcut);
+    m_actions.remove->setShortcutContext(Qt::WidgetShortcut);
+    m_actions.copyEntries->setShortcutContext(Qt::WidgetShortcut);
+    m_actions.pasteEntries->setShortcutContext(Qt::WidgetShortcut);
+    m_actions.columnsMenu->addActions(m_browser->table().columnLayout().actions());
+    for (QLineEdit *lineEdit : central->findChildren<QLineEdit *>())
+        lineEdit->installEventFilter(this);
+    m_quickEntry->setFocus();
+}
+
+void MainWindow::connectActions()
+{
+    connect(m_actions.newEntry, &QAction::triggered, m_quickEntry,
+            [this] { m_quickEntry->setFocus(Qt::ShortcutFocusReason); });
+    connect(m_actions.importEntries, &QAction::triggered, m_importExport,
+            &ImportExportController::chooseImportFile);
+    connect(m_actions.pasteEntries, &QAction::triggered, this,
+            [this] { m_importExport->importText(QGuiApplication::clipboard()->text()); });
+    connect(m_actions.exportEntries, &QAction::triggered, this,
+            [this] { m_importExport->chooseExportFile(m_viewState.account.username); });
+    connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
+    connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
+    connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
+    connect(m_actions.syncNow, &QAction::triggered, this, [this] {
+        if (m_viewState.connection == ViewState::Connection::SignInAgain)
+            signIn(m_viewState.account);
+        else
+            Q_EMIT syncNowRequested();
+    });
+    connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
+    connect(m_actions.networkLab, &QAction::triggered, this, [this] { showAndActivateDialog(networkLab()); });
+    connect(m_actions.diagnostics, &QAction::triggered, this,
+            [this] { showAndActivateDialog(diagnostics()); });
+    connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
+    connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
+    connect(m_actions.signOut, &QAction::triggered, this, [this] { signOut(); });
+    connect(m_actions.moveLocalEntries, &QAction::triggered, this, [this] {
+        m_dialogs->askAboutLocalEntries(m_viewState.account, m_viewState.localEntryCount, true);
+    });
+    connect(m_actions.certificate, &QAction::triggered, this,
+            [this] { m_dialogs->askAboutCertificate(m_viewState.untrustedCertificate.value()); });
+    connect(m_actions.about, &QAction::triggered, this, [this] {
+        m_dialogs->showInformation(tr("Daybook %1").arg(QStringLiteral(DAYBOOK_VERSION)),
+                                   tr("Track measurements and expenses, online or offline."));
+    });
+    for (const Theme theme : {Theme::System, Theme::Light, Theme::Dark})
+        connect(m_actions.themeAction(theme), &QAction::triggered, this,
+                [this, theme] { Q_EMIT themeSelected(theme); });
+    for (const QAction *action : std::as_const(m_actions.languages))
+        connect(action, &QAction::triggered, this, [this, language = action->data().toString()] {
+            Q_EMIT languageSelected(language);
+            m_dialogs->showInformation(restartNoticeText(language), {});
+        });
+}
+
+void MainWindow::connectViewActions()
+{
+    FilterBar *filterBar = &m_browser->filterBar();
+    using Sync = EntryFilter::Sync;
+    for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
+        connect(m_actions.filterAction(sync), &QAction::triggered, filterBar,
+                [filterBar, sync] { filterBar->setSyncFilter(sync); });
+    connect(filterBar, &FilterBar::filterChanged, this, [this](const EntryFilter &filter) {
+        clearTransientMessage();
+        m_actions.filterAction(filter.sync)->setChecked(true);
+    });
+    connect(m_actions.syncDetails, &QAction::triggered, this, [this] { m_hasDetailsPreference = true; });
+    connect(m_actions.syncDetails, &QAction::toggled, m_browser, &EntryBrowser::setDetailsVisible);
+    TrendPanel *trend = &m_browser->trendPanel();
+    connect(m_actions.chart, &QAction::toggled, trend, &QWidget::setVisible);
+    connect(trend, &TrendPanel::trendRequested, this, &MainWindow::trendRequested);
+    const auto emitChartSettings = [this, trend] {
+        Q_EMIT chartSettingsChanged(m_actions.chart->isChecked(), trend->span());
+    };
+    connect(m_actions.chart, &QAction::toggled, this, emitChartSettings);
+    connect(trend, &TrendPanel::spanChanged, this, emitChartSettings);
+    connect(m_actions.find, &QAction::triggered, filterBar, &FilterBar::focusSearch);
+}
+
+void MainWindow::connectWidgets()
+{
+    connect(m_quickEntry, &QuickEntryBar::saveRequested, this, [this](const EntryFields &fields) {
+        m_pendingRequest = PendingRequest::Add;
+        Q_EMIT addEntryRequested(fields);
+    });
+    connect(m_importExport, &ImportExportController::idle, this, &MainWindow::dismissOutdatedConfirmation);
+    connect(m_importExport, &ImportExportController::succeeded, m_message, &InlineMessage::showSuccess);
+    connect(m_importExport, &ImportExportController::failed, m_message, &InlineMessage::showError);
+    connect(m_dialogs, &DialogController::trustRequested, this, &MainWindow::trustRequested);
+    connect(m_dialogs, &DialogController::moveLocalEntriesRequested, this,
+            &MainWindow::moveLocalEntriesRequested);
+    connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
+            &MainWindow::keepLocalEntriesRequested);
+    connect(m_faultBanner, &FaultBanner::removeAllRequested, this, [this] { Q_EMIT faultsRequested({}); });
+    connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {
+        m_actions.updateForSelection(m_browser->table().selectedCount(), m_browser->availableActions());
+    });
+    connect(m_browser, &EntryBrowser::detailsRequested, this, &MainWindow::detailsRequested);
+    connect(m_browser, &EntryBrowser::readFailed, this,
+            [this](const Error &error) { m_message->showError(readErrorText(error)); });
+    connect(&m_browser->failureSummary(), &FailureSummary::retryCauseRequested, this,
+            &MainWindow::retryCauseRequested);
+    connect(&m_browser->table(), &EntryTableView::badgeClicked, this, [this] {
+        if (m_browser->conflict()) {
+            m_entryActions->resolveConflict();
+            return;
+        }
+        m_hasDetailsPreference = true;
+        m_actions.syncDetails->setChecked(true);
+    });
+}
+
+void MainWindow::connectDesktopIntegration()
+{
+    connect(m_trayIcon, &TrayIcon::openRequested, this, &MainWindow::showAndActivate);
+    connect(m_notificationPolicy, &NotificationPolicy::notificationChanged, this,
+            &MainWindow::notificationChanged);
+    connect(m_actions.notifications, &QAction::toggled, m_notificationPolicy,
+            &NotificationPolicy::setEnabled);
+    for (const QAction *setting : {m_actions.notifications, m_actions.keepRunning})
+        connect(setting, &QAction::triggered, this, &MainWindow::uiStateChanged);
+    connect(qGuiApp, &QGuiApplication::commitDataRequest, this, [this] {
+        m_isSessionEnding = true;
+        // Qt does not report if the logout is canceled, so reset the flag after a while.
+        QTimer::singleShot(std::chrono::minutes(1), this, [this] { m_isSessionEnding = false; });
+    });
+}
+
+void MainWindow::connectEntryActions()
+{
+    connect(m_entryActions, &EntryActions::editorRequested, this, &MainWindow::openEditor);
+    connect(m_entryActions, &EntryActions::conflictDialogRequested, this, &MainWindow::openConflictDialog);
+    connect(m_entryActions, &EntryActions::deleteRequested, this, &MainWindow::deleteEntriesRequested);
+    connect(m_entryActions, &EntryActions::retryRequested, this, &MainWindow::retryRequested);
+    connect(m_entryActions, &EntryActions::undoDeletionRequested, this, &MainWindow::undoDeletionRequested);
+    connect(m_entryActions, &EntryActions::sendAsNewRequested, this, &MainWindow::sendAsNewRequested);
+    connect(m_entryActions, &EntryActions::discardRequested, this, &MainWindow::discardRequested);
+    connect(m_entryActions, &EntryActions::failed, m_message, &InlineMessage::showError);
+
+    const SyncDetailsPanel *panel = &m_browser->detailsPanel();
+    connect(panel, &SyncDetailsPanel::restoreRequested, this, &MainWindow::editEntryRequested);
+    connect(panel, &SyncDetailsPanel::undoDeletionRequested, this, &MainWindow::undoDeletionRequested);
+    connect(panel, &SyncDetailsPanel::retryRequested, this, &MainWindow::retryRequested);
+    connect(panel, &SyncDetailsPanel::sendAsNewRequested, this, &MainWindow::sendAsNewRequested);
+}
+
+void MainWindow::openEditor(const Entry &entry)
+{
+    if (m_dialogs->editor())
+        return;
+    const EntryEditDialog *dialog = m_dialogs->openEditor(entry, m_categories, m_clock);
+    connect(dialog, &EntryEditDialog::saveRequested, this, [this](const EntryEdit &edit) {
+        m_pendingRequest = PendingRequest::Edit;
+        Q_EMIT editEntryRequested(edit);
+    });
+}
+
+void MainWindow::openConflictDialog(const EntryConflict &conflict)
+{
+    if (m_dialogs->conflictDialog())
+        return;
+    const ConflictDialog *dialog = m_dialogs->openConflict(conflict);
+    connect(dialog, &ConflictDialog::resolveRequested, this, [this](const ConflictResolution &resolution) {
+        m_pendingRequest = PendingRequest::Resolve;
+        Q_EMIT resolveRequested(resolution);
+    });
+}
+
+void MainWindow::openSignInDialog(const Account &account, bool hasLocalEntries)
+{
+    if (m_dialogs->signInDialog())
+        return;
+    SignInDialog *dialog = m_dialogs->createSignIn(account, hasLocalEntries);
+    connect(dialog, &SignInDialog::signInRequested, this, &MainWindow::signInRequested);
+    connect(dialog, &SignInDialog::signUpRequested, this, &MainWindow::signUpRequested);
+    connect(dialog, &QDialog::rejected, this, &MainWindow::signInCancelled);
+    Q_EMIT unsyncedAccountsRequested(); // The response affects the size of the dialog.
+    dialog->open();
+}
+
+void MainWindow::openSignOutDialog()
+{
+    if (m_dialogs->signOutDialog())
+        return;
+    const SignOutDialog *dialog = m_dialogs->openSignOut(m_viewState);
+    connect(dialog, &SignOutDialog::syncRequested, this, &MainWindow::syncNowRequested);
+    connect(dialog, &SignOutDialog::signOutRequested, this, &MainWindow::signOutRequested);
+    connect(dialog, &SignOutDialog::discardRequested, this, &MainWindow::discardUnsyncedRequested);
+}
+
+void MainWindow::updateForWidth()
+{
+    m_actions.updateForWidth(width());
+    if (!m_hasDetailsPreference)
+        m_actions.syncDetails->setChecked(width() >= minWidthForDetails);
+}
+
+void MainWindow::updateNetworkLab()
+{
+    if (!m_networkLab)
+        return;
+    if (m_viewState.account.isLocalOnly())
+        m_networkLab->close(); // Network Lab requires an account.
+    m_networkLab->setFaults(m_viewState.faults);
+    m_networkLab->setWorkingOffline(m_viewState.connection == ViewState::Connection::WorkingOffline);
+}
+
+bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
+                              const std::function<void()> &onAccepted, bool discardsInput)
+{
+    const QString warning = m_isSessionEnding ? QString() : pendingWorkWarning(discardsInput);
+    if (warning.isEmpty()) {
+        onAccepted();
+        return true;
+    }
+    showAndActivate();
+    m_leaveConfirmation = m_dialogs->confirm(question, warning, acceptText, onAccepted);
+    m_isWarningOutdated = [this, warning, discardsInput] {
+        return pendingWorkWarning(discardsInput) != warning;
+    };
+    return false;
+}
+
+QString MainWindow::pendingWorkWarning(bool discardsInput) const
+{
+    QStringList warnings;
+    if (m_viewState.isBulkEditRunning)
+        warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
+    warnings << m_importExport->pendingWorkWarning();
+    if (discardsInput && (m_quickEntry->hasUnsavedChanges() ||
+                          (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
+        warnings << tr("Your input has not been saved.");
+    warnings.removeAll(QString());
+    return warnings.join(QLatin1Char(' '));
+}
+
+void MainWindow::dismissOutdatedConfirmation()
+{
+    if (m_leaveConfirmation && m_isWarningOutdated())
+        m_leaveConfirmation->reject();
+}
+
+bool MainWindow::confirmQuit()
+{
+    return confirmLeave(tr("Quit now?"), tr("&Quit"), [this] { quit(); });
+}
+
+void MainWindow::signIn(const Account &account)
+{
+    const bool isLocalOnly = m_viewState.account.isLocalOnly();
+    const auto openDialog = [this, account, isLocalOnly] {
+        const bool hasEntries = m_browser->table().model()->rowCount() > 0;
+        openSignInDialog(account, isLocalOnly && hasEntries);
+    };
+    // The user may sign in to another account, which discards the input.
+    confirmLeave(tr("Sign in now?"), tr("Sign &In"), openDialog, !isLocalOnly);
+}
+
+void MainWindow::signOut()
+{
+    confirmLeave(tr("Sign out now?"), tr("Sign &Out"), [this] {
+        Q_EMIT viewStateRequested();
+        if (!m_viewState.isQueueKnown) {
+            m_message->showError(tr("You are still signed in because Daybook could not check for unsynced "
+                                    "changes. Use Sync > Diagnostics to check the database."));
+            return;
+        }
+        if (m_viewState.queue.unfinished() == 0) {
+            const auto requestSignOut = [this] { Q_EMIT signOutRequested(); };
+            if (m_viewState.connection == ViewState::Connection::Online)
+                requestSignOut();
+            else
+                m_dialogs->confirm(tr("Sign out now?"),
+                                   tr("Signing in again requires a connection to the server. You "
+                                      "will not see the entries of this account until then."),
+                                   tr("Sign &Out"), requestSignOut);
+            return;
+        }
+        openSignOutDialog();
+        Q_EMIT viewStateRequested(); // The open dialog needs the unacknowledged count.
+        Q_EMIT syncNowRequested();
+    });
 }
 
 } // namespace daybook

@@ -3,24 +3,35 @@
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
 #include "ui/chart/axisticks.h"
+#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/translations.h"
 #include "ui/presentation/viewstate.h"
 
 #include <QMainWindow>
+#include <QPointer>
 #include <QStringList>
 #include <QVariantMap>
 
-#include <memory>
+#include <functional>
+
+class QDialog;
 
 namespace daybook {
 
+class Banner;
 class DiagnosticsDialog;
+class DialogController;
+class EntryActions;
+class EntryBrowser;
 class EntryTableModel;
+class FaultBanner;
 class ImportExportController;
+class InlineMessage;
 class NetworkLabDialog;
-struct WindowParts;
+class QuickEntryBar;
+class SyncStatusBar;
+class TrayIcon;
 
 /// The main window: the quick entry bar, the entry browser and the status bar for one account.
 ///
@@ -53,7 +64,7 @@ public:
     /// Sets the chart data. Call this in response to trendRequested() and whenever the data changes.
     void setTrend(const TrendRange &range, const Trend &trend);
     /// Checks \p language in the menu. Does not load translations.
-    void setLanguage(Language language);
+    void setLanguage(const QString &language);
     /// Returns true while the sign-out dialog is open. The dialog needs ViewState::unacknowledgedCount.
     bool isSigningOut() const;
     /// Lists accounts with unsynced changes in the sign-in dialog, in response to
@@ -70,7 +81,9 @@ public:
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
     void restoreUiState(const QVariantMap &state);
+    /// Returns the Network Lab dialog, which is created on first use.
     NetworkLabDialog &networkLab();
+    /// Returns the diagnostics dialog, which is created on first use.
     DiagnosticsDialog &diagnostics();
     ImportExportController &importExport();
 
@@ -117,9 +130,9 @@ Q_SIGNALS:
     void redoRequested();
     void faultsRequested(const QStringList &faults); ///< Replaces all active Network Lab faults.
     void themeSelected(daybook::Theme theme);
-    void languageSelected(daybook::Language language); ///< Takes effect after a restart.
-    void uiStateChanged();                             ///< The result of saveUiState() should be stored.
-    void closed();                                     ///< The application should exit.
+    void languageSelected(const QString &language); ///< Takes effect after a restart.
+    void uiStateChanged();                          ///< The result of saveUiState() should be stored.
+    void closed();                                  ///< The application should exit.
     void notificationChanged(daybook::Notification notification,
                              const QString &text); ///< See NotificationPolicy.
     void trustRequested(const daybook::ServerCertificate &certificate);
@@ -145,7 +158,64 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    std::unique_ptr<WindowParts> m_parts;
+    /// Identifies the form in which requestFailed() shows its error. The application completes each request
+    /// before the user can make another.
+    enum class PendingRequest { None, Add, Edit, Resolve };
+
+    Banner *createSignInBanner() const;
+    void setupUi();
+    void connectActions();
+    void connectViewActions();
+    void connectWidgets();
+    void connectDesktopIntegration();
+    void connectEntryActions();
+
+    void clearTransientMessage();
+    void updateForWidth();
+    void updateNetworkLab();
+
+    void openEditor(const Entry &entry);
+    void openConflictDialog(const EntryConflict &conflict);
+    void openSignInDialog(const Account &account, bool hasLocalEntries);
+    void openSignOutDialog();
+
+    /// Calls \p onAccepted, which may close the current account. Asks \p question first if that would
+    /// interrupt a job or, if \p discardsInput is true, lose unsaved input.
+    /// \returns true if \p onAccepted was called without asking.
+    bool confirmLeave(const QString &question, const QString &acceptText,
+                      const std::function<void()> &onAccepted, bool discardsInput = true);
+    /// Describes the work that closing the account would lose. Returns an empty string if there is none.
+    QString pendingWorkWarning(bool discardsInput) const;
+    /// Closes the message box of confirmLeave() if its warning no longer matches the pending work.
+    void dismissOutdatedConfirmation();
+    bool confirmQuit();
+    void signIn(const Account &account);
+    void signOut();
+
+    const Clock &m_clock;
+    MainWindowActions m_actions;
+    DialogController *m_dialogs = nullptr;
+    ImportExportController *m_importExport = nullptr;
+    QuickEntryBar *m_quickEntry = nullptr;
+    Banner *m_signInBanner = nullptr;
+    FaultBanner *m_faultBanner = nullptr;
+    InlineMessage *m_message = nullptr;
+    EntryBrowser *m_browser = nullptr;
+    EntryActions *m_entryActions = nullptr;
+    SyncStatusBar *m_syncStatusBar = nullptr;
+    TrayIcon *m_trayIcon = nullptr;
+    NotificationPolicy *m_notificationPolicy = nullptr;
+    NetworkLabDialog *m_networkLab = nullptr;
+    DiagnosticsDialog *m_diagnostics = nullptr;
+
+    ViewState m_viewState;
+    QStringList m_categories;
+    QString m_syncErrorText; ///< The last message of syncFailed().
+    PendingRequest m_pendingRequest = PendingRequest::None;
+    QPointer<QDialog> m_leaveConfirmation;
+    std::function<bool()> m_isWarningOutdated;
+    bool m_isSessionEnding = false;      ///< The user is logging out of the desktop.
+    bool m_hasDetailsPreference = false; ///< The user has shown or hidden the Sync Details panel.
 };
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "ui/mainwindow/mainwindowactions.h"
 
 #include "ui/presentation/themedicon.h"
+#include "ui/presentation/translations.h"
 
 #include <QAction>
 #include <QActionGroup>
@@ -52,8 +53,22 @@ constexpr std::array filterTexts = {
     QT_TRANSLATE_NOOP("Menus", "Needs Attent&ion"), QT_TRANSLATE_NOOP("Menus", "&Conflicts")};
 constexpr std::array themeTexts = {QT_TRANSLATE_NOOP("Menus", "&System Default"),
                                    QT_TRANSLATE_NOOP("Menus", "&Light"), QT_TRANSLATE_NOOP("Menus", "&Dark")};
-constexpr std::array languageTexts = {QT_TRANSLATE_NOOP("Menus", "&System Default"), "&English",
-                                      "한국어(&K)"};
+
+QList<QAction *> createLanguageActions(QMainWindow *window)
+{
+    auto *group = new QActionGroup(window);
+    QAction *systemAction = group->addAction(Menus::tr("&System Default"));
+    systemAction->setObjectName(QStringLiteral("systemLanguageAction"));
+    for (const QString &language : availableLanguages()) {
+        QAction *action = group->addAction(nativeLanguageName(language));
+        action->setObjectName(language + QStringLiteral("LanguageAction"));
+        action->setData(language);
+    }
+    for (QAction *action : group->actions())
+        action->setCheckable(true);
+    systemAction->setChecked(true);
+    return group->actions();
+}
 
 } // namespace
 
@@ -126,7 +141,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
           createAction(window, "copy", Menus::tr("Copy Detai&ls"),
                        Menus::tr("Copy IDs, times and error codes, without the contents of the entry"),
                        Qt::CTRL | Qt::SHIFT | Qt::Key_C)),
-      syncDetails(createAction(window, "why", Menus::tr("Sync &Details"),
+      syncDetails(createAction(window, "question", Menus::tr("Sync &Details"),
                                Menus::tr("Show the sync state and history of the selected entry"),
                                Qt::Key_F4)),
       chart(createAction(window, "chart", Menus::tr("C&hart"),
@@ -160,7 +175,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
       filters(createExclusiveActions(window, filterTexts)),
       themes(createExclusiveActions(window, themeTexts)),
-      languages(createExclusiveActions(window, languageTexts))
+      languages(createLanguageActions(window))
 {
     for (size_t i = 0; i < filters.size(); ++i)
         filters[i]->setShortcut(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i));
@@ -205,22 +220,22 @@ void MainWindowActions::setObjectNames() const
     edit->setObjectName(QStringLiteral("editAction"));
     remove->setObjectName(QStringLiteral("removeAction"));
     undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
-    resolveConflict->setObjectName(QStringLiteral("decideAction"));
+    resolveConflict->setObjectName(QStringLiteral("resolveConflictAction"));
     retry->setObjectName(QStringLiteral("retryAction"));
     sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));
     discard->setObjectName(QStringLiteral("discardAction"));
     copyDetails->setObjectName(QStringLiteral("copyDetailsAction"));
-    syncDetails->setObjectName(QStringLiteral("whyAction"));
+    syncDetails->setObjectName(QStringLiteral("syncDetailsAction"));
     chart->setObjectName(QStringLiteral("chartAction"));
     syncNow->setObjectName(QStringLiteral("syncNowAction"));
     workOffline->setObjectName(QStringLiteral("workOfflineAction"));
-    notifications->setObjectName(QStringLiteral("notifyAction"));
+    notifications->setObjectName(QStringLiteral("notificationsAction"));
     networkLab->setObjectName(QStringLiteral("networkLabAction"));
     diagnostics->setObjectName(QStringLiteral("diagnosticsAction"));
     signIn->setObjectName(QStringLiteral("signInAction"));
     signOut->setObjectName(QStringLiteral("signOutAction"));
     switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
-    moveLocalEntries->setObjectName(QStringLiteral("adoptEntriesAction"));
+    moveLocalEntries->setObjectName(QStringLiteral("moveLocalEntriesAction"));
     certificate->setObjectName(QStringLiteral("certificateAction"));
     about->setObjectName(QStringLiteral("aboutAction"));
     columnsMenu->setObjectName(QStringLiteral("columnsMenu"));
@@ -232,9 +247,15 @@ void MainWindowActions::setObjectNames() const
     themeAction(Theme::System)->setObjectName(QStringLiteral("systemThemeAction"));
     themeAction(Theme::Light)->setObjectName(QStringLiteral("lightThemeAction"));
     themeAction(Theme::Dark)->setObjectName(QStringLiteral("darkThemeAction"));
-    languageAction(Language::System)->setObjectName(QStringLiteral("systemLanguageAction"));
-    languageAction(Language::English)->setObjectName(QStringLiteral("englishLanguageAction"));
-    languageAction(Language::Korean)->setObjectName(QStringLiteral("koreanLanguageAction"));
+}
+
+QAction *MainWindowActions::languageAction(const QString &language) const
+{
+    for (QAction *action : languages) {
+        if (action->data().toString() == language)
+            return action;
+    }
+    return languages.first();
 }
 
 void MainWindowActions::addMenus(QMainWindow *window) const
@@ -258,8 +279,7 @@ void MainWindowActions::addMenus(QMainWindow *window) const
     viewMenu->addSeparator();
     viewMenu->addMenu(columnsMenu);
     viewMenu->addMenu(Menus::tr("&Theme"))->addActions(QList<QAction *>(themes.begin(), themes.end()));
-    viewMenu->addMenu(Menus::tr("Lan&guage"))
-        ->addActions(QList<QAction *>(languages.begin(), languages.end()));
+    viewMenu->addMenu(Menus::tr("Lan&guage"))->addActions(languages);
     addMenu(Menus::tr("S&ync"), {{syncNow, workOffline}, {notifications}, {networkLab, diagnostics}});
     addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount}, {moveLocalEntries, certificate}});
     addMenu(Menus::tr("&Help"), {{about}});
@@ -268,7 +288,7 @@ void MainWindowActions::addMenus(QMainWindow *window) const
 void MainWindowActions::addToolBar(QMainWindow *window)
 {
     m_toolBar = window->addToolBar(Menus::tr("Main Toolbar"));
-    m_toolBar->setObjectName(QStringLiteral("tools"));
+    m_toolBar->setObjectName(QStringLiteral("mainToolBar"));
     m_toolBar->setMovable(false);
     m_toolBar->addActions({syncNow, workOffline});
     m_toolBar->addSeparator();

@@ -3,7 +3,6 @@
 #include "models/entry/entrysource.h"
 #include "ui/details/availableactions.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/translations.h"
 #include "ui/presentation/viewstate.h"
 
 #include <array>
@@ -29,7 +28,8 @@ struct MainWindowActions
 
     QAction *filterAction(EntryFilter::Sync sync) const { return filters[static_cast<size_t>(sync)]; }
     QAction *themeAction(Theme theme) const { return themes[static_cast<size_t>(theme)]; }
-    QAction *languageAction(Language language) const { return languages[static_cast<size_t>(language)]; }
+    /// Returns the action for \p language, or the System Default action if the language is not available.
+    QAction *languageAction(const QString &language) const;
 
     QAction *newEntry;
     QAction *importEntries;
@@ -65,7 +65,7 @@ struct MainWindowActions
     QAction *about;
     std::array<QAction *, 4> filters; ///< Indexed by EntryFilter::Sync.
     std::array<QAction *, 3> themes;
-    std::array<QAction *, 3> languages;
+    QList<QAction *> languages; ///< QAction::data() is the language; empty for System Default.
 
 private:
     void setObjectNames() const;

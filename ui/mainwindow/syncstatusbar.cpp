@@ -33,12 +33,6 @@ QString connectionText(ViewState::Connection connection)
     return {};
 }
 
-QString toSentence(QString clause, const QString &advice)
-{
-    clause.replace(0, 1, clause.left(1).toUpper());
-    return advice.isEmpty() ? clause + QLatin1Char('.') : clause + QStringLiteral(". ") + advice;
-}
-
 QString connectionText(const ViewState &viewState)
 {
     return viewState.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
@@ -48,26 +42,29 @@ QString connectionText(const ViewState &viewState)
 /// Explains why syncing is blocked or last failed. Returns an empty string if there is no problem.
 QString connectionToolTip(const ViewState &viewState)
 {
+    const auto withAdvice = [](const QString &sentence, const QString &advice) {
+        return advice.isEmpty() ? sentence : sentence + QLatin1Char(' ') + advice;
+    };
     if (const SyncBlocker blocker = syncBlockerFor(viewState); !blocker.reason.isEmpty())
-        return toSentence(blocker.reason, blocker.advice);
+        return withAdvice(SyncStatusBar::tr("Not syncing: %1.").arg(blocker.reason), blocker.advice);
     if (viewState.lastErrorCode.isEmpty())
         return {};
-    const ProblemText description = problemText(viewState.lastErrorCode);
-    return toSentence(description.reason, description.advice);
+    const ProblemText error = problemText(viewState.lastErrorCode);
+    return withAdvice(SyncStatusBar::tr("Last error: %1.").arg(error.reason), error.advice);
 }
 
 /// Counts pending operations. One entry can have several.
 QString pendingText(const QueueSummary &queue, Instant now)
 {
-    const qint64 count = queue.queued();
+    const int count = static_cast<int>(queue.queued());
     if (count == 0)
         return {};
-    const QString text = count == 1 ? SyncStatusBar::tr("1 change waits")
-                                    : SyncStatusBar::tr("%1 changes wait").arg(QLocale().toString(count));
-    // The timer is too slow for seconds.
-    const bool showsAge = queue.oldestQueuedAt && now - *queue.oldestQueuedAt >= 1min;
-    return showsAge ? SyncStatusBar::tr("%1, oldest %2").arg(text, durationText(now - *queue.oldestQueuedAt))
-                    : text;
+    // The label is refreshed every 10 s, which is too slow to show an age in seconds.
+    if (!queue.oldestQueuedAt || now - *queue.oldestQueuedAt < 1min)
+        return SyncStatusBar::tr("%Ln change(s) pending", nullptr, count);
+    //: %1 is the age of the oldest pending change, for example "5 min".
+    return SyncStatusBar::tr("%Ln change(s) pending for %1", nullptr, count)
+        .arg(durationText(now - *queue.oldestQueuedAt));
 }
 
 /// Counts entries rather than operations, to match the filter chips.
@@ -75,26 +72,29 @@ QString attentionText(const EntryCounts &entries)
 {
     QStringList texts;
     if (entries.needAttention > 0)
-        texts << SyncStatusBar::tr("Needs attention: %1").arg(QLocale().toString(entries.needAttention));
+        texts << SyncStatusBar::tr("%Ln error(s)", nullptr, static_cast<int>(entries.needAttention));
     if (entries.conflicts > 0)
-        texts << SyncStatusBar::tr("Conflicts: %1").arg(QLocale().toString(entries.conflicts));
+        texts << SyncStatusBar::tr("%Ln conflict(s)", nullptr, static_cast<int>(entries.conflicts));
     return texts.join(QLatin1String(", "));
 }
 
 QString attentionToolTip(const QueueSummary &queue, const EntryCounts &entries)
 {
-    const QLocale locale;
+    const auto rejected = static_cast<int>(queue.permanentFailed);
+    const auto conflicts = static_cast<int>(queue.conflict);
+    const auto quarantined = static_cast<int>(queue.quarantined);
+    const auto failing = static_cast<int>(entries.needAttention - queue.needAttention());
     QStringList sentences;
-    if (queue.permanentFailed > 0)
-        sentences
-            << SyncStatusBar::tr("Rejected by the server: %1.").arg(locale.toString(queue.permanentFailed));
-    if (queue.conflict > 0)
-        sentences << SyncStatusBar::tr("In conflict: %1.").arg(locale.toString(queue.conflict));
-    if (queue.quarantined > 0)
-        sentences << SyncStatusBar::tr("Made by a newer version of Daybook: %1.")
-                         .arg(locale.toString(queue.quarantined));
-    if (const qint64 failing = entries.needAttention - queue.needAttention(); failing > 0)
-        sentences << SyncStatusBar::tr("Failing for a day or longer: %1.").arg(locale.toString(failing));
+    if (rejected > 0)
+        sentences << SyncStatusBar::tr("The server rejected %Ln change(s).", nullptr, rejected);
+    if (conflicts > 0)
+        sentences << SyncStatusBar::tr("%Ln change(s) caused a conflict.", nullptr, conflicts);
+    if (quarantined > 0)
+        sentences << SyncStatusBar::tr("A newer version of Daybook made %Ln change(s).", nullptr,
+                                       quarantined);
+    if (failing > 0)
+        sentences << SyncStatusBar::tr("%Ln entry(s) could not be synced for a day or longer.", nullptr,
+                                       failing);
     sentences << SyncStatusBar::tr("Select an entry to see its sync details.");
     return sentences.join(QLatin1Char(' '));
 }
@@ -119,6 +119,7 @@ QString accountText(const Account &account)
 {
     if (account.isLocalOnly())
         return SyncStatusBar::tr("On this device only");
+    //: %1 is the username and %2 is the server address.
     return SyncStatusBar::tr("%1 at %2").arg(account.username, QUrl(account.serverOrigin).authority());
 }
 
@@ -169,7 +170,7 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
 QLabel *SyncStatusBar::addLabel(const QString &name, QLabel *label)
 {
     label->setTextFormat(Qt::PlainText);
-    label->setProperty("fact", name);
+    label->setProperty("caption", name);
     static_cast<QHBoxLayout *>(layout())->addWidget(label);
     return label;
 }
@@ -179,7 +180,7 @@ void SyncStatusBar::updateLabel(QLabel *label, const QString &text, const QStrin
     label->setVisible(!text.isEmpty());
     if (label->text() != text) {
         label->setText(text);
-        label->setAccessibleName(tr("%1: %2").arg(label->property("fact").toString(), text));
+        label->setAccessibleName(tr("%1: %2").arg(label->property("caption").toString(), text));
     }
     label->setToolTip(plainToolTip(toolTip.isEmpty() ? text : toolTip));
 }
@@ -191,9 +192,8 @@ void SyncStatusBar::setViewState(const ViewState &viewState)
     QStringList announcements = announcementsFor(previous, viewState);
     const qint64 failureCount = viewState.queue.needAttention() + viewState.queue.conflict;
     const bool hasIncreased = failureCount > m_announcedFailureCount;
-    const bool shouldAnnounce =
-        hasIncreased && (m_announcedFailureCount == 0 ||
-                         !viewState.isBusy); // While syncing, announce only the first failure.
+    // While syncing, announce only the first failure.
+    const bool shouldAnnounce = hasIncreased && (m_announcedFailureCount == 0 || !viewState.isBusy);
     if (shouldAnnounce)
         announcements.prepend(attentionText(viewState.entryCounts));
     if (shouldAnnounce || !hasIncreased)
@@ -208,10 +208,11 @@ void SyncStatusBar::refresh()
     const QueueSummary &queue = m_viewState.queue;
     updateLabel(m_accountLabel, accountText(m_viewState.account), m_viewState.account.displayName);
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
-    updateLabel(m_activityLabel, m_viewState.receivedCount > 0
-                                     ? tr("Received: %1").arg(locale().toString(m_viewState.receivedCount))
-                                 : m_viewState.isBusy ? tr("Syncing…")
-                                                      : QString());
+    updateLabel(m_activityLabel,
+                m_viewState.receivedCount > 0
+                    ? tr("%Ln entry(s) received", nullptr, static_cast<int>(m_viewState.receivedCount))
+                : m_viewState.isBusy ? tr("Syncing…")
+                                     : QString());
 
     updateLabel(m_queueLabel, pendingText(queue, now));
 

@@ -122,7 +122,7 @@ void FaultEditor::setupUi()
     frequencyRow->addWidget(m_percent);
     addField(frequencyRow, tr("S&eed:"), m_seed);
     frequencyRow->addWidget(m_commandLine, 1);
-    auto *addButton = new QPushButton(themedIcon(QLatin1StringView("E&nable")), tr("Switch o&n"));
+    auto *addButton = new QPushButton(themedIcon(QLatin1StringView("add")), tr("E&nable"));
     addButton->setObjectName(QStringLiteral("addFaultButton"));
     connect(addButton, &QPushButton::clicked, this, [this] { Q_EMIT addRequested(fault()); });
     frequencyRow->addWidget(addButton);

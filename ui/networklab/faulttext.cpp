@@ -140,7 +140,7 @@ QString describeFaultEffect(const ParsedFault &parsed)
                             : status == 409 && parsed.retryAfter ? FaultText::tr("409: operation in progress")
                                                                  : faultStatusText(status));
     if (parsed.retryAfter)
-        text += FaultText::tr(", retry after %1 s").arg(formatFaultNumber(*parsed.retryAfter));
+        text = FaultText::tr("%1, retry after %2 s").arg(text, formatFaultNumber(*parsed.retryAfter));
     return text;
 }
 
@@ -161,9 +161,7 @@ QString faultDescription(const QString &fault)
     if (parsed->percent)
         phrases += FaultText::tr("%1% of requests").arg(formatFaultNumber(*parsed->percent));
     if (parsed->times)
-        phrases += *parsed->times == 1
-                       ? FaultText::tr("1 more time")
-                       : FaultText::tr("%1 more times").arg(formatFaultNumber(*parsed->times));
+        phrases += FaultText::tr("%Ln more time(s)", nullptr, static_cast<int>(*parsed->times));
     if (!parsed->percent && !parsed->times)
         phrases += FaultText::tr("every request");
     if (parsed->seed)

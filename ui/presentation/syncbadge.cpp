@@ -20,35 +20,37 @@ struct BadgeRow
     QLatin1StringView icon;
     Severity severity;
     const char *label;
-    const char *description;
+    const char *description; ///< Used unless stateSentence() has a more specific text.
 };
 
 constexpr std::array badgeRows = {
     BadgeRow{SyncState::Synced, QLatin1StringView("synced"), Severity::Muted, "",
-             QT_TRANSLATE_NOOP("SyncBadge", "Synced: the server has it")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The entry is synced.")},
     BadgeRow{SyncState::Pending, QLatin1StringView("waiting"), Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Pending"),
-             QT_TRANSLATE_NOOP("SyncBadge", "Waiting to be sent, safe on this computer")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The change is saved on this device and is waiting to be sent.")},
     BadgeRow{SyncState::Sending, QLatin1StringView("sending"), Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Sending"),
-             QT_TRANSLATE_NOOP("SyncBadge", "On its way to the server")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The change is being sent.")},
     BadgeRow{SyncState::AwaitingReply, QLatin1StringView("awaiting-reply"), Severity::Warning,
              QT_TRANSLATE_NOOP("SyncBadge", "Awaiting response"),
-             QT_TRANSLATE_NOOP("SyncBadge",
-                               "Not confirmed (the server may have it already, and never takes it twice)")},
+             QT_TRANSLATE_NOOP(
+                 "SyncBadge",
+                 "The server has not confirmed the change yet. Retrying does not create a duplicate.")},
     BadgeRow{SyncState::RetryWaiting, QLatin1StringView("retry-waiting"), Severity::Warning,
-             QT_TRANSLATE_NOOP("SyncBadge", "Will retry"), QT_TRANSLATE_NOOP("SyncBadge", "Waiting")},
+             QT_TRANSLATE_NOOP("SyncBadge", "Will retry"),
+             QT_TRANSLATE_NOOP("SyncBadge", "The change will be sent again.")},
     BadgeRow{SyncState::NeedsAttention, QLatin1StringView("needs-attention"), Severity::Error,
              QT_TRANSLATE_NOOP("SyncBadge", "Needs attention"),
-             QT_TRANSLATE_NOOP("SyncBadge", "The server refused it")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The change was made by a newer version of Daybook.")},
     BadgeRow{SyncState::Conflict, QLatin1StringView("conflict"), Severity::Conflict,
              QT_TRANSLATE_NOOP("SyncBadge", "Conflict"),
-             QT_TRANSLATE_NOOP("SyncBadge", "In conflict with what the server has")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The entry conflicts with the version on the server.")},
     BadgeRow{SyncState::LocalOnly, QLatin1StringView("local-only"), Severity::Muted,
              QT_TRANSLATE_NOOP("SyncBadge", "On this device"),
-             QT_TRANSLATE_NOOP("SyncBadge",
-                               "On this computer only, since it was recorded without an account. What "
-                               "you record while you are signed in is synced")},
+             QT_TRANSLATE_NOOP(
+                 "SyncBadge",
+                 "The entry is stored only on this device because it was created without an account.")},
 };
 
 const BadgeRow &badgeRow(SyncState state)
@@ -77,33 +79,14 @@ bool isAwaitingAttempt(const SyncStatus &status)
            status.state == SyncState::RetryWaiting || isStillRetried(status);
 }
 
-/// Why it waits and for how long; empty where there is nothing to say about that.
-QString delayText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
+QString stateSentence(const SyncStatus &status)
 {
-    QStringList clauses;
-    if (isAwaitingAttempt(status) && !blocker.reason.isEmpty())
-        clauses << blocker.reason;
-    if (const std::optional<Instant> attemptTime = nextAttemptTime(status, blocker))
-        clauses << countdownText(*attemptTime, now);
-    return clauses.join(SyncBadge::tr(", "));
-}
-
-/// What went wrong stands behind a colon where it is the reason for the state, else in a sentence of its own.
-BadgeText withLastError(const QString &sentence, const SyncStatus &status, const SyncBlocker &blocker)
-{
-    const bool isBlocked = isAwaitingAttempt(status) && !blocker.reason.isEmpty();
-    if (status.errorCode.isEmpty())
-        return {sentence + QLatin1Char('.'), isBlocked ? blocker.advice : QString()};
-    const ProblemText description = problemText(status.errorCode);
-    if (!isAwaitingAttempt(status) &&
-        (status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict))
-        return {SyncBadge::tr("%1: %2.").arg(sentence, description.reason), description.advice};
-    if (!isBlocked)
-        return {SyncBadge::tr("%1. Last time: %2.").arg(sentence, description.reason), description.advice};
-    const bool isDuplicate = blocker.reason.endsWith(description.reason);
-    return {isDuplicate ? sentence + QLatin1Char('.')
-                        : SyncBadge::tr("%1. Last time: %2.").arg(sentence, description.reason),
-            blocker.advice};
+    if (status.errorCode == clientcode::cancelRequested)
+        return SyncBadge::tr("The discarded or replaced change may have reached the server. Daybook will "
+                             "check with the server.");
+    if (isStillRetried(status))
+        return SyncBadge::tr("The change has been failing for a day or longer. Daybook keeps retrying.");
+    return SyncBadge::tr(badgeRow(status.state).description);
 }
 
 SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fallbackCode)
@@ -119,8 +102,7 @@ SyncBlocker pauseBlocker(const ViewState &viewState)
     const bool isAccountMismatch = viewState.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
     const ProblemText description =
         problemText(isAccountMismatch ? viewState.lastErrorCode : QStringLiteral("STORE_FAILED"));
-    return {SyncBadge::tr("syncing is paused, since %1").arg(description.reason), description.advice,
-            viewState.nextAttemptAt, isAccountMismatch};
+    return {description.reason, description.advice, viewState.nextAttemptAt, isAccountMismatch};
 }
 
 } // namespace
@@ -130,18 +112,17 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
     using Connection = ViewState::Connection;
     switch (viewState.connection) {
     case Connection::WorkingOffline:
-        return {SyncBadge::tr("nothing is sent while you work offline"),
-                SyncBadge::tr("Switch off Work offline to sync."),
+        return {SyncBadge::tr("you are working offline"),
+                SyncBadge::tr("Turn off Work Offline to resume syncing."),
                 {},
                 true};
-    case Connection::SignInAgain:
-        return {SyncBadge::tr("nothing is sent before you sign in again"), {}, {}, true};
+    case Connection::SignInAgain: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
     case Connection::Paused: return pauseBlocker(viewState);
     case Connection::NoAccount: return {};
     default: break;
     }
     if (viewState.queue.blockedUntil)
-        return {SyncBadge::tr("the server needs a pause"), {}, viewState.queue.blockedUntil, false};
+        return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.blockedUntil, false};
     if (viewState.connection == Connection::Offline)
         return connectionBlocker(viewState, clientcode::notReachable);
     if (viewState.connection == Connection::ServerNotResponding)
@@ -180,20 +161,26 @@ QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blo
 
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
-    if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty())
-        return {SyncBadge::tr("Made by a newer version of Daybook and kept for it."),
+    if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty()) // Quarantined.
+        return {SyncBadge::tr(badgeRow(status.state).description),
                 SyncBadge::tr("Install the latest version of Daybook.")};
-    const bool isCancelRequested = status.errorCode == clientcode::cancelRequested;
-    QString sentence =
-        isCancelRequested
-            ? SyncBadge::tr("The change you discarded or replaced may have reached the server, which "
-                            "will be asked")
-        : isStillRetried(status)
-            ? SyncBadge::tr("It has not gone through for a day or longer, and is still tried")
-            : SyncBadge::tr(badgeRow(status.state).description);
-    if (const QString delay = delayText(status, now, blocker); !delay.isEmpty())
-        sentence = SyncBadge::tr("%1: %2").arg(sentence, delay);
-    return withLastError(sentence, isCancelRequested ? SyncStatus{status.state, {}, {}} : status, blocker);
+
+    const bool hasError = !status.errorCode.isEmpty() && status.errorCode != clientcode::cancelRequested;
+    const ProblemText error = hasError ? problemText(status.errorCode) : ProblemText();
+    if (hasError && status.state == SyncState::Conflict)
+        return {SyncBadge::tr("The entry has a conflict: %1.").arg(error.reason), error.advice};
+    if (hasError && status.state == SyncState::NeedsAttention && !isStillRetried(status))
+        return {SyncBadge::tr("The server rejected the change: %1.").arg(error.reason), error.advice};
+
+    QStringList sentences{stateSentence(status)};
+    const bool isBlocked = isAwaitingAttempt(status) && !blocker.reason.isEmpty();
+    if (isBlocked)
+        sentences << SyncBadge::tr("Not syncing: %1.").arg(blocker.reason);
+    if (hasError && !(isBlocked && blocker.reason == error.reason))
+        sentences << SyncBadge::tr("Last error: %1.").arg(error.reason);
+    if (const std::optional<Instant> attemptTime = nextAttemptTime(status, blocker))
+        sentences << countdownText(*attemptTime, now);
+    return {sentences.join(QLatin1Char(' ')), isBlocked ? blocker.advice : error.advice};
 }
 
 QString badgeToolTip(const SyncStatus &status, Instant now, const SyncBlocker &blocker)

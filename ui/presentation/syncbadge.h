@@ -10,7 +10,7 @@ namespace daybook {
 /// A condition that prevents all entries from being sent, such as working offline.
 struct SyncBlocker
 {
-    QString reason;                 ///< Empty if nothing blocks syncing.
+    QString reason;                 ///< A clause like ProblemText::reason; empty if nothing blocks syncing.
     QString advice{};               ///< A sentence for the user; may be empty.
     std::optional<Instant> until{}; ///< The time of the next attempt, if known.
     bool needsUserAction = false;   ///< True if waiting does not end the condition.

@@ -66,7 +66,14 @@ bool isDark(const QPalette &palette)
 class DaybookStyle final : public QProxyStyle
 {
 public:
-    DaybookStyle() : QProxyStyle(QStringLiteral("fusion")) {}
+    explicit DaybookStyle(const QString &desktopStyleName)
+        : QProxyStyle(QStringLiteral("fusion")),
+          m_desktopStyleName(desktopStyleName)
+    {
+    }
+
+    /// Returns the name of the style that this style replaced.
+    QString desktopStyleName() const { return m_desktopStyleName; }
 
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                   QStyleHintReturn *data) const override
@@ -79,7 +86,7 @@ public:
     QIcon standardIcon(StandardPixmap icon, const QStyleOption *option, const QWidget *widget) const override
     {
         switch (icon) {
-        case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("why"), Severity::Information);
+        case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("question"), Severity::Information);
         case SP_MessageBoxWarning: return themedIcon(QLatin1StringView("needs-attention"), Severity::Warning);
         // Fusion's versions of these icons load all image plugins at startup and are invisible on dark
         // palettes.
@@ -118,6 +125,8 @@ private:
         option.palette.setColor(QPalette::Window, color);
         QProxyStyle::drawPrimitive(element, &option, painter, widget);
     }
+
+    QString m_desktopStyleName;
 };
 
 } // namespace
@@ -156,11 +165,17 @@ QPalette darkPalette()
 
 void applyTheme(Theme theme)
 {
-    if (!dynamic_cast<const DaybookStyle *>(QApplication::style()))
-        QApplication::setStyle(new DaybookStyle);
-    QApplication::setPalette(QPalette()); // Restores the system palette.
-    const bool useDark = theme == Theme::Dark || (theme == Theme::System && isDark(QApplication::palette()));
-    QApplication::setPalette(useDark ? darkPalette() : lightPalette());
+    const auto *daybookStyle = dynamic_cast<const DaybookStyle *>(QApplication::style());
+    if (theme == Theme::System) {
+        if (daybookStyle)
+            QApplication::setStyle(daybookStyle->desktopStyleName());
+        QApplication::setPalette(QPalette()); // A palette without explicit colors follows the desktop.
+        return;
+    }
+    // Native styles may ignore a custom palette.
+    if (!daybookStyle)
+        QApplication::setStyle(new DaybookStyle(QApplication::style()->name()));
+    QApplication::setPalette(theme == Theme::Dark ? darkPalette() : lightPalette());
 }
 
 } // namespace daybook

@@ -4,7 +4,8 @@
 
 namespace daybook {
 
-/// The color scheme of the application.
+/// The look of the application. System uses the desktop's style and palette; Light and Dark use Fusion with
+/// Daybook's palettes.
 enum class Theme { System, Light, Dark };
 
 QPalette lightPalette();

@@ -70,11 +70,12 @@ QString preciseDurationText(Milliseconds duration)
 QString countdownText(Instant instant, Instant now)
 {
     if (instant <= now)
-        return TimeText::tr("next try at any moment");
+        return TimeText::tr("The next attempt starts shortly.");
     if (instant - now > minutes(1))
-        return TimeText::tr("next try in %1, at %2").arg(durationText(instant - now), timeText(instant, now));
+        return TimeText::tr("The next attempt is in %1, at %2.")
+            .arg(durationText(instant - now), timeText(instant, now));
     // Round up, so that the countdown never shows 0 s.
-    return TimeText::tr("next try in %1 s").arg(ceil<seconds>(instant - now).count());
+    return TimeText::tr("The next attempt is in %1 s.").arg(ceil<seconds>(instant - now).count());
 }
 
 } // namespace daybook

@@ -17,8 +17,8 @@ QString timeText(Instant instant, Instant now);
 QString preciseTimeText(Instant instant, Instant now);
 /// Like durationText(), but uses tenths of a second or milliseconds below ten seconds.
 QString preciseDurationText(Milliseconds duration);
-/// Returns a sentence that says when the next attempt starts. Includes the time of day if \p instant is more
-/// than a minute away.
+/// Describes the start time of the next attempt in one sentence. Includes the time of day if \p instant is
+/// more than a minute away.
 QString countdownText(Instant instant, Instant now);
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "ui/presentation/translations.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QLocale>
 #include <QTranslator>
 
@@ -8,55 +9,79 @@ namespace daybook {
 
 namespace {
 
-/// English texts are those of the code.
-bool isKorean(Language language)
+/// The language of the strings in the code. Its translation file contains only plural forms.
+constexpr QLatin1StringView sourceLanguage("en");
+constexpr QLatin1StringView translationsFolder(":/daybook/translations");
+constexpr QLatin1StringView daybookPrefix("daybook_");
+
+QString effectiveLanguage(const QString &language)
 {
-    const bool isSystem = language == Language::System;
-    return (isSystem ? preferredLanguage(QLocale::system().uiLanguages()) : language) == Language::Korean;
+    return availableLanguages().contains(language) ? language
+                                                   : preferredLanguage(QLocale::system().uiLanguages());
 }
 
-bool loadTranslation(QTranslator &translator, const char *name)
+void installTranslation(const QString &name)
 {
-    return translator.load(QStringLiteral(":/daybook/translations/%1.qm").arg(QLatin1StringView(name)));
+    auto *translator = new QTranslator(qApp);
+    if (translator->load(name, translationsFolder))
+        QCoreApplication::installTranslator(translator);
 }
 
 } // namespace
 
-void applyLanguage(Language language)
+QStringList availableLanguages()
 {
-    if (language != Language::System)
-        QLocale::setDefault(QLocale(language == Language::Korean ? QLocale::Korean : QLocale::English,
-                                    QLocale::system().territory()));
-    qDeleteAll(qApp->findChildren<QTranslator *>());
-    if (!isKorean(language))
-        return;
-    for (const char *name : {"qtbase_ko", "daybook_ko"}) {
-        auto *translator = new QTranslator(qApp);
-        if (loadTranslation(*translator, name))
-            QCoreApplication::installTranslator(translator);
-    }
+    QStringList languages;
+    for (const QFileInfo &file :
+         QDir(translationsFolder).entryInfoList({daybookPrefix + QStringLiteral("*")}))
+        languages << file.baseName().mid(daybookPrefix.size());
+    return languages;
 }
 
-Language preferredLanguage(const QStringList &names)
+QString nativeLanguageName(const QString &language)
 {
-    for (const QString &name : names) {
-        switch (QLocale(name).language()) {
-        case QLocale::Korean: return Language::Korean;
-        case QLocale::English: return Language::English;
-        default: break;
+    // QLocale would return "American English".
+    return language == sourceLanguage ? QStringLiteral("English") : QLocale(language).nativeLanguageName();
+}
+
+QString preferredLanguage(const QStringList &uiLanguages)
+{
+    const QStringList available = availableLanguages();
+    for (const QString &uiLanguage : uiLanguages) {
+        const QString localeName = QLocale(uiLanguage).name();
+        for (const QString &candidate : {localeName, localeName.section(QLatin1Char('_'), 0, 0)}) {
+            if (available.contains(candidate))
+                return candidate;
         }
     }
-    return Language::English;
+    return sourceLanguage;
 }
 
-QString restartNoticeText(Language language)
+void applyLanguage(const QString &language)
 {
-    constexpr auto *text =
-        QT_TRANSLATE_NOOP("Language", "Daybook uses this language from its next start on.");
+    const QString effective = effectiveLanguage(language);
+    if (effective == language) {
+        const QLocale locale(language);
+        const bool hasTerritory = language.contains(QLatin1Char('_'));
+        QLocale::setDefault(hasTerritory ? locale
+                                         : QLocale(locale.language(), QLocale::system().territory()));
+    }
+    qDeleteAll(qApp->findChildren<QTranslator *>());
+    // The translator installed last is searched first, so the English plurals are the fallback.
+    installTranslation(daybookPrefix + QString(sourceLanguage));
+    if (effective != sourceLanguage) {
+        installTranslation(QStringLiteral("qtbase_") + effective);
+        installTranslation(daybookPrefix + effective);
+    }
+}
+
+QString restartNoticeText(const QString &language)
+{
+    constexpr auto *sourceText = QT_TRANSLATE_NOOP("Language", "Restart Daybook to change the language.");
     QTranslator translator;
-    return isKorean(language) && loadTranslation(translator, "daybook_ko")
-               ? translator.translate("Language", text)
-               : QString::fromUtf8(text);
+    const bool isLoaded = translator.load(daybookPrefix + effectiveLanguage(language), translationsFolder);
+    const QString text = isLoaded ? translator.translate("Language", sourceText) : QString();
+    return text.isEmpty() ? QString::fromUtf8(sourceText) : text;
 }
 
 } // namespace daybook

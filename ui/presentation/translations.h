@@ -2,19 +2,28 @@
 
 #include <QStringList>
 
+// A language is identified by the locale name in the name of its translation file, for example "en" for
+// resources/translations/daybook_en.ts. An empty or unknown name selects the system language.
+
 namespace daybook {
 
-/// What the texts of the window are written in.
-enum class Language { System, English, Korean };
+/// Returns the languages whose translations are embedded in the program, in alphabetical order.
+QStringList availableLanguages();
 
-/// Texts are made in this language from now on; those that exist stay as they are. Unless it is the system's
-/// choice, days and numbers are written its way, too.
-void applyLanguage(Language language);
+/// Returns the name of \p language in that language.
+QString nativeLanguageName(const QString &language);
 
-/// The first of \p names, as systems list them, that there are texts in; English where there is none.
-Language preferredLanguage(const QStringList &names);
+/// Returns the first available language that matches one of \p uiLanguages, or English if there is none.
+///
+/// \p uiLanguages has the format of QLocale::uiLanguages().
+QString preferredLanguage(const QStringList &uiLanguages);
 
-/// That it is the window's from the next start on, said in that language itself.
-QString restartNoticeText(Language language);
+/// Installs the translators for \p language. Existing widgets are not retranslated.
+///
+/// An explicitly selected language also becomes the default locale for dates and numbers.
+void applyLanguage(const QString &language);
+
+/// Returns the notice that a language change requires a restart, translated into \p language.
+QString restartNoticeText(const QString &language);
 
 } // namespace daybook

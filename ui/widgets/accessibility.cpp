@@ -7,7 +7,7 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView announcerObjectName("voice");
+constexpr QLatin1StringView announcerObjectName("announcer");
 
 QAccessibleInterface *createAnnouncerInterface(const QString &, QObject *object)
 {

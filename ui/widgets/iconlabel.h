@@ -11,7 +11,8 @@ class IconLabel final : public QWidget
     Q_OBJECT
 
 public:
-    explicit IconLabel(QIcon icon = {}, QWidget *parent = nullptr);
+    explicit IconLabel(QWidget *parent = nullptr) : IconLabel(QIcon(), parent) {}
+    explicit IconLabel(QIcon icon, QWidget *parent = nullptr);
     void setIcon(const QIcon &icon);
     QSize sizeHint() const override;
 

@@ -20,7 +20,8 @@ class InlineMessage final : public QWidget
 public:
     enum class CloseMode { NoCloseButton, CloseButton };
 
-    explicit InlineMessage(CloseMode closeMode = CloseMode::NoCloseButton, QWidget *parent = nullptr);
+    explicit InlineMessage(QWidget *parent = nullptr) : InlineMessage(CloseMode::NoCloseButton, parent) {}
+    explicit InlineMessage(CloseMode closeMode, QWidget *parent = nullptr);
     QString text() const;
     /// Shows the error \p text with a button for each of \p suggestions. The buttons follow \p field in the
     /// tab order.

@@ -17,7 +17,7 @@ struct SaveFile
     Q_DECLARE_TR_FUNCTIONS(SaveFile)
 };
 
-constexpr QLatin1StringView overwritePromptName("replace");
+constexpr QLatin1StringView overwritePromptName("overwritePrompt");
 
 /// Returns `csv` for `CSV files (*.csv)`.
 QString suffixOfFilter(const QString &filter)

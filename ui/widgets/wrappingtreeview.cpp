@@ -91,7 +91,6 @@ WrappingTreeView::WrappingTreeView(QWidget *parent) : QTreeView(parent)
     setEditTriggers(NoEditTriggers);
     setExpandsOnDoubleClick(true);
     setIndentation(style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this));
-    setAccessibleName(tr("Operations and attempts"));
 }
 
 void WrappingTreeView::setModel(QAbstractItemModel *model)

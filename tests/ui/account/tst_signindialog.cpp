@@ -107,7 +107,7 @@ private Q_SLOTS:
         dialog.setUnsyncedAccounts({summary("ana", "https://one.example", 1),
                                     summary("ana", "https://two.example", 2),
                                     summary("bob", "https://two.example", 3)});
-        const auto buttons = visibleChildren<QPushButton>(dialog, "keptWorkButton");
+        const auto buttons = visibleChildren<QPushButton>(dialog, "unsyncedAccountButton");
         QCOMPARE(buttons.size(), 3);
         VERIFY_CONTAINS(buttons[0]->text(), "1", "ana", "https://one.example");
         VERIFY_CONTAINS(buttons[1]->text(), "2", "ana", "https://two.example");
@@ -133,9 +133,10 @@ private Q_SLOTS:
                 });
             };
             QVERIFY(!isCommandVisible());
-            buttonTexts << childNamed<QPushButton>(dialog, "keptWorkButton")->text();
+            buttonTexts << childNamed<QPushButton>(dialog, "unsyncedAccountButton")->text();
             VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
-            childNamed<QPushButton>(dialog, isReplaced ? "keptWorkButton" : "cannotSignInButton")->click();
+            childNamed<QPushButton>(dialog, isReplaced ? "unsyncedAccountButton" : "cannotSignInButton")
+                ->click();
             QVERIFY(isCommandVisible());
             QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // The form is not prefilled.
         }

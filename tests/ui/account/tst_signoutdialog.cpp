@@ -90,7 +90,7 @@ private Q_SLOTS:
         struct Queue
         {
             int pending;
-            int unanswered;
+            int unacknowledged;
             int rejected;
             int conflicts;
         };
@@ -104,7 +104,7 @@ private Q_SLOTS:
             m_state.queue.pending = queue.pending;
             m_state.queue.permanentFailed = queue.rejected;
             m_state.queue.conflict = queue.conflicts;
-            m_state.unacknowledgedCount = queue.unanswered;
+            m_state.unacknowledgedCount = queue.unacknowledged;
             m_dialog->setViewState(m_state);
             const QString hint = button(qPrintable(choice))->accessibleDescription();
             QVERIFY(!hint.isEmpty() && showsText(hint));
@@ -113,7 +113,7 @@ private Q_SLOTS:
             variants += QLatin1Char(char('A' + hints.indexOf(hint)));
             VERIFY_CONTAINS(button("keepRadioButton")->text(), "ana");
             VERIFY_CONTAINS(button("keepRadioButton")->accessibleDescription(), "ana");
-            if (queue.unanswered > 0)
+            if (queue.unacknowledged > 0)
                 VERIFY_CONTAINS(button("discardRadioButton")->accessibleDescription(), "ana");
             QCOMPARE(visibleText(*m_dialog, "syncStatusLabel").isEmpty(), queue.pending == 0);
             QCOMPARE(progress()->isVisible(), queue.pending > 0);

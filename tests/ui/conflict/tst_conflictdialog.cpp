@@ -50,11 +50,11 @@ private Q_SLOTS:
     void keepsLocalServerOrBothVersions()
     {
         open(editConflict());
-        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
-        QVERIFY(button("keepMineButton")->isChecked());
+        QTest::mouseClick(button("keepLocalButton"), Qt::LeftButton);
+        QVERIFY(button("keepLocalButton")->isChecked());
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.local, {}}));
-        QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
-        QVERIFY(!button("keepMineButton")->isChecked());
+        QTest::mouseClick(button("keepServerButton"), Qt::LeftButton);
+        QVERIFY(!button("keepLocalButton")->isChecked());
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, {}}));
         QTest::mouseClick(button("keepBothButton"), Qt::LeftButton);
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, m_conflict.local}));
@@ -83,9 +83,9 @@ private Q_SLOTS:
         QVERIFY(areDistinct(optionTexts()));
         QCOMPARE(numbersIn(optionTexts()[isDeletedLocally ? 0 : 1]),
                  QString()); // The deleted side has no value.
-        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
+        QTest::mouseClick(button("keepLocalButton"), Qt::LeftButton);
         QCOMPARE(save().fields, conflict.local);
-        QTest::mouseClick(button("keepTheirsButton"), Qt::LeftButton);
+        QTest::mouseClick(button("keepServerButton"), Qt::LeftButton);
         QCOMPARE(save().fields, conflict.remote);
     }
 
@@ -99,8 +99,8 @@ private Q_SLOTS:
         QStringList serverTexts;
         for (const EntryConflict &conflict : {editConflict(), deletedLocally, deletedOnServer}) {
             const ConflictDialog dialog(conflict);
-            localTexts << childNamed<QPushButton>(dialog, "keepMineButton")->text();
-            serverTexts << childNamed<QPushButton>(dialog, "keepTheirsButton")->text();
+            localTexts << childNamed<QPushButton>(dialog, "keepLocalButton")->text();
+            serverTexts << childNamed<QPushButton>(dialog, "keepServerButton")->text();
         }
         QVERIFY(areDistinct(localTexts));
         QVERIFY(areDistinct(serverTexts));
@@ -131,7 +131,7 @@ private Q_SLOTS:
     void disablesSaveWhenAlreadyResolved()
     {
         open(editConflict());
-        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
+        QTest::mouseClick(button("keepLocalButton"), Qt::LeftButton);
         m_dialog->setConflict({});
         QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(m_dialog->isVisible()); // Closing could send a click to the window behind the dialog.
@@ -142,7 +142,7 @@ private Q_SLOTS:
     void resumesWhenConflictReappears()
     {
         open(editConflict());
-        QTest::mouseClick(button("keepMineButton"), Qt::LeftButton);
+        QTest::mouseClick(button("keepLocalButton"), Qt::LeftButton);
         m_dialog->setConflict({});
         EntryConflict other = editConflict();
         other.id = SyntheticEntrySource::entry(2).id;
@@ -157,8 +157,8 @@ private Q_SLOTS:
     {
         open(editConflict());
         QSignalSpy requests(m_dialog.get(), &ConflictDialog::resolveRequested);
-        QTest::keySequence(m_dialog.get(), QKeySequence::mnemonic(button("keepMineButton")->text()));
-        WAIT_VERIFY(button("keepMineButton")->isChecked());
+        QTest::keySequence(m_dialog.get(), QKeySequence::mnemonic(button("keepLocalButton")->text()));
+        WAIT_VERIFY(button("keepLocalButton")->isChecked());
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
         QCOMPARE(requests.size(), 1);
         findOption("72.4")->setFocus();

@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(labelText("adviceLabel"), QStringLiteral("Check it."));
         QVERIFY(countdownTimer()->isActive());
         QVERIFY(visibleButtons().contains(QStringLiteral("retryButton")));
-        m_panel->setBlocker({QStringLiteral("nothing is sent while you work offline"), {}, {}, true});
+        m_panel->setBlocker({QStringLiteral("you are working offline"), {}, {}, true});
         QVERIFY(!countdownTimer()->isActive());
         QVERIFY(!visibleButtons().contains(QStringLiteral("retryButton")));
     }

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QTest::keyClick(metricsTree(), Qt::Key_Down, Qt::ShiftModifier);
         QTest::keyClick(metricsTree(), Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QApplication::clipboard()->text(),
-                 QStringLiteral("Figure 9\t9\tfigure_9\nGroup 1\nFigure 10\t10\tfigure_10\n"));
+                 QStringLiteral("Metric 9\t9\tmetric_9\nGroup 1\nMetric 10\t10\tmetric_10\n"));
     }
 
     void showsProgressWhileVerifying()
@@ -148,7 +148,7 @@ private Q_SLOTS:
     void savesReportToChosenPath()
     {
         const QTemporaryDir folder;
-        const QString path = folder.filePath(QStringLiteral("mine.txt"));
+        const QString path = folder.filePath(QStringLiteral("report.txt"));
         QSignalSpy save(m_dialog.get(), &DiagnosticsDialog::saveReportRequested);
         click("saveReportButton");
         auto *fileDialog = m_dialog->findChild<QFileDialog *>();
@@ -189,8 +189,8 @@ private:
     {
         QList<DiagnosticMetric> metrics;
         for (int i = 0; i < 30; ++i)
-            metrics.append({QStringLiteral("Group %1").arg(i / 10), QStringLiteral("Figure %1").arg(i),
-                            QString::number(i + offset), QStringLiteral("figure_%1").arg(i)});
+            metrics.append({QStringLiteral("Group %1").arg(i / 10), QStringLiteral("Metric %1").arg(i),
+                            QString::number(i + offset), QStringLiteral("metric_%1").arg(i)});
         return metrics;
     }
     QTreeWidget *metricsTree() const { return m_dialog->findChild<QTreeWidget *>(); }

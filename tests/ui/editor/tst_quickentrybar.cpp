@@ -136,6 +136,8 @@ private Q_SLOTS:
         QVERIFY(!error()->text().isEmpty());
         for (const QString &part : parts)
             VERIFY_CONTAINS(error()->text(), part);
+        if (typedValue == QLatin1StringView("abc")) // The message gives an example, but no limit.
+            QCOMPARE(numbersIn(error()->text()), QStringLiteral("72.5"));
         if (typedValue.isEmpty()) // No limit was exceeded.
             QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
@@ -209,8 +211,10 @@ private Q_SLOTS:
     {
         const auto text = [](const TimestampEdit &edit) { return edit.findChild<QDateTimeEdit *>()->text(); };
         m_clock.advance(std::chrono::ceil<std::chrono::minutes>(m_clock.now() + 1ms) - m_clock.now() - 50ms);
-        TimestampEdit edited(m_clock);
-        TimestampEdit untouched(m_clock);
+        TimestampEdit edited;
+        TimestampEdit untouched;
+        edited.setClock(m_clock);
+        untouched.setClock(m_clock);
         edited.followClock();
         untouched.followClock(); // This widget's timer fires after the first widget's timer.
         auto *field = edited.findChild<QLineEdit *>();
@@ -227,7 +231,7 @@ private Q_SLOTS:
     void acceptsMaximumTimeInAnyZone() // The maximum also determines the field's width.
     {
         qputenv("TZ", "Asia/Seoul");
-        const TimestampEdit time(m_clock);
+        const TimestampEdit time;
         qputenv("TZ", "UTC");
         auto *edit = time.findChild<QDateTimeEdit *>();
         edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::newRow("F2") << press(Qt::Key_F2);
         QTest::newRow("shortcut") << press(Qt::Key_J, Qt::ControlModifier);
         QTest::newRow("menu") << Trigger(
-            [](WindowFixture &fixture) { fixture.action("decideAction").trigger(); });
+            [](WindowFixture &fixture) { fixture.action("resolveConflictAction").trigger(); });
         QTest::newRow("badge") << Trigger([](WindowFixture &fixture) {
             const QModelIndex badge = fixture.table().model()->index(0, EntryTableModel::Badge);
             QTest::mouseClick(fixture.table().viewport(), Qt::LeftButton, {},
@@ -72,7 +72,7 @@ private Q_SLOTS:
 
     void conflictDialogStaysOpenAfterFailure()
     {
-        m_fixture->action("decideAction").trigger();
+        m_fixture->action("resolveConflictAction").trigger();
         const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
         Q_EMIT dialog->resolveRequested({SyntheticEntrySource::idAt(1), 4, {}, {}});
         window().requestFailed({ErrorKind::DiskFull, {}});
@@ -85,10 +85,10 @@ private Q_SLOTS:
         entry.server = ServerState{QStringLiteral("s"), 5, entry.fields, false};
         put(entry);
         texts << message->text();
-        QVERIFY(childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
+        QVERIFY(childNamed<QAbstractButton>(*dialog, "keepLocalButton")->isEnabled());
         put(SyntheticEntrySource::entry(1));
         texts << message->text();
-        QVERIFY(!childNamed<QAbstractButton>(*dialog, "keepMineButton")->isEnabled());
+        QVERIFY(!childNamed<QAbstractButton>(*dialog, "keepLocalButton")->isEnabled());
         QVERIFY(!texts.contains(QString()));
         QCOMPARE(texts.removeDuplicates(), 0);
         QVERIFY(dialog && dialog->isVisible());
@@ -96,9 +96,9 @@ private Q_SLOTS:
 
     void skipsConflictDialogWithoutConflict()
     {
-        QVERIFY(m_fixture->action("decideAction").isEnabled());
+        QVERIFY(m_fixture->action("resolveConflictAction").isEnabled());
         put(SyntheticEntrySource::entry(1));
-        QVERIFY(!m_fixture->action("decideAction").isEnabled());
+        QVERIFY(!m_fixture->action("resolveConflictAction").isEnabled());
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
         QVERIFY(!window().findChild<ConflictDialog *>());
     }

@@ -54,14 +54,14 @@ private Q_SLOTS:
     {
         QCOMPARE(m_requests.size(), 1);
         QVERIFY(!m_requests.first().writeEntries && m_requests.first().skipDuplicates);
-        QVERIFY(!button("import")->isEnabled());
+        QVERIFY(!button("importButton")->isEnabled());
         m_dialog->setReport(report(812, 3));
         const QString preview = summary();
         QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
         QCOMPARE(comboBox("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
         VERIFY_CONTAINS(comboBox("valueColumnCombo")->currentText(), "2", "Amount");
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
-        QTest::mouseClick(button("import"), Qt::LeftButton);
+        QTest::mouseClick(button("importButton"), Qt::LeftButton);
         QVERIFY(m_requests.last().writeEntries);
         QCOMPARE(m_requests.last().format, report(0, 0).format); // The previewed format.
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QVERIFY(m_dialog->isFinished());
         QCOMPARE(numbersIn(summary()), QStringLiteral("812 3"));
         QVERIFY(summary() != preview);
-        QVERIFY(!button("import")->isVisible());
+        QVERIFY(!button("importButton")->isVisible());
         QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Return);
         QVERIFY(!m_dialog->isVisible());
         QCOMPARE(m_stops->size(), 0); // A stop request could cancel an unrelated export.
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(!m_requests.last().format.column(ColumnRole::Note));
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
-        QTest::mouseClick(button("import"), Qt::LeftButton); // The preview is still pending.
+        QTest::mouseClick(button("importButton"), Qt::LeftButton); // The preview is still pending.
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(m_requests.last().writeEntries);
     }
@@ -112,9 +112,9 @@ private Q_SLOTS:
         m_dialog->setReport(ambiguous);
         VERIFY_CONTAINS(m_dialog->findChild<InlineMessage *>()->text(), ambiguous.ambiguousDate);
         QCOMPARE(comboBox("dateOrderCombo")->currentIndex(), -1);
-        QVERIFY(!button("import")->isEnabled());
+        QVERIFY(!button("importButton")->isEnabled());
         m_dialog->setReport(report(2, 0));
-        QVERIFY(button("import")->isEnabled());
+        QVERIFY(button("importButton")->isEnabled());
         QVERIFY(!m_dialog->findChild<InlineMessage *>()->isVisible());
     }
 
@@ -135,7 +135,7 @@ private Q_SLOTS:
     void stopReportsPartialImport()
     {
         m_dialog->setReport(report(812, 0));
-        button("import")->click();
+        button("importButton")->click();
         QTest::keyClick(m_dialog.get(), Qt::Key_Escape);
         QCOMPARE(m_stops->size(), 1);
         QVERIFY(m_dialog->isVisible());
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(requests.size(), 1); // The first import is not finished.
         controller.chooseImportFile();
         QVERIFY(!window.findChild<QFileDialog *>());
-        window.findChild<QPushButton *>(QStringLiteral("import"))->click();
+        window.findChild<QPushButton *>(QStringLiteral("importButton"))->click();
         controller.setImportReport(written(report(1, 0)));
         QCOMPARE(requests.size(), 2);
         preview();

@@ -37,11 +37,11 @@ private Q_SLOTS:
             if (action->isCheckable() && action->data().toInt() == Columns::Day)
                 action->trigger();
         }
-        m_fixture->action("whyAction").trigger();
+        m_fixture->action("syncDetailsAction").trigger();
         window().resize(770, 500);
         const QVariantMap state = window().saveUiState();
         createWindow();
-        QVERIFY(m_fixture->action("whyAction").isChecked());
+        QVERIFY(m_fixture->action("syncDetailsAction").isChecked());
         window().restoreUiState(state);
         window().setEntryModel(nullptr); // Simulate an account switch, which recreates the header sections.
         window().setEntryModel(&m_fixture->model);
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(header->visualIndex(Columns::Note), 0);
         QCOMPARE(header->sectionSize(Columns::Category), 77);
         QVERIFY(table().isColumnHidden(Columns::Day) && !table().isColumnHidden(Columns::Time));
-        QVERIFY(!m_fixture->action("whyAction").isChecked());
+        QVERIFY(!m_fixture->action("syncDetailsAction").isChecked());
         QCOMPARE(window().saveUiState().value(QStringLiteral("columns")),
                  state.value(QStringLiteral("columns")));
     }
@@ -145,7 +145,7 @@ private Q_SLOTS:
         WAIT_COMPARE(notificationSpy.size(), 4);
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::SignInAgain &&
                 notificationSpy.last()[1] == QString());
-        m_fixture->action("notifyAction").trigger();
+        m_fixture->action("notificationsAction").trigger();
         hideAllWindows();
         viewState.queue.conflict = 1;
         window().setViewState(viewState);

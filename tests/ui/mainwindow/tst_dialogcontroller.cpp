@@ -182,18 +182,18 @@ private Q_SLOTS:
         QSignalSpy moveSpy(&window(), &MainWindow::moveLocalEntriesRequested);
         QSignalSpy keepSpy(&window(), &MainWindow::keepLocalEntriesRequested);
         ViewState viewState = WindowFixture::signedInState();
-        QVERIFY(!m_fixture->action("adoptEntriesAction").isVisible());
+        QVERIFY(!m_fixture->action("moveLocalEntriesAction").isVisible());
         viewState.localEntryCount = 12;
         window().setViewState(viewState);
         for (const int role : {QDialogButtonBox::RejectRole, QDialogButtonBox::DestructiveRole,
                                QDialogButtonBox::AcceptRole}) {
-            m_fixture->action("adoptEntriesAction").trigger();
+            m_fixture->action("moveLocalEntriesAction").trigger();
             QVERIFY(m_fixture->messageBox()->text().contains(QStringLiteral("12")));
             m_fixture->clickMessageBoxButton(role);
         }
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(keepSpy.size(), 1);
-        m_fixture->action("adoptEntriesAction").trigger();
+        m_fixture->action("moveLocalEntriesAction").trigger();
         // Moving is the default when the user opened the box.
         QTest::keyClick(m_fixture->messageBox(), Qt::Key_Return);
         QCOMPARE(moveSpy.size(), 2);
@@ -266,7 +266,7 @@ private Q_SLOTS:
         });
         window().setViewState({});
         m_fixture->action("signInAction").trigger();
-        auto *button = childNamed<QPushButton>(*signInDialog(), "keptWorkButton");
+        auto *button = childNamed<QPushButton>(*signInDialog(), "unsyncedAccountButton");
         QVERIFY(button->text().contains(u'2') && button->text().contains(QStringLiteral("ana")));
         button->click();
         QStringList texts;

@@ -13,6 +13,7 @@
 #include "ui/networklab/faulttext.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
+#include "ui/presentation/translations.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QLabel>
@@ -286,11 +287,14 @@ private Q_SLOTS:
     void languageChangeShowsRestartNotice()
     {
         QSignalSpy languageSpy(&window(), &MainWindow::languageSelected);
-        m_fixture->action("koreanLanguageAction").trigger();
-        QCOMPARE(languageSpy.value(0).value(0).value<Language>(), Language::Korean);
-        QCOMPARE(m_fixture->messageBox()->text(), restartNoticeText(Language::Korean));
-        window().setLanguage(Language::English);
-        QVERIFY(m_fixture->action("englishLanguageAction").isChecked());
+        QCOMPARE(m_fixture->action("koLanguageAction").text(), QStringLiteral("한국어"));
+        m_fixture->action("koLanguageAction").trigger();
+        QCOMPARE(languageSpy.value(0).value(0).toString(), QStringLiteral("ko"));
+        QCOMPARE(m_fixture->messageBox()->text(), restartNoticeText(QStringLiteral("ko")));
+        window().setLanguage(QStringLiteral("en"));
+        QVERIFY(m_fixture->action("enLanguageAction").isChecked());
+        window().setLanguage(QStringLiteral("unknown"));
+        QVERIFY(m_fixture->action("systemLanguageAction").isChecked());
     }
 
     void accountSwitchResetsWindow()
@@ -370,14 +374,14 @@ private Q_SLOTS:
         window().requestFailed({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
         QVERIFY(!QApplication::activeModalWidget());
-        m_fixture->action("whyAction").trigger(); // Any action clears the message.
+        m_fixture->action("syncDetailsAction").trigger(); // Any action clears the message.
         QVERIFY(!message()->isVisible());
         window().syncFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(message()->text(), serviceErrorText({ErrorKind::DiskFull, {}}));
         ViewState viewState = WindowFixture::signedInState();
         viewState.connection = ViewState::Connection::Paused;
         window().setViewState(viewState);
-        m_fixture->action("whyAction").trigger();
+        m_fixture->action("syncDetailsAction").trigger();
         QVERIFY(message()->isVisible());
         window().setViewState(WindowFixture::signedInState()); // Syncing resumes.
         QVERIFY(!message()->isVisible());

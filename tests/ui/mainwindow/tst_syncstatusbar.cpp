@@ -72,7 +72,7 @@ private Q_SLOTS:
     void throttlesAnnouncementsWhileBusy()
     {
         const auto lastAnnouncement = [this] {
-            const auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
+            const auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("announcer"));
             return announcer ? announcer->accessibleName() : QString();
         };
         m_viewState.isBusy = true;
@@ -237,7 +237,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// Applies m_facts and returns the object names of the visible labels.
+    /// Applies m_viewState and returns the object names of the visible labels.
     QStringList applyState()
     {
         m_bar->setViewState(m_viewState);
@@ -253,7 +253,7 @@ private:
     /// Returns and clears the text that was last announced to screen readers.
     QString takeAnnouncement() const
     {
-        auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("voice"));
+        auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("announcer"));
         const auto *accessible = announcer ? QAccessible::queryAccessibleInterface(announcer) : nullptr;
         if (!accessible || accessible->role() != QAccessible::Notification || !announcer->isVisible())
             return {};

@@ -109,7 +109,7 @@ private Q_SLOTS:
                                         Severity::Warning, Severity::Error, Severity::Conflict}) {
             for (const auto background : {QPalette::Base, QPalette::AlternateBase, QPalette::Window}) {
                 const double ratio = contrast(severityColor(severity, palette), palette.color(background));
-                QVERIFY2(ratio >= minTextContrast, qPrintable(QStringLiteral("tone %1 on %2: %3")
+                QVERIFY2(ratio >= minTextContrast, qPrintable(QStringLiteral("severity %1 on %2: %3")
                                                                   .arg(static_cast<int>(severity))
                                                                   .arg(background)
                                                                   .arg(ratio)));
@@ -175,9 +175,29 @@ private Q_SLOTS:
         QCOMPARE(QWidget().palette().color(QPalette::Base), darkPalette().color(QPalette::Base));
         applyTheme(Theme::Light);
         WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+    }
+
+    void systemThemeUsesDesktopStyleAndPalette()
+    {
+        applyTheme(Theme::System);
+        QVERIFY(QApplication::setStyle(QStringLiteral("windows"))); // Simulates a desktop without Fusion.
+        const QColor desktopColor = QApplication::palette().color(QPalette::Window);
+        QVERIFY(desktopColor != lightPalette().color(QPalette::Window));
+        QWidget existing;
+        existing.show();
+
+        applyTheme(Theme::System);
+        QCOMPARE(QApplication::style()->name(), QStringLiteral("windows"));
+        QCOMPARE(QApplication::palette().color(QPalette::Window), desktopColor);
+
+        applyTheme(Theme::Light);
         applyTheme(Theme::Dark);
-        applyTheme(Theme::System); // The test platform's palette is light.
-        WAIT_COMPARE(existing.palette().color(QPalette::Base), lightPalette().color(QPalette::Base));
+        QVERIFY(QApplication::style()->name() != QStringLiteral("windows"));
+        WAIT_COMPARE(existing.palette().color(QPalette::Window), darkPalette().color(QPalette::Window));
+
+        applyTheme(Theme::System);
+        QCOMPARE(QApplication::style()->name(), QStringLiteral("windows"));
+        WAIT_COMPARE(existing.palette().color(QPalette::Window), desktopColor);
     }
 
     void messageBoxesUseThemedIcons()

@@ -2,6 +2,7 @@
 #include "ui/presentation/translations.h"
 
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QFile>
 #include <QMenu>
 #include <QPushButton>
@@ -12,6 +13,7 @@ namespace daybook::tst_translations {
 
 namespace {
 
+/// One translation of a source string. A plural message has one Message for each form.
 struct Message
 {
     QString context;
@@ -20,32 +22,46 @@ struct Message
     bool isFinished = false;
 };
 
-QList<Message> koreanMessages()
+QList<Message> readMessages(const QString &language)
 {
-    QFile file(QFINDTESTDATA("../../resources/translations/daybook_ko.ts"));
-    QList<Message> messages;
+    QFile file(QFINDTESTDATA(QStringLiteral("../../../resources/translations/daybook_%1.ts").arg(language)));
     if (!file.open(QIODevice::ReadOnly))
-        return messages;
+        qFatal("Cannot open the translation file for %s", qPrintable(language));
     QXmlStreamReader xml(&file);
-    QString context;
+    QList<Message> messages;
+    Message message;
+    bool isPlural = false;
     while (!xml.atEnd()) {
-        if (!xml.readNextStartElement())
+        if (xml.readNext() != QXmlStreamReader::StartElement)
             continue;
-        if (xml.name() == QLatin1StringView("name"))
-            context = xml.readElementText();
-        else if (xml.name() == QLatin1StringView("source"))
-            messages.append({context, xml.readElementText(), {}, false});
-        else if (xml.name() == QLatin1StringView("translation")) {
-            messages.last().isFinished = !xml.attributes().hasAttribute(QStringLiteral("type"));
-            messages.last().translation = xml.readElementText();
+        const QString element = xml.name().toString();
+        if (element == u"name")
+            message.context = xml.readElementText();
+        else if (element == u"message")
+            isPlural = xml.attributes().hasAttribute(QStringLiteral("numerus"));
+        else if (element == u"source")
+            message.source = xml.readElementText();
+        else if (element == u"translation")
+            message.isFinished = !xml.attributes().hasAttribute(QStringLiteral("type"));
+        if (element == (isPlural ? u"numerusform" : u"translation")) {
+            message.translation = xml.readElementText();
+            messages << message;
         }
     }
     return messages;
 }
 
-Message firstMessageIn(const char *context)
+QList<Message> allMessages()
 {
-    for (const Message &message : koreanMessages()) {
+    QList<Message> messages;
+    for (const QString &language : availableLanguages())
+        messages << readMessages(language);
+    return messages;
+}
+
+Message firstKoreanMessageIn(const char *context)
+{
+    for (const Message &message : readMessages(QStringLiteral("ko"))) {
         if (message.context == QLatin1StringView(context))
             return message;
     }
@@ -69,13 +85,36 @@ class TestTranslations : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { QVERIFY(koreanMessages().size() > 500); }
-    void cleanup() { applyLanguage(Language::English); }
+    void initTestCase() { QVERIFY(allMessages().size() > 500); }
+    void cleanup() { applyLanguage(QStringLiteral("en")); }
+
+    void embedsEveryTranslationFile()
+    {
+        const QDir folder(QFINDTESTDATA("../../../resources/translations"));
+        QStringList languages = folder.entryList({QStringLiteral("daybook_*.ts")});
+        languages.replaceInStrings(QRegularExpression(QStringLiteral("^daybook_|\\.ts$")), QString());
+        QCOMPARE(availableLanguages(), languages);
+        QCOMPARE(nativeLanguageName(QStringLiteral("en")), QStringLiteral("English"));
+    }
+
+    void englishUsesPluralForms()
+    {
+        applyLanguage(QStringLiteral("en"));
+        const QList<Message> messages = readMessages(QStringLiteral("en"));
+        QVERIFY(!messages.isEmpty());
+        for (const Message &message : messages) {
+            for (const int count : {1, 2}) {
+                const QString text = QCoreApplication::translate(
+                    qUtf8Printable(message.context), qUtf8Printable(message.source), nullptr, count);
+                QVERIFY2(!text.contains(QStringLiteral("(s)")), qPrintable(text));
+            }
+        }
+    }
 
     void everyTextIsTranslated()
     {
         QStringList missing;
-        for (const Message &message : koreanMessages()) {
+        for (const Message &message : allMessages()) {
             if (!message.isFinished || message.translation.isEmpty())
                 missing << message.context + QStringLiteral(": ") + message.source;
         }
@@ -85,7 +124,7 @@ private Q_SLOTS:
     void placeholdersMatchSource()
     {
         const QString placeholder = QStringLiteral("%(?:L?[1-9]|L?n)");
-        for (const Message &message : koreanMessages())
+        for (const Message &message : allMessages())
             QVERIFY2(sortedMatches(placeholder, message.source) ==
                          sortedMatches(placeholder, message.translation),
                      qPrintable(message.source));
@@ -94,27 +133,27 @@ private Q_SLOTS:
     /// The source mnemonics are tested for uniqueness, so equal mnemonics are unique too.
     void mnemonicsMatchSource()
     {
-        for (const Message &message : koreanMessages())
+        for (const Message &message : allMessages())
             QVERIFY2(QKeySequence::mnemonic(message.source) == QKeySequence::mnemonic(message.translation),
                      qPrintable(message.source));
     }
 
     void appliesSelectedLanguage()
     {
-        const Message message = firstMessageIn("Menus");
+        const Message message = firstKoreanMessageIn("Menus");
         const auto text = [&message] {
             return QCoreApplication::translate("Menus", qUtf8Printable(message.source));
         };
         const QString english = text();
         QVERIFY(english != message.translation);
-        applyLanguage(Language::Korean);
+        applyLanguage(QStringLiteral("ko"));
         QCOMPARE(text(), message.translation);
         QCOMPARE(QLocale().dayName(1), QStringLiteral("월요일"));
         const QDialogButtonBox buttons(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
         QCOMPARE(buttons.button(QDialogButtonBox::Save)->text(), QStringLiteral("저장"));
         QCOMPARE(buttons.button(QDialogButtonBox::Cancel)->text(), QStringLiteral("취소"));
 
-        applyLanguage(Language::English);
+        applyLanguage(QStringLiteral("en"));
         QCOMPARE(text(), english);
         QCOMPARE(QLocale().dayName(1), QStringLiteral("Monday"));
     }
@@ -122,10 +161,10 @@ private Q_SLOTS:
     /// The user may not be able to read the current language.
     void restartNoticeUsesNewLanguage()
     {
-        const Message message = firstMessageIn("Language");
-        QCOMPARE(restartNoticeText(Language::Korean), message.translation);
-        applyLanguage(Language::Korean);
-        QCOMPARE(restartNoticeText(Language::English), message.source);
+        const Message message = firstKoreanMessageIn("Language");
+        QCOMPARE(restartNoticeText(QStringLiteral("ko")), message.translation);
+        applyLanguage(QStringLiteral("ko"));
+        QCOMPARE(restartNoticeText(QStringLiteral("en")), message.source);
     }
 
     void prefersFirstAvailableSystemLanguage()
@@ -133,10 +172,10 @@ private Q_SLOTS:
         const auto preferred = [](const char *names) {
             return preferredLanguage(QString::fromLatin1(names).split(QLatin1Char(' ')));
         };
-        QCOMPARE(preferred("ko-KR ko en-US"), Language::Korean);
-        QCOMPARE(preferred("is-IS ko-KR en-US"), Language::Korean);
-        QCOMPARE(preferred("en-GB ko-KR"), Language::English);
-        QCOMPARE(preferred("is-IS C"), Language::English);
+        QCOMPARE(preferred("ko-KR ko en-US"), QStringLiteral("ko"));
+        QCOMPARE(preferred("is-IS ko-KR en-US"), QStringLiteral("ko"));
+        QCOMPARE(preferred("en-GB ko-KR"), QStringLiteral("en"));
+        QCOMPARE(preferred("is-IS C"), QStringLiteral("en"));
     }
 };
 

@@ -1,0 +1,350 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="en_US">
+<context>
+    <name>EntryValidation</name>
+    <message numerus="yes">
+        <source>The category has %n character(s). Shorten it to %1 or fewer.</source>
+        <translation>
+            <numerusform>The category has %n character. Shorten it to %1 or fewer.</numerusform>
+            <numerusform>The category has %n characters. Shorten it to %1 or fewer.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The note has %n character(s). Shorten it to %1 or fewer.</source>
+        <translation>
+            <numerusform>The note has %n character. Shorten it to %1 or fewer.</numerusform>
+            <numerusform>The note has %n characters. Shorten it to %1 or fewer.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FaultText</name>
+    <message numerus="yes">
+        <source>%Ln more time(s)</source>
+        <translation>
+            <numerusform>%Ln more time</numerusform>
+            <numerusform>%Ln more times</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DatabaseErrorDialog</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) recovered (%1 not synced yet).</source>
+        <translation>
+            <numerusform>%Ln entry recovered (%1 not synced yet).</numerusform>
+            <numerusform>%Ln entries recovered (%1 not synced yet).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) could not be recovered.</source>
+        <translation>
+            <numerusform>%Ln entry could not be recovered.</numerusform>
+            <numerusform>%Ln entries could not be recovered.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::Diagnostics</name>
+    <message numerus="yes">
+        <source>%Ln problem(s) were found.</source>
+        <translation>
+            <numerusform>%Ln problem was found.</numerusform>
+            <numerusform>%Ln problems were found.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DialogController</name>
+    <message numerus="yes">
+        <source>Move %Ln local entry(s) to the account “%1”?</source>
+        <translation>
+            <numerusform>Move %Ln local entry to the account “%1”?</numerusform>
+            <numerusform>Move %Ln local entries to the account “%1”?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryActions</name>
+    <message numerus="yes">
+        <source>Cannot delete %Ln entry(s) at once. Select at most %1.</source>
+        <translation>
+            <numerusform>Cannot delete %Ln entry at once. Select at most %1.</numerusform>
+            <numerusform>Cannot delete %Ln entries at once. Select at most %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln entry(s)?</source>
+        <translation>
+            <numerusform>Delete %Ln entry?</numerusform>
+            <numerusform>Delete %Ln entries?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cannot copy %Ln entry(s) at once. Select at most %1, or use File &gt; Export.</source>
+        <translation>
+            <numerusform>Cannot copy %Ln entry at once. Select at most %1, or use File &gt; Export.</numerusform>
+            <numerusform>Cannot copy %Ln entries at once. Select at most %1, or use File &gt; Export.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryBrowser</name>
+    <message numerus="yes">
+        <source>This device has %Ln local entry(s) outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</source>
+        <translation>
+            <numerusform>This device has %Ln local entry outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
+            <numerusform>This device has %Ln local entries outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::FailureSummary</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) could not be synced: %1.</source>
+        <translation>
+            <numerusform>%Ln entry could not be synced: %1.</numerusform>
+            <numerusform>%Ln entries could not be synced: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) also changed on another device. Choose which version to keep.</source>
+        <translation>
+            <numerusform>%Ln entry also changed on another device. Choose which version to keep.</numerusform>
+            <numerusform>%Ln entries also changed on another device. Choose which version to keep.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ImportDialog</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) added so far…</source>
+        <translation>
+            <numerusform>%Ln entry added so far…</numerusform>
+            <numerusform>%Ln entries added so far…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) added.</source>
+        <translation>
+            <numerusform>%Ln entry added.</numerusform>
+            <numerusform>%Ln entries added.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) can be added.</source>
+        <translation>
+            <numerusform>%Ln entry can be added.</numerusform>
+            <numerusform>%Ln entries can be added.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) reapplied.</source>
+        <translation>
+            <numerusform>%Ln unsynced change reapplied.</numerusform>
+            <numerusform>%Ln unsynced changes reapplied.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) can be reapplied.</source>
+        <translation>
+            <numerusform>%Ln unsynced change can be reapplied.</numerusform>
+            <numerusform>%Ln unsynced changes can be reapplied.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) already exist.</source>
+        <translation>
+            <numerusform>%Ln entry already exists.</numerusform>
+            <numerusform>%Ln entries already exist.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cannot be read.</source>
+        <translation>
+            <numerusform>%Ln row cannot be read.</numerusform>
+            <numerusform>%Ln rows cannot be read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ImportExportController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) exported so far…</source>
+        <translation>
+            <numerusform>%Ln entry exported so far…</numerusform>
+            <numerusform>%Ln entries exported so far…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) exported to %1.</source>
+        <translation>
+            <numerusform>%Ln entry exported to %1.</numerusform>
+            <numerusform>%Ln entries exported to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::MainWindow</name>
+    <message numerus="yes">
+        <source>This device has %Ln unsynced entry(s) from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</source>
+        <translation>
+            <numerusform>This device has %Ln unsynced entry from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</numerusform>
+            <numerusform>This device has %Ln unsynced entries from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SignInDialog</name>
+    <message numerus="yes">
+        <source>%1 (deleted account): %Ln entry(s)</source>
+        <translation>
+            <numerusform>%1 (deleted account): %Ln entry</numerusform>
+            <numerusform>%1 (deleted account): %Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 at %2: %Ln entry(s)</source>
+        <translation>
+            <numerusform>%1 at %2: %Ln entry</numerusform>
+            <numerusform>%1 at %2: %Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln entry(s)</source>
+        <translation>
+            <numerusform>%1: %Ln entry</numerusform>
+            <numerusform>%1: %Ln entries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SignOutDialog</name>
+    <message numerus="yes">
+        <source>%Ln change(s) not synced:</source>
+        <translation>
+            <numerusform>%Ln change not synced:</numerusform>
+            <numerusform>%Ln changes not synced:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) not sent yet</source>
+        <translation>
+            <numerusform>%Ln change not sent yet</numerusform>
+            <numerusform>%Ln changes not sent yet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) sent but unconfirmed</source>
+        <translation>
+            <numerusform>%Ln change sent but unconfirmed</numerusform>
+            <numerusform>%Ln changes sent but unconfirmed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) needing attention</source>
+        <translation>
+            <numerusform>%Ln change needs attention</numerusform>
+            <numerusform>%Ln changes need attention</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln conflict(s) with another device</source>
+        <translation>
+            <numerusform>%Ln conflict with another device</numerusform>
+            <numerusform>%Ln conflicts with another device</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SyncDetailsPanel</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) selected.
+Select a single entry to see its sync details.</source>
+        <translation>
+            <numerusform>%Ln entry selected.
+Select a single entry to see its sync details.</numerusform>
+            <numerusform>%Ln entries selected.
+Select a single entry to see its sync details.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SyncStatusBar</name>
+    <message numerus="yes">
+        <source>%Ln change(s) pending</source>
+        <translation>
+            <numerusform>%Ln change pending</numerusform>
+            <numerusform>%Ln changes pending</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln error(s)</source>
+        <translation>
+            <numerusform>%Ln error</numerusform>
+            <numerusform>%Ln errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln conflict(s)</source>
+        <translation>
+            <numerusform>%Ln conflict</numerusform>
+            <numerusform>%Ln conflicts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The server rejected %Ln change(s).</source>
+        <translation>
+            <numerusform>The server rejected %Ln change.</numerusform>
+            <numerusform>The server rejected %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) caused a conflict.</source>
+        <translation>
+            <numerusform>%Ln change caused a conflict.</numerusform>
+            <numerusform>%Ln changes caused a conflict.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A newer version of Daybook made %Ln change(s).</source>
+        <translation>
+            <numerusform>A newer version of Daybook made %Ln change.</numerusform>
+            <numerusform>A newer version of Daybook made %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) could not be synced for a day or longer.</source>
+        <translation>
+            <numerusform>%Ln entry could not be synced for a day or longer.</numerusform>
+            <numerusform>%Ln entries could not be synced for a day or longer.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) received</source>
+        <translation>
+            <numerusform>%Ln entry received</numerusform>
+            <numerusform>%Ln entries received</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) pending for %1</source>
+        <extracomment>%1 is the age of the oldest pending change, for example &quot;5 min&quot;.</extracomment>
+        <translation>
+            <numerusform>%Ln change pending for %1</numerusform>
+            <numerusform>%Ln changes pending for %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrendChart</name>
+    <message numerus="yes">
+        <source>%Ln value(s) from %1 to %2</source>
+        <translation>
+            <numerusform>%Ln value from %1 to %2</numerusform>
+            <numerusform>%Ln values from %1 to %2</numerusform>
+        </translation>
+    </message>
+</context>
+</TS>
