@@ -2,6 +2,7 @@
 add_library(daybook_profile STATIC
   io/exporter.cpp io/exporter.h
   io/importer.cpp io/importer.h
+  platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
   platform/singleinstance.cpp platform/singleinstance.h
   platform/terminationsignals.cpp platform/terminationsignals.h
@@ -21,21 +22,22 @@ endif()
 
 # The desktop application without main(), so that tests can link it.
 add_library(daybook_application STATIC
-  accountcontroller.cpp
+  accountcontroller.cpp accountcontroller.h
   accountsession.cpp accountsession.h
   application.cpp application.h
-  entrycontroller.cpp
+  entrycontroller.cpp entrycontroller.h
   preferences.cpp preferences.h
   recoveryflow.cpp recoveryflow.h
   sessioncontroller.cpp sessioncontroller.h
-  workthread.cpp workthread.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
   jobs/diagnosticrows.cpp jobs/diagnosticrows.h
   jobs/diagnostics.cpp jobs/diagnostics.h
   jobs/importexportjob.cpp jobs/importexportjob.h
+  jobs/jobqueue.cpp jobs/jobqueue.h
+  jobs/reloadthrottle.h
   jobs/trendloader.cpp jobs/trendloader.h)
-target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui)
+target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui Qt6::Concurrent)
 if(DAYBOOK_NOTIFICATIONS)
   find_package(Qt6 REQUIRED COMPONENTS DBus)
   target_sources(daybook_application PRIVATE platform/notifier.cpp platform/notifier.h)

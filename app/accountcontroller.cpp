@@ -1,82 +1,143 @@
-// What the window asks to be done with accounts.
+#include "app/accountcontroller.h"
 
-#include "app/application.h"
-
+#include "app/preferences.h"
 #include "app/profile/accountselector.h"
+#include "app/sessioncontroller.h"
+#include "ui/mainwindow/mainwindow.h"
 
 namespace daybook {
 
-void Application::connectAccounts()
+AccountController::AccountController(ProfilePaths paths, Preferences &preferences,
+                                     SessionController &sessions, MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_preferences(preferences),
+      m_sessions(sessions),
+      m_window(window),
+      m_transfer(m_paths)
+{
+    connectSignIn();
+    connectSignOut();
+    connectLocalEntries();
+}
+
+void AccountController::startMaintenance()
+{
+    m_transfer.purgeSearchIndex();
+    m_transfer.purgeExpiredData();
+}
+
+void AccountController::reload()
+{
+    const AccountId previous = account().id;
+    if (const auto reloaded = m_sessions.reloadCurrent(); !reloaded)
+        Q_EMIT failed(reloaded.error());
+    if (account().id != previous)
+        promptAboutLocalData();
+    else if (m_localEntryCount > 0)
+        updateLocalEntryCount();
+}
+
+void AccountController::updateLocalEntryCount()
+{
+    m_localEntryCount = 0;
+    // Counting can be slow, and without an account there is nowhere to move the entries.
+    if (!account().isLocalOnly()) {
+        if (const auto summary = profileSummary(m_paths)) {
+            m_localEntryCount = summary->localEntryCount;
+            // Some declined entries are gone. Lower the threshold, so that new entries cause a prompt.
+            if (m_localEntryCount < m_preferences.declinedLocalEntryCount())
+                m_preferences.setDeclinedLocalEntryCount(m_localEntryCount);
+        }
+    }
+    Q_EMIT localEntryCountUpdated();
+}
+
+void AccountController::connectSignIn()
 {
     connect(&m_window, &MainWindow::signInRequested, &m_sessions, &SessionController::signIn);
-    connect(&m_window, &MainWindow::trustRequested, &m_sessions, &SessionController::trust);
     connect(&m_window, &MainWindow::signUpRequested, &m_sessions, &SessionController::signUp);
     connect(&m_window, &MainWindow::signInCancelled, &m_sessions, &SessionController::cancelSignIn);
-    connect(&m_window, &MainWindow::signOutRequested, &m_sessions, &SessionController::signOut);
-    connect(&m_sessions, &SessionController::tokenRemovalFailed, &m_window,
-            &MainWindow::showTokenRemovalWarning);
-    connect(&m_sessions, &SessionController::revocationFailed, &m_window, &MainWindow::showRevocationWarning);
-    connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
+    connect(&m_window, &MainWindow::trustRequested, &m_sessions, &SessionController::trust);
     connect(&m_window, &MainWindow::unsyncedAccountsRequested, this, [this] {
         if (const auto summary = profileSummary(m_paths)) {
             m_window.setUnsyncedAccounts(summary->unsyncedAccounts);
             m_window.setLastAccount(summary->lastAccount);
         }
     });
+    connect(&m_sessions, &SessionController::certificateUntrusted, &m_window,
+            &MainWindow::askAboutCertificate);
+    connect(&m_sessions, &SessionController::signInFailed, &m_window, &MainWindow::signInFailed);
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         m_window.signedIn();
-        offerLocalData();
+        promptAboutLocalData();
     });
+}
 
-    connect(&m_window, &MainWindow::discardUnsyncedRequested, this, [this](const QString &exportPath) {
-        m_leaving = m_accountTransfer.exportUnsynced(m_sessions.session()->account().id, exportPath);
-    });
-    connect(&m_accountTransfer, &AccountTransferJob::exported, this,
-            [this](int request, AccountId account, const QList<Entry> &unsynced, bool isWritten) {
-                if (m_leaving != request) // something failed, and the person chooses anew
-                    return;
-                m_leaving.reset();
-                // Another program may have changed who it is.
-                if (account == m_sessions.session()->account().id)
-                    m_sessions.signOut();
-                if (account != m_sessions.session()->account().id) // else signing out has failed
-                    m_accountTransfer.discardUnsynced(account, unsynced, isWritten);
-            });
-    connect(&m_accountTransfer, &AccountTransferJob::discardFailed, this,
-            [this](const Error &error) { showErrorIfFailed(error); });
-    connect(&m_accountTransfer, &AccountTransferJob::failed, this, &Application::handleSignOutError);
+void AccountController::connectSignOut()
+{
+    connect(&m_window, &MainWindow::signOutRequested, &m_sessions, &SessionController::signOut);
+    connect(&m_window, &MainWindow::discardUnsyncedRequested, this,
+            [this](const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); });
+    connect(&m_sessions, &SessionController::tokenRemovalFailed, &m_window,
+            &MainWindow::showTokenRemovalWarning);
+    connect(&m_sessions, &SessionController::revocationFailed, &m_window, &MainWindow::showRevocationWarning);
+    connect(&m_sessions, &SessionController::failed, this, &AccountController::handleSignOutError);
+    connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::signOutAndDiscard);
+    connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
+    connect(&m_transfer, &AccountTransferJob::discardFailed, this, &AccountController::failed);
+}
 
+void AccountController::connectLocalEntries()
+{
     connect(&m_window, &MainWindow::moveLocalEntriesRequested, this, [this] {
-        m_sessions.session()->store().takeUndoHistory(); // nobody means what was done before that
-        m_accountTransfer.adoptLocalEntries(m_sessions.session()->account().id);
+        // The move cannot be undone, so Undo must not revert an earlier edit instead.
+        m_sessions.session()->store().takeUndoHistory();
+        m_transfer.moveLocalEntries(account().id);
     });
     connect(&m_window, &MainWindow::keepLocalEntriesRequested, this,
             [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
-    connect(&m_accountTransfer, &AccountTransferJob::adopted, this, [this] {
-        reload();
+    connect(&m_sessions, &SessionController::sessionAboutToClose, &m_transfer,
+            &AccountTransferJob::cancelMove);
+    connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
+        Q_EMIT entriesMoved();
         updateLocalEntryCount();
     });
 }
 
-void Application::handleSignOutError(const Error &error)
+/// Signs out first, so that the sync service cannot send the changes while they are being discarded.
+void AccountController::signOutAndDiscard(AccountId id, const QList<Entry> &unsynced, bool isExported)
 {
-    m_leaving.reset();
+    if (account().id == id) // Another process may have switched accounts during the export.
+        m_sessions.signOut();
+    if (account().id != id) // Keep the changes if signing out failed.
+        m_transfer.discardUnsynced(id, unsynced, isExported);
+}
+
+/// The sign-out dialog lets the user choose again after an error, so the previous choice is canceled.
+void AccountController::handleSignOutError(const Error &error)
+{
+    m_transfer.cancelExport();
     m_window.signOutFailed(error);
 }
 
-/// Once after each sign-in, also with another program; not of entries that were to be left alone.
-void Application::offerLocalData()
+/// Offers to move new local entries into the account, and warns if an earlier account with the same username
+/// and server left unsynced changes. Called once after each sign-in.
+void AccountController::promptAboutLocalData()
 {
-    const Account &account = m_sessions.session()->account();
-    if (account.isLocalOnly())
+    if (account().isLocalOnly())
         return;
     if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
         m_window.askAboutLocalEntries(m_localEntryCount);
-    const AccountSelector sameUser{account.username, account.serverOrigin, {}};
-    if (const auto summary = profileSummary(m_paths))
-        for (const UnsyncedAccountSummary &unsynced : summary->unsyncedAccounts)
+    const AccountSelector sameUser{account().username, account().serverOrigin, {}};
+    if (const auto summary = profileSummary(m_paths)) {
+        for (const UnsyncedAccountSummary &unsynced : summary->unsyncedAccounts) {
             if (unsynced.isReplaced && sameUser.matches(unsynced.account))
                 m_window.showOrphanedAccountWarning(unsynced);
+        }
+    }
 }
+
+const Account &AccountController::account() const { return m_sessions.session()->account(); }
 
 } // namespace daybook

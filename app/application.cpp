@@ -1,24 +1,14 @@
 #include "app/application.h"
 
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
-#include <QTimer>
 
 #include <utility>
 
 namespace daybook {
-
-namespace {
-
-constexpr int maxCategorySuggestions = 200;
-/// How soon those that came from other computers are offered, however many entries come.
-constexpr std::chrono::seconds categoryUpdateInterval(1);
-
-} // namespace
 
 Application::Application(ProfilePaths paths, QObject *parent)
     : QObject(parent),
@@ -26,41 +16,23 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_preferences(m_paths),
       m_sessions(m_paths, m_preferences, m_clock, m_random),
       m_diagnostics(m_paths.databasePath()),
-      m_accountTransfer(m_paths),
-      m_importExport(m_paths),
-      m_bulkEdit(m_paths),
       m_trendLoader(m_paths.databasePath()),
-      m_window(m_clock)
+      m_window(m_clock),
+      m_accounts(m_paths, m_preferences, m_sessions, m_window),
+      m_entries(m_paths, m_window)
 {
-    connectWindow();
-    connectAccounts();
+    connectControllers();
+    connectPreferences();
+    connectSyncControls();
     connectChart();
     connectDiagnostics();
-    connectFiles();
-    connectBulk();
-    connectDesktop();
-    connect(&m_sessions, &SessionController::sessionAboutToClose, this, [this] {
-        m_detailsId.reset();
-        m_accountTransfer.stopAdopting();
-        m_importExport.stop();
-        m_bulkEdit.stop();
-        m_window.setCategories({});
-        m_window.setEntryModel(nullptr);
-    });
-    connect(&m_sessions, &SessionController::sessionOpened, this, &Application::connectSession);
-    connect(&m_sessions, &SessionController::certificateUntrusted, &m_window,
-            &MainWindow::askAboutCertificate);
-    connect(&m_sessions, &SessionController::signInFailed, &m_window, &MainWindow::signInFailed);
-    connect(&m_sessions, &SessionController::failed, this, &Application::handleSignOutError);
+    connectNotifier();
 }
 
 Application::~Application()
 {
-    if (m_leaving) { // as confirmed: else the next start would send it
-        m_accountTransfer.finish();
-        QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
-    }
-    m_window.setEntryModel(nullptr);
+    m_accounts.finishPendingSignOut();
+    detachSession();
 }
 
 Result<void> Application::start()
@@ -72,66 +44,36 @@ Result<void> Application::start()
     m_window.setChart(m_preferences.isChartShown(), m_preferences.chartSpan());
     m_window.restoreUiState(m_preferences.windowState());
     m_window.show();
-    m_accountTransfer.purgeSearchIndex();
-    m_accountTransfer.purgeExpiredData();
+    m_accounts.startMaintenance();
     return {};
 }
 
-/// Once there is a session: others may have knocked already.
-void Application::connectSingleInstance()
+void Application::connectControllers()
 {
-    connect(&m_singleInstance, &SingleInstance::dataChanged, this, [this] {
-        const AccountId previous = m_sessions.session()->account().id;
-        showErrorIfFailed(m_sessions.reloadCurrent());
-        if (m_sessions.session()->account().id != previous)
-            offerLocalData();
-        else if (m_localEntryCount > 0)
-            updateLocalEntryCount(); // they may have moved
-        m_sessions.session()->reload();
-        updateCategories();
-        updateDetails();
-    });
-    connect(&m_singleInstance, &SingleInstance::raiseRequested, &m_window, &MainWindow::showAndActivate);
+    connect(&m_sessions, &SessionController::sessionAboutToClose, this, &Application::detachSession);
+    connect(&m_sessions, &SessionController::sessionOpened, this, &Application::attachSession);
+    connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
+    connect(&m_entries, &EntryController::bulkEditStateChanged, this, &Application::updateViewState);
+    connect(&m_entries, &EntryController::failed, this, &Application::showError);
+    connect(&m_accounts, &AccountController::localEntryCountUpdated, this, &Application::updateViewState);
+    connect(&m_accounts, &AccountController::failed, this, &Application::showError);
+    connect(&m_accounts, &AccountController::entriesMoved, this,
+            [this] { m_entries.reload(AttemptTrigger::NewOperation); });
 }
 
-void Application::connectDesktop()
+void Application::connectPreferences()
 {
-    connect(&m_window, &MainWindow::uiStateChanged, this,
-            [this] { m_preferences.setWindowState(m_window.saveUiState()); });
-#ifdef DAYBOOK_NOTIFICATIONS
-    connect(&m_window, &MainWindow::notificationChanged, &m_notifier, &Notifier::setText);
-    connect(&m_notifier, &Notifier::activated, &m_window, &MainWindow::showAndActivate);
-#endif
-}
-
-void Application::connectWindow()
-{
-    connect(&m_window, &MainWindow::addEntryRequested, this, &Application::add);
-    connect(&m_window, &MainWindow::editEntryRequested, this, &Application::edit);
-    connect(&m_window, &MainWindow::resolveRequested, this, &Application::decide);
-    connect(&m_window, &MainWindow::deleteEntriesRequested, this, &Application::remove);
-    connect(&m_window, &MainWindow::retryRequested, this, &Application::retry);
-    connect(&m_window, &MainWindow::retryCauseRequested, this, &Application::retryCause);
-    connect(&m_window, &MainWindow::undoDeletionRequested, this, [this](const ClientEntryId &id) {
-        showErrorIfFailed(m_sessions.session()->store().undoDeletion(id));
-    });
-    connect(&m_window, &MainWindow::sendAsNewRequested, this, [this](const ClientEntryId &id) {
-        showErrorIfFailed(m_sessions.session()->store().sendAsNew(id));
-    });
-    connect(&m_window, &MainWindow::undoRequested, this,
-            [this] { change(m_sessions.session()->store().undoState().undoEntryCount, &EntryStore::undo); });
-    connect(&m_window, &MainWindow::redoRequested, this,
-            [this] { change(m_sessions.session()->store().undoState().redoEntryCount, &EntryStore::redo); });
-    connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<ClientEntryId> &id) {
-        m_detailsId = id;
-        updateDetails();
-    });
     connect(&m_window, &MainWindow::themeSelected, this, &Application::setTheme);
     connect(&m_window, &MainWindow::languageSelected, this,
-            [this](Language language) { m_preferences.setLanguage(language); });
-    connect(&m_window, &MainWindow::discardRequested, this, [this](const ClientEntryId &id) {
-        showErrorIfFailed(m_sessions.session()->store().discardChange(id));
-    });
+            [this](const QString &language) { m_preferences.setLanguage(language); });
+    connect(&m_window, &MainWindow::chartSettingsChanged, this,
+            [this](bool isShown, TrendSpan span) { m_preferences.setChart(isShown, span); });
+    connect(&m_window, &MainWindow::uiStateChanged, this,
+            [this] { m_preferences.setWindowState(m_window.saveUiState()); });
+}
+
+void Application::connectSyncControls()
+{
     connect(&m_window, &MainWindow::syncNowRequested, this, [this] {
         if (SyncService *service = m_sessions.session()->service())
             service->syncNow();
@@ -142,15 +84,8 @@ void Application::connectWindow()
 
 void Application::connectChart()
 {
-    connect(&m_window, &MainWindow::trendRequested, this, [this](const std::optional<TrendRange> &range) {
-        if (range)
-            m_trendLoader.load(m_sessions.session()->account().id, *range);
-        else
-            m_trendLoader.stop();
-    });
+    connect(&m_window, &MainWindow::trendRequested, &m_trendLoader, &TrendLoader::setRange);
     connect(&m_trendLoader, &TrendLoader::loaded, &m_window, &MainWindow::setTrend);
-    connect(&m_window, &MainWindow::chartSettingsChanged, this,
-            [this](bool isShown, TrendSpan span) { m_preferences.setChart(isShown, span); });
 }
 
 void Application::connectDiagnostics()
@@ -161,76 +96,35 @@ void Application::connectDiagnostics()
     connect(&dialog, &DiagnosticsDialog::verifyRequested, &m_diagnostics, &Diagnostics::verify);
     connect(&dialog, &DiagnosticsDialog::saveReportRequested, this,
             [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
-    connect(&m_diagnostics, &Diagnostics::metricsLoaded, &dialog,
-            [this, &dialog](AccountId account, const QList<DiagnosticMetric> &rows) {
-                if (account == m_sessions.session()->account().id)
-                    dialog.setMetrics(rows);
-            });
+    connect(&m_diagnostics, &Diagnostics::metricsLoaded, &dialog, &DiagnosticsDialog::setMetrics);
     connect(&m_diagnostics, &Diagnostics::verified, &dialog, &DiagnosticsDialog::setVerificationResult);
     connect(&m_diagnostics, &Diagnostics::corruptionDetected, this, [this](const Error &error) {
-        m_isRecoveryOffered = false; // somebody looked for it
+        m_isRecoveryOffered = false; // The user ran the check, so offer recovery again.
         offerRecovery(error);
     });
     connect(&m_diagnostics, &Diagnostics::reportSaved, &dialog, &DiagnosticsDialog::showReportSaved);
     connect(&m_diagnostics, &Diagnostics::failed, &dialog, [&dialog](const Error &error) {
-        const bool isWriteError = error.kind == ErrorKind::InvalidArgument; // it cannot be written there
+        const bool isWriteError = error.kind == ErrorKind::InvalidArgument;
         dialog.showError(isWriteError ? errorText(error) : readErrorText(error));
     });
 }
 
-void Application::connectFiles()
+void Application::connectNotifier()
 {
-    ImportExportController &dialogs = m_window.importExport();
-    connect(&dialogs, &ImportExportController::importRequested, this, [this](const ImportRequest &request) {
-        if (request.writeEntries)
-            m_historyBeforeImport = m_sessions.session()->store().takeUndoHistory();
-        m_importExport.importFile(m_sessions.session()->account().id, request);
-    });
-    connect(&dialogs, &ImportExportController::exportRequested, this, [this](const QString &path) {
-        m_importExport.exportFile(m_sessions.session()->account().id, path);
-    });
-    connect(&dialogs, &ImportExportController::stopRequested, &m_importExport, &ImportExportJob::stop);
-    connect(&m_importExport, &ImportExportJob::importProgressed, &dialogs,
-            &ImportExportController::setImportProgress);
-    connect(&m_importExport, &ImportExportJob::imported, &dialogs, &ImportExportController::setImportReport);
-    connect(&m_importExport, &ImportExportJob::imported, this,
-            [this](const ImportReport &report, AccountId account) {
-                if (!report.isWritten)
-                    return;
-                UndoHistory history = std::exchange(m_historyBeforeImport, {});
-                if (!report.changes.isEmpty())
-                    history.record(MutationKind::Import, report.changes);
-                if (m_sessions.session()->account().id == account)
-                    m_sessions.session()->store().restoreUndoHistory(history);
-            });
-    connect(&m_importExport, &ImportExportJob::exportProgressed, &dialogs,
-            &ImportExportController::setExportProgress);
-    connect(&m_importExport, &ImportExportJob::exported, &dialogs,
-            &ImportExportController::handleExportFinished);
-    connect(&m_importExport, &ImportExportJob::exportFailed, &dialogs,
-            &ImportExportController::handleExportFailed);
-    connect(&m_importExport, &ImportExportJob::entriesAdded, this, &Application::reload);
+#ifdef DAYBOOK_NOTIFICATIONS
+    connect(&m_window, &MainWindow::notificationChanged, &m_notifier, &Notifier::setText);
+    connect(&m_notifier, &Notifier::activated, &m_window, &MainWindow::showAndActivate);
+#endif
 }
 
-void Application::connectBulk()
+/// Call this only after a session is open, because messages from other processes may already be queued.
+void Application::connectSingleInstance()
 {
-    connect(&m_bulkEdit, &BulkEditJob::progressed, this, &Application::reload);
-    connect(&m_bulkEdit, &BulkEditJob::finished, this,
-            [this](AccountId account, const UndoHistory &history, const Result<void> &outcome) {
-                updateViewState();
-                if (m_sessions.session()->account().id != account)
-                    return;
-                m_sessions.session()->store().restoreUndoHistory(history);
-                reload();
-                showErrorIfFailed(outcome);
-            });
-}
-
-/// Many entries changed behind the session's back.
-void Application::reload()
-{
-    m_sessions.session()->reload(AttemptTrigger::NewOperation);
-    updateCategories();
+    connect(&m_singleInstance, &SingleInstance::dataChanged, this, [this] {
+        m_accounts.reload();
+        m_entries.reload(AttemptTrigger::ExternalChange);
+    });
+    connect(&m_singleInstance, &SingleInstance::raiseRequested, &m_window, &MainWindow::showAndActivate);
 }
 
 Diagnostics::Context Application::diagnosticsContext()
@@ -240,7 +134,7 @@ Diagnostics::Context Application::diagnosticsContext()
             session->service() ? session->service()->status().clockOffset : std::nullopt};
 }
 
-void Application::connectSession()
+void Application::attachSession()
 {
     AccountSession *session = m_sessions.session();
     connect(session, &AccountSession::viewStateChanged, this, &Application::updateViewState);
@@ -248,37 +142,32 @@ void Application::connectSession()
     connect(session, &AccountSession::storeFailed, this, &Application::offerRecovery);
     connect(&session->model(), &EntryTableModel::readFailed, this, &Application::offerRecovery);
     connect(session, &AccountSession::viewStateChanged, &m_trendLoader, &TrendLoader::scheduleReload);
-    connect(session, &AccountSession::entriesChanged, this, [this](const QList<ClientEntryId> &ids) {
-        if (m_detailsId && ids.contains(*m_detailsId))
-            updateDetails();
-    });
     connect(session, &AccountSession::faultHit, &m_window, [this](const FaultHit &hit) {
         m_window.networkLab().addLogEntry(hit.at, hit.request, hit.operationId, hit.fault);
     });
-    auto *categoryTimer = new QTimer(session);
-    categoryTimer->setSingleShot(true);
-    categoryTimer->setInterval(categoryUpdateInterval);
-    connect(categoryTimer, &QTimer::timeout, this, &Application::updateCategories);
-    connect(session, &AccountSession::entriesChanged, categoryTimer, [categoryTimer] {
-        if (!categoryTimer->isActive())
-            categoryTimer->start();
-    });
-    m_window.setEntryModel(&session->model());
-    updateCategories();
-    updateLocalEntryCount();
+    m_entries.setSession(session);
+    m_accounts.updateLocalEntryCount();
+    m_trendLoader.setAccount(session->account().id);
     if (m_window.diagnostics().isVisible())
         m_diagnostics.loadMetrics(diagnosticsContext());
 }
 
-void Application::showErrorIfFailed(const Result<void> &done)
+/// Abandons the session's background jobs, so that their results cannot reach the next account.
+void Application::detachSession()
 {
-    if (done)
-        return;
-    m_window.requestFailed(done.error());
-    offerRecovery(done.error());
+    m_trendLoader.setAccount(std::nullopt);
+    m_diagnostics.abandonAccountJobs();
+    m_entries.setSession(nullptr);
 }
 
-/// Once. What is typed stays, and can be copied first.
+void Application::showError(const Error &error)
+{
+    m_window.requestFailed(error);
+    offerRecovery(error);
+}
+
+/// Asks once whether to recover a corrupt database. The user can decline in order to copy unsaved input
+/// first.
 void Application::offerRecovery(const Error &error)
 {
     if (error.kind != ErrorKind::StoreCorrupt || std::exchange(m_isRecoveryOffered, true))
@@ -295,40 +184,12 @@ void Application::offerRecovery(const Error &error)
 void Application::updateViewState()
 {
     ViewState state = m_sessions.session()->viewState();
-    state.localEntryCount = m_localEntryCount;
-    state.isBulkEditRunning = m_bulkEdit.isBusy();
+    state.localEntryCount = m_accounts.localEntryCount();
+    state.isBulkEditRunning = m_entries.isBulkEditRunning();
     if (m_window.isSigningOut())
-        if (const auto unanswered = m_sessions.session()->store().awaitingResponseCount())
-            state.unacknowledgedCount = *unanswered;
+        if (const auto count = m_sessions.session()->store().awaitingResponseCount())
+            state.unacknowledgedCount = *count;
     m_window.setViewState(state);
-}
-
-/// Only who is signed in can take them along, and a start does not wait until a million are counted.
-void Application::updateLocalEntryCount()
-{
-    m_localEntryCount = 0;
-    if (!m_sessions.session()->account().isLocalOnly())
-        if (const auto summary = profileSummary(m_paths)) {
-            m_localEntryCount = summary->localEntryCount;
-            if (m_localEntryCount <
-                m_preferences.declinedLocalEntryCount()) // some moved: others that come are asked about
-                m_preferences.setDeclinedLocalEntryCount(m_localEntryCount);
-        }
-    updateViewState();
-}
-
-void Application::updateCategories()
-{
-    if (const auto categories = m_sessions.session()->store().categories(maxCategorySuggestions))
-        m_window.setCategories(*categories);
-}
-
-void Application::updateDetails()
-{
-    const auto details = m_detailsId ? m_sessions.session()->store().details(*m_detailsId)
-                                     : Result<EntryDetails>(Error{ErrorKind::NotFound, {}});
-    if (details || details.error().kind == ErrorKind::NotFound)
-        m_window.setDetails(details ? std::optional(*details) : std::nullopt);
 }
 
 void Application::setTheme(Theme theme)

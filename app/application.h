@@ -1,9 +1,8 @@
 #pragma once
 
-#include "app/jobs/accounttransferjob.h"
-#include "app/jobs/bulkeditjob.h"
+#include "app/accountcontroller.h"
+#include "app/entrycontroller.h"
 #include "app/jobs/diagnostics.h"
-#include "app/jobs/importexportjob.h"
 #include "app/jobs/trendloader.h"
 #include "app/platform/notifier.h"
 #include "app/platform/singleinstance.h"
@@ -16,61 +15,48 @@
 
 #include <QObject>
 
-#include <optional>
-
 namespace daybook {
 
-/// The composition root: makes the parts and connects what the window asks for with who does it. Holds no
-/// rule.
-/// **Thread:** the window's.
+/// Creates the main window, the controllers and the services of the desktop application, and connects them.
+///
+/// The window only emits requests and displays state. EntryController and AccountController carry out the
+/// requests on the current AccountSession. Lives on the GUI thread.
 class Application final : public QObject
 {
     Q_OBJECT
 
 public:
+    /// The exit code of the event loop if the user chooses to recover a corrupt database. Recovery replaces
+    /// the file, so the caller must destroy the Application first.
+    static constexpr int recoveryExitCode = 100;
+
     explicit Application(ProfilePaths paths, QObject *parent = nullptr);
     ~Application() override;
 
-    /// Opens the store and shows the window. The error says why there is nothing to show.
+    /// Opens the session of the current account and shows the window. Fails if the database cannot be opened.
     Result<void> start();
 
     MainWindow &window() { return m_window; }
     SessionController &sessions() { return m_sessions; }
+    SingleInstance &singleInstance() { return m_singleInstance; }
     const Clock &clock() const { return m_clock; }
 
-    SingleInstance &singleInstance() { return m_singleInstance; }
-
-    /// How the event loop ends when the person wants the damaged store rescued: nobody may have it open then.
-    static constexpr int recoveryExitCode = 100;
-
 private:
-    void connectWindow();
-    void connectAccounts();
+    void connectControllers();
+    void connectPreferences();
+    void connectSyncControls();
     void connectChart();
     void connectDiagnostics();
-    void connectFiles();
-    void connectBulk();
+    void connectNotifier();
     void connectSingleInstance();
-    void connectDesktop();
-    void connectSession();
+
+    void attachSession();
+    void detachSession();
     void updateViewState();
-    void updateLocalEntryCount();
-    void offerLocalData();
-    void updateCategories();
-    void reload();
-    void updateDetails();
     void setTheme(Theme theme);
     void setFaults(const QStringList &texts);
     Diagnostics::Context diagnosticsContext();
-    void add(const EntryFields &fields);
-    void edit(const EntryEdit &edit);
-    void decide(const ConflictResolution &decision);
-    void remove(const QList<ClientEntryId> &ids);
-    void change(qsizetype entries, const BulkEditJob::Work &work);
-    void retry(const ClientEntryId &id);
-    void retryCause(const QString &errorCode);
-    void showErrorIfFailed(const Result<void> &done); ///< the person, if it failed
-    void handleSignOutError(const Error &error);
+    void showError(const Error &error);
     void offerRecovery(const Error &error);
 
     ProfilePaths m_paths;
@@ -80,20 +66,16 @@ private:
     SingleInstance m_singleInstance;
     SessionController m_sessions;
     Diagnostics m_diagnostics;
-    AccountTransferJob m_accountTransfer;
-    ImportExportJob m_importExport;
-    BulkEditJob m_bulkEdit;
-    UndoHistory m_historyBeforeImport; ///< what is done while it runs is taken back first
     TrendLoader m_trendLoader;
 #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
     bool m_isRecoveryOffered = false;
-    qint64 m_localEntryCount = 0; ///< that belong to no account
-    /// Of AccountTransferJob, while somebody signs out who has confirmed that what is unsynced is given up.
-    std::optional<int> m_leaving;
-    std::optional<ClientEntryId> m_detailsId; ///< the entry of the Why? panel
-    MainWindow m_window;                      ///< goes first, while the model it shows is alive
+    // Members are destroyed in reverse order: the controllers before the window, the window before the
+    // session.
+    MainWindow m_window;
+    AccountController m_accounts;
+    EntryController m_entries;
 };
 
 } // namespace daybook

@@ -1,79 +1,238 @@
-// What the window asks to be done with entries.
+#include "app/entrycontroller.h"
 
-#include "app/application.h"
+#include "app/accountsession.h"
+#include "ui/importexport/importexportcontroller.h"
+#include "ui/mainwindow/mainwindow.h"
+
+#include <utility>
 
 namespace daybook {
 
-void Application::add(const EntryFields &fields)
+namespace {
+
+constexpr int maxCategorySuggestions = 200;
+/// Limits how often categories are reloaded while entries arrive from the server.
+constexpr std::chrono::seconds categoryUpdateInterval(1);
+
+} // namespace
+
+EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_window(window),
+      m_importExport(paths),
+      m_bulkEdit(paths.databasePath())
 {
-    const auto id = m_sessions.session()->store().addEntry(fields);
+    m_categoryTimer.setSingleShot(true);
+    m_categoryTimer.setInterval(categoryUpdateInterval);
+    connect(&m_categoryTimer, &QTimer::timeout, this, &EntryController::updateCategories);
+    connectCommands();
+    connectBulkEdit();
+    connectImportExport();
+}
+
+void EntryController::setSession(AccountSession *session)
+{
+    if (m_session) {
+        m_window.setCategories({});
+        m_window.setEntryModel(nullptr);
+        m_session->disconnect(this);
+    }
+    m_importExport.abandon();
+    m_bulkEdit.abandon();
+    m_historyBeforeImport = {};
+    m_categoryTimer.stop();
+    m_detailsId.reset();
+
+    m_session = session;
+    if (!session)
+        return;
+    connect(session, &AccountSession::entriesChanged, this, &EntryController::handleEntriesChanged);
+    m_window.setEntryModel(&session->model());
+    updateCategories();
+}
+
+void EntryController::reload(AttemptTrigger trigger)
+{
+    if (!m_session)
+        return;
+    m_session->reload(trigger);
+    updateCategories();
+    updateDetails();
+}
+
+void EntryController::connectCommands()
+{
+    connect(&m_window, &MainWindow::addEntryRequested, this, &EntryController::addEntry);
+    connect(&m_window, &MainWindow::editEntryRequested, this, &EntryController::editEntry);
+    connect(&m_window, &MainWindow::resolveRequested, this, &EntryController::resolveConflict);
+    connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
+    connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
+    connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejected);
+    connect(&m_window, &MainWindow::undoDeletionRequested, this,
+            [this](const ClientEntryId &id) { check(store().undoDeletion(id)); });
+    connect(&m_window, &MainWindow::sendAsNewRequested, this,
+            [this](const ClientEntryId &id) { check(store().sendAsNew(id)); });
+    connect(&m_window, &MainWindow::discardRequested, this,
+            [this](const ClientEntryId &id) { check(store().discardChange(id)); });
+    connect(&m_window, &MainWindow::undoRequested, this,
+            [this] { applyEdit(store().undoState().undoEntryCount, &EntryStore::undo); });
+    connect(&m_window, &MainWindow::redoRequested, this,
+            [this] { applyEdit(store().undoState().redoEntryCount, &EntryStore::redo); });
+    connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<ClientEntryId> &id) {
+        m_detailsId = id;
+        updateDetails();
+    });
+}
+
+void EntryController::connectBulkEdit()
+{
+    connect(&m_bulkEdit, &BulkEditJob::entriesChanged, this, &EntryController::reloadAfterJob);
+    connect(&m_bulkEdit, &BulkEditJob::finished, this,
+            [this](const Result<void> &result, const UndoHistory &history) {
+                Q_EMIT bulkEditStateChanged();
+                store().restoreUndoHistory(history);
+                reloadAfterJob();
+                check(result);
+            });
+}
+
+void EntryController::connectImportExport()
+{
+    using Dialogs = ImportExportController;
+    Dialogs *dialogs = &m_window.importExport();
+    connect(dialogs, &Dialogs::importRequested, this, &EntryController::startImport);
+    connect(dialogs, &Dialogs::exportRequested, this,
+            [this](const QString &path) { m_importExport.startExport(m_session->account().id, path); });
+    connect(dialogs, &Dialogs::stopRequested, &m_importExport, &ImportExportJob::cancel);
+    connect(&m_importExport, &ImportExportJob::importProgressed, dialogs, &Dialogs::setImportProgress);
+    connect(&m_importExport, &ImportExportJob::imported, dialogs, &Dialogs::setImportReport);
+    connect(&m_importExport, &ImportExportJob::imported, this, &EntryController::finishImport);
+    connect(&m_importExport, &ImportExportJob::exportProgressed, dialogs, &Dialogs::setExportProgress);
+    connect(&m_importExport, &ImportExportJob::exported, dialogs, &Dialogs::handleExportFinished);
+    connect(&m_importExport, &ImportExportJob::exportFailed, dialogs, &Dialogs::handleExportFailed);
+    connect(&m_importExport, &ImportExportJob::entriesChanged, this, &EntryController::reloadAfterJob);
+}
+
+void EntryController::addEntry(const EntryFields &fields)
+{
+    const auto id = store().addEntry(fields);
     if (!id) {
-        showErrorIfFailed(id.error());
+        Q_EMIT failed(id.error());
         return;
     }
     m_window.entryAdded(*id);
     updateCategories();
 }
 
-void Application::edit(const EntryEdit &edit)
+void EntryController::editEntry(const EntryEdit &edit)
 {
-    const auto done = m_sessions.session()->store().editEntry(edit);
-    if (!done) {
-        showErrorIfFailed(done);
+    if (!check(store().editEntry(edit)))
         return;
-    }
     m_window.entryEdited(edit.id);
     updateCategories();
 }
 
-void Application::decide(const ConflictResolution &decision)
+void EntryController::resolveConflict(const ConflictResolution &resolution)
 {
-    const auto done = m_sessions.session()->store().resolveConflict(decision);
-    if (done) {
-        m_window.conflictResolved(decision.id);
-        updateCategories();
+    if (!check(store().resolveConflict(resolution))) {
+        updateDetails(); // Another process may have changed the entry.
         return;
     }
-    showErrorIfFailed(done);
-    updateDetails(); // another process may have changed them
+    m_window.conflictResolved(resolution.id);
+    updateCategories();
 }
 
-void Application::remove(const QList<ClientEntryId> &ids)
+void EntryController::deleteEntries(const QList<ClientEntryId> &ids)
 {
-    change(ids.size(), [ids](EntryStore &store) { return store.deleteEntries(ids); });
+    applyEdit(ids.size(), [ids](EntryStore &target) { return target.deleteEntries(ids); });
 }
 
-void Application::change(qsizetype entries, const BulkEditJob::Work &work)
+/// Requeues the entry's change if it was rejected, then syncs immediately, ignoring any backoff.
+void EntryController::retryEntry(const ClientEntryId &id)
 {
-    EntryStore &store = m_sessions.session()->store();
-    if (entries <= BulkEditJob::maxSynchronousEntries) {
-        showErrorIfFailed(work(store));
-        return;
-    }
-    m_bulkEdit.run(store, work);
-    updateViewState();
-}
-
-/// Once more means now: whatever the queue waits for, this is tried.
-void Application::retry(const ClientEntryId &id)
-{
-    AccountSession *session = m_sessions.session();
-    const auto entry = session->store().entry(id);
-    const bool waits =
+    const auto entry = store().entry(id);
+    const bool isQueued =
         entry && isUnsynced(entry->sync.state) && entry->sync.state != SyncState::NeedsAttention;
-    if (!waits)
-        showErrorIfFailed(session->store().retryChange(id));
-    if (session->service())
-        session->service()->syncNow();
+    if (!isQueued)
+        check(store().retryChange(id));
+    if (SyncService *service = m_session->service())
+        service->syncNow();
 }
 
-void Application::retryCause(const QString &errorCode)
+void EntryController::retryRejected(const QString &errorCode)
 {
-    change(m_sessions.session()->viewState().entryCounts.needAttention,
-           [errorCode](EntryStore &store) -> Result<void> {
-               const auto retried = store.retryRejected(errorCode);
-               return retried ? Result<void>() : Result<void>(retried.error());
-           });
+    applyEdit(m_session->viewState().entryCounts.needAttention,
+              [errorCode](EntryStore &target) -> Result<void> {
+                  TRY(target.retryRejected(errorCode));
+                  return {};
+              });
 }
+
+/// Runs \p edit immediately, or in the background if it affects many entries.
+void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit)
+{
+    if (entryCount <= BulkEditJob::maxSynchronousEntries) {
+        check(edit(store()));
+        return;
+    }
+    m_bulkEdit.start(store(), edit);
+    Q_EMIT bulkEditStateChanged();
+}
+
+void EntryController::startImport(const ImportRequest &request)
+{
+    if (request.writeEntries)
+        m_historyBeforeImport = store().takeUndoHistory();
+    m_importExport.startImport(m_session->account().id, request);
+}
+
+void EntryController::finishImport(const ImportReport &report)
+{
+    if (!report.isWritten)
+        return;
+    UndoHistory history = std::exchange(m_historyBeforeImport, {});
+    if (!report.changes.isEmpty())
+        history.record(MutationKind::Import, report.changes);
+    store().restoreUndoHistory(history);
+}
+
+void EntryController::handleEntriesChanged(const QList<ClientEntryId> &ids)
+{
+    if (m_detailsId && ids.contains(*m_detailsId))
+        updateDetails();
+    if (!m_categoryTimer.isActive())
+        m_categoryTimer.start();
+}
+
+/// A job writes through its own connection, so the session's store emits no signals for its changes.
+void EntryController::reloadAfterJob() { reload(AttemptTrigger::NewOperation); }
+
+void EntryController::updateCategories()
+{
+    if (const auto categories = store().categories(maxCategorySuggestions))
+        m_window.setCategories(*categories);
+}
+
+void EntryController::updateDetails()
+{
+    if (!m_detailsId) {
+        m_window.setDetails(std::nullopt);
+        return;
+    }
+    if (const auto details = store().details(*m_detailsId))
+        m_window.setDetails(*details);
+    else if (details.error().kind == ErrorKind::NotFound)
+        m_window.setDetails(std::nullopt);
+}
+
+/// Returns true on success. Otherwise emits failed() and returns false.
+bool EntryController::check(const Result<void> &result)
+{
+    if (!result)
+        Q_EMIT failed(result.error());
+    return result.has_value();
+}
+
+EntryStore &EntryController::store() const { return m_session->store(); }
 
 } // namespace daybook

@@ -5,6 +5,7 @@
 #include "app/recoveryflow.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
+#include "ui/presentation/translations.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -16,14 +16,6 @@ constexpr QLatin1StringView windowStateGroup("arrangement/");
 constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
-/// Converts a stored value to an enum with three values, of which System is the first and the default.
-template<typename Choice>
-Choice enumFromSetting(const QVariant &value)
-{
-    const int choice = value.toInt();
-    return choice == 1 || choice == 2 ? static_cast<Choice>(choice) : Choice::System;
-}
-
 } // namespace
 
 Preferences::Preferences(const ProfilePaths &paths)
@@ -31,14 +23,23 @@ Preferences::Preferences(const ProfilePaths &paths)
 {
 }
 
-Language Preferences::language() const { return enumFromSetting<Language>(m_settings.value(languageKey)); }
-
-void Preferences::setLanguage(Language language)
+QString Preferences::language() const
 {
-    m_settings.setValue(languageKey, static_cast<int>(language));
+    const QString stored = m_settings.value(languageKey).toString();
+    // Version 0.1 stored an index into this list instead of a locale name.
+    const QStringList legacyLanguages{QString(), QStringLiteral("en"), QStringLiteral("ko")};
+    bool isIndex = false;
+    const int index = stored.toInt(&isIndex);
+    return isIndex ? legacyLanguages.value(index) : stored;
 }
 
-Theme Preferences::theme() const { return enumFromSetting<Theme>(m_settings.value(themeKey)); }
+void Preferences::setLanguage(const QString &language) { m_settings.setValue(languageKey, language); }
+
+Theme Preferences::theme() const
+{
+    const auto theme = static_cast<Theme>(m_settings.value(themeKey).toInt());
+    return theme == Theme::Light || theme == Theme::Dark ? theme : Theme::System;
+}
 
 void Preferences::setTheme(Theme theme) { m_settings.setValue(themeKey, static_cast<int>(theme)); }
 

@@ -3,7 +3,6 @@
 #include "sync/core/result.h"
 #include "ui/chart/axisticks.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/translations.h"
 
 #include <QSettings>
 
@@ -19,8 +18,9 @@ class Preferences
 public:
     explicit Preferences(const ProfilePaths &paths);
 
-    Language language() const;
-    void setLanguage(Language language);
+    /// Returns a name from availableLanguages(), or an empty string for the system language.
+    QString language() const;
+    void setLanguage(const QString &language);
     Theme theme() const;
     void setTheme(Theme theme);
 

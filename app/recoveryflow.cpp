@@ -1,7 +1,7 @@
 #include "app/recoveryflow.h"
 
+#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
-#include "app/workthread.h"
 #include "sync/store/integrity/recovery.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 
@@ -29,19 +29,17 @@ std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
     progress.setMinimumDuration(0);
     progress.show();
     QEventLoop loop;
-    WorkThread thread(QStringLiteral("rescue"));
-    thread.run([&] {
-        SystemClock clock;
-        SystemRandom random;
-        const auto outcome = recoverDatabase(path, clock, random);
-        QMetaObject::invokeMethod(
-            &loop,
-            [&, outcome] {
-                report = outcome;
-                loop.quit();
-            },
-            Qt::QueuedConnection);
-    });
+    JobQueue queue;
+    queue.run(
+        [path](JobPromise &) {
+            SystemClock clock;
+            SystemRandom random;
+            return recoverDatabase(path, clock, random);
+        },
+        [&](const Result<RecoveryReport> &result, bool) {
+            report = result;
+            loop.quit();
+        });
     loop.exec();
     return report;
 }

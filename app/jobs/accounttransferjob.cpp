@@ -1,11 +1,25 @@
 #include "app/jobs/accounttransferjob.h"
 
 #include "app/io/exporter.h"
+#include "app/jobs/reloadthrottle.h"
 #include "app/profile/accountregistry.h"
 #include "sync/core/logging.h"
 #include "sync/queue/retention.h"
 
 namespace daybook {
+
+namespace {
+
+/// Returns a finished handler that logs \p message if the purge fails.
+auto purgeErrorLogger(const char *message)
+{
+    return [message](const Result<void> &result, bool isCanceled) {
+        if (!result && !isCanceled)
+            qCWarning(lcStore) << message << result.error().detail;
+    };
+}
+
+} // namespace
 
 AccountTransferJob::AccountTransferJob(ProfilePaths paths, QObject *parent)
     : QObject(parent),
@@ -13,78 +27,106 @@ AccountTransferJob::AccountTransferJob(ProfilePaths paths, QObject *parent)
 {
 }
 
-AccountTransferJob::~AccountTransferJob() { finish(); }
-
-void AccountTransferJob::finish()
+AccountTransferJob::~AccountTransferJob()
 {
-    stopAdopting();
-    ++m_requests;
-    m_thread.finish();
+    cancelMove();
+    cancelPurges();
+    m_queue.waitForDone();
 }
 
-int AccountTransferJob::exportUnsynced(AccountId account, const QString &exportPath)
+void AccountTransferJob::exportUnsynced(AccountId account, const QString &exportPath)
 {
-    stopAdopting();
-    const int request = ++m_requests;
-    m_thread.run([this, request, account, exportPath] {
-        const auto unsynced = // the dialog asked
-            daybook::exportUnsynced(m_paths, account, exportPath, ExistingFile::Replace);
-        if (unsynced)
-            Q_EMIT exported(request, account, *unsynced, !exportPath.isEmpty());
-        else
-            Q_EMIT failed(unsynced.error());
-    });
+    cancelExport();
+    cancelMove();
+    cancelPurges();
+    m_export = m_queue.run(
+        [paths = m_paths, account, exportPath](JobPromise &) {
+            return daybook::exportUnsynced(paths, account, exportPath, ExistingFile::Replace);
+        },
+        [this, account, exportPath](const Result<QList<Entry>> &unsynced, bool isCanceled) {
+            if (isCanceled)
+                return;
+            m_export = {};
+            if (unsynced)
+                Q_EMIT exported(account, *unsynced, !exportPath.isEmpty());
+            else
+                Q_EMIT failed(unsynced.error());
+        });
     purgeSearchIndex();
-    return request;
+}
+
+void AccountTransferJob::finishExport()
+{
+    if (m_export.isCanceled()) // Also true for a default-constructed future.
+        return;
+    cancelMove();
+    cancelPurges();
+    m_queue.flush();
 }
 
 void AccountTransferJob::discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported)
 {
-    ++m_requests;
-    m_thread.run([this, account, unsynced, isExported] {
-        if (const auto done = daybook::discardUnsynced(m_paths, account, unsynced, isExported); !done)
-            Q_EMIT discardFailed(done.error());
-    });
+    cancelPurges();
+    m_queue.run([paths = m_paths, account, unsynced, isExported](
+                    JobPromise &) { return daybook::discardUnsynced(paths, account, unsynced, isExported); },
+                [this](const Result<void> &result, bool) {
+                    if (!result)
+                        Q_EMIT discardFailed(result.error());
+                });
+    purgeSearchIndex();
+}
+
+void AccountTransferJob::moveLocalEntries(AccountId account)
+{
+    if (m_moveTarget == account && !m_move.isFinished() && !m_move.isCanceled())
+        return;
+    cancelMove();
+    cancelPurges();
+    m_moveTarget = account;
+    m_move = m_queue.run(
+        [paths = m_paths, account](JobPromise &promise) {
+            return adoptLocalEntries(paths, account, [&promise] {
+                promise.addResult(JobProgress{});
+                return !promise.isCanceled();
+            });
+        },
+        [this](const Result<qint64> &count, bool isCanceled) {
+            if (!count && !isCanceled)
+                Q_EMIT failed(count.error());
+            Q_EMIT entriesMoved();
+        },
+        [this, throttle = ReloadThrottle()](const JobProgress &) mutable {
+            if (throttle.tryAcquire())
+                Q_EMIT entriesMoved();
+        });
     purgeSearchIndex();
 }
 
 void AccountTransferJob::purgeSearchIndex()
 {
-    m_thread.run([this, requests = m_requests.load()] {
-        const auto goesOn = [this, requests] { return m_requests == requests; };
-        if (const auto done = daybook::purgeSearchIndex(m_paths, goesOn); !done)
-            qCWarning(lcStore) << "the search index keeps words until the next start:" << done.error().detail;
-    });
+    m_indexPurge.cancel();
+    m_indexPurge = m_queue.run(
+        [paths = m_paths](JobPromise &promise) {
+            return daybook::purgeSearchIndex(paths, [&promise] { return !promise.isCanceled(); });
+        },
+        purgeErrorLogger("cannot purge the search index:"));
 }
 
 void AccountTransferJob::purgeExpiredData()
 {
-    m_thread.run([this, requests = m_requests.load()] {
-        const auto isIdle = [this, requests] { return m_requests == requests && m_adopting == 0; };
-        if (const auto done = daybook::purgeExpiredData(m_paths.databasePath(), isIdle); !done)
-            qCWarning(lcStore) << "cannot purge expired data:" << done.error().detail;
-    });
+    m_retentionPurge.cancel();
+    m_retentionPurge = m_queue.run(
+        [path = m_paths.databasePath()](JobPromise &promise) {
+            return daybook::purgeExpiredData(path, [&promise] { return !promise.isCanceled(); });
+        },
+        purgeErrorLogger("cannot purge expired data:"));
 }
 
-void AccountTransferJob::adoptLocalEntries(AccountId account)
+/// A purge can take minutes, and the user must not wait behind it.
+void AccountTransferJob::cancelPurges()
 {
-    if (m_adopting.exchange(account.key()) == account.key())
-        return;
-    m_thread.run([this, account] {
-        ListThrottle list;
-        const auto done = daybook::adoptLocalEntries(m_paths, account, [&] {
-            if (list.isDue())
-                Q_EMIT adopted();
-            return m_adopting == account.key();
-        });
-        qint64 finished = account.key();
-        m_adopting.compare_exchange_strong(finished, 0); // another account's may have begun
-        if (!done)
-            Q_EMIT failed(done.error());
-        Q_EMIT adopted();
-    });
+    m_indexPurge.cancel();
+    m_retentionPurge.cancel();
 }
-
-void AccountTransferJob::stopAdopting() { m_adopting = 0; }
 
 } // namespace daybook

@@ -1,55 +1,73 @@
 #pragma once
 
+#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
-#include "app/workthread.h"
 #include "models/entry/entry.h"
-#include "sync/core/result.h"
 
 #include <QObject>
 
-#include <atomic>
-
 namespace daybook {
 
-/// What happens to many entries when people come and go, without holding the window up.
-/// **Thread:** the window's. **Ends:** the destructor waits until all is given up that was to be; what was
-/// not moved by then stays where it is.
+/// Runs the background work of signing in and out: moving local entries into an account, and exporting and
+/// discarding unsynced changes. Also purges obsolete data while none of that work is queued.
+///
+/// An export or discard belongs to a sign-out, so it outlives the session of its account. Lives on the GUI
+/// thread.
 class AccountTransferJob final : public QObject
 {
     Q_OBJECT
 
 public:
     explicit AccountTransferJob(ProfilePaths paths, QObject *parent = nullptr);
+    /// Cancels moving and purging, but waits until queued exports and discards are complete.
     ~AccountTransferJob() override;
 
-    /// See accounts.h; exported() with the number that this gives, or failed(), follows. Adopting stops,
-    /// since what has not moved is not meant.
-    int exportUnsynced(AccountId account, const QString &exportPath);
-    /// Of an account that has been left, so that nothing of it is sent meanwhile; discardFailed() may follow.
+    /// Collects the unsynced entries of \p account and writes them to \p exportPath, unless it is empty.
+    ///
+    /// Replaces an existing file. Cancels a previous export and a running move. Emits exported() or failed().
+    void exportUnsynced(AccountId account, const QString &exportPath);
+    /// Suppresses the signals of a pending export.
+    void cancelExport() { m_export.cancel(); }
+    /// Blocks until a pending export is complete and emits its signal. Call this before the application
+    /// exits.
+    void finishExport();
+
+    /// Discards the changes to the entries in \p unsynced. Cannot be canceled. Emits discardFailed() on
+    /// error.
+    ///
+    /// \p account must be signed out, so that none of the changes is sent in the meantime.
     void discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported);
-    /// See accounts.h. Nobody has to know when.
+
+    /// Moves all entries of the local-only account into \p account, oldest first.
+    ///
+    /// Cancels a move into another account. Emits entriesMoved(), and failed() on error.
+    void moveLocalEntries(AccountId account);
+    /// Stops moving after the current batch. The remaining entries stay in the local-only account.
+    void cancelMove() { m_move.cancel(); }
+
+    /// Removes the text of discarded entries from the search index. Resumes after other work interrupts it.
     void purgeSearchIndex();
-    /// Enforces retention for all accounts in the background. Stops when other work is requested.
+    /// Enforces retention for all accounts. Stops when other work is requested.
     void purgeExpiredData();
-    /// Takes all entries that belong to no account into this one, the oldest first;
-    /// adopted() follows.
-    void adoptLocalEntries(AccountId account);
-    void stopAdopting();
-    /// Waits for all that is to be exported and given up; nothing can be asked for but giving up afterwards.
-    void finish();
 
 Q_SIGNALS:
-    void exported(int request, daybook::AccountId account, const QList<daybook::Entry> &unsynced,
-                  bool isWritten);
-    void adopted(); ///< some; now and then, and at the end
+    /// \p isWritten is false if no export path was given.
+    void exported(daybook::AccountId account, const QList<daybook::Entry> &unsynced, bool isWritten);
+    /// Emitted at most twice a second during a move, and once at its end.
+    void entriesMoved();
     void failed(const daybook::Error &error);
     void discardFailed(const daybook::Error &error);
 
 private:
+    void cancelPurges();
+
     ProfilePaths m_paths;
-    std::atomic<qint64> m_adopting = 0; ///< key of the account that entries go into
-    std::atomic<int> m_requests = 0;    ///< what people wait for goes before words that are to be forgotten
-    WorkThread m_thread{QStringLiteral("handover")};
+    JobFuture m_export;
+    JobFuture m_move;
+    AccountId m_moveTarget;
+    JobFuture m_indexPurge;
+    JobFuture m_retentionPurge;
+    JobQueue m_queue;
 };
 
 } // namespace daybook

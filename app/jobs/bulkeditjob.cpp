@@ -1,62 +1,71 @@
 #include "app/jobs/bulkeditjob.h"
 
+#include "app/jobs/reloadthrottle.h"
+
 #include <QElapsedTimer>
+#include <QThread>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace daybook {
 
 namespace {
 
-/// Whoever wants to save meanwhile looks for a free store each millisecond.
-constexpr qint64 shortestPause = 3;
+/// A waiting writer polls for the write lock every millisecond, so this pause lets it in.
+constexpr qint64 minBatchPauseMs = 3;
+
+Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, JobPromise &promise)
+{
+    store.setBatchCallback([&promise, batchTimer = QElapsedTimer()]() mutable {
+        // Pause for as long as the last batch took, so that the write lock is free half of the time.
+        if (batchTimer.isValid())
+            QThread::msleep(static_cast<unsigned long>(std::max(minBatchPauseMs, batchTimer.elapsed())));
+        batchTimer.start();
+        promise.addResult(JobProgress{});
+        return !promise.isCanceled();
+    });
+    return edit(store);
+}
 
 } // namespace
 
-BulkEditJob::BulkEditJob(ProfilePaths paths, QObject *parent) : QObject(parent), m_paths(std::move(paths)) {}
-
-BulkEditJob::~BulkEditJob() { stop(); }
-
-void BulkEditJob::stop() { ++m_stops; }
-
-void BulkEditJob::run(EntryStore &store, const Work &work)
+BulkEditJob::BulkEditJob(QString databasePath, QObject *parent)
+    : QObject(parent),
+      m_databasePath(std::move(databasePath))
 {
-    ++m_running;
-    m_thread.run([this, account = store.account().id, history = store.takeUndoHistory(), work,
-                  stops = m_stops.load()] {
-        SystemClock clock;
-        SystemRandom random;
-        const auto own = EntryStore::open(m_paths.databasePath(), account, clock, random);
-        if (!own)
-            return tell(account, history, own.error());
-        ListThrottle list;
-        QElapsedTimer piece;
-        (*own)->restoreUndoHistory(history);
-        (*own)->setBatchCallback([&] {
-            if (piece.isValid())
-                QThread::msleep(static_cast<unsigned long>(std::max(shortestPause, piece.elapsed())));
-            piece.start();
-            if (list.isDue())
-                Q_EMIT progressed();
-            return m_stops == stops;
-        });
-        const Result<void> outcome = work(**own);
-        tell(account, (*own)->takeUndoHistory(), outcome);
-    });
 }
 
-/// From the worker's thread. The history of one piece of work stands before that of the next, which has begun
-/// already.
-void BulkEditJob::tell(AccountId account, const UndoHistory &history, const Result<void> &outcome)
+void BulkEditJob::start(EntryStore &store, const Edit &edit)
 {
-    QMetaObject::invokeMethod(this, [this, account, history, outcome] {
-        --m_running;
-        if (std::exchange(m_account, account) != account)
-            m_history = {};
-        m_history.append(history);
-        Q_EMIT finished(account, isBusy() ? UndoHistory() : std::exchange(m_history, {}), outcome);
-    });
+    // Shared with the handler instead of returned, because the history must also survive an error.
+    const auto history = std::make_shared<UndoHistory>(store.takeUndoHistory());
+    m_queue.run(
+        [path = m_databasePath, account = store.account().id, edit,
+         history](JobPromise &promise) -> Result<void> {
+            SystemClock clock;
+            SystemRandom random;
+            TRY_ASSIGN(const auto workerStore, EntryStore::open(path, account, clock, random));
+            workerStore->restoreUndoHistory(*history);
+            const Result<void> result = runBulkEdit(*workerStore, edit, promise);
+            *history = workerStore->takeUndoHistory();
+            return result;
+        },
+        [this, history](const Result<void> &result, bool) {
+            m_history.append(*history);
+            Q_EMIT finished(result, isBusy() ? UndoHistory() : std::exchange(m_history, {}));
+        },
+        [this, throttle = ReloadThrottle()](const JobProgress &) mutable {
+            if (throttle.tryAcquire())
+                Q_EMIT entriesChanged();
+        });
+}
+
+void BulkEditJob::abandon()
+{
+    m_queue.abandonAll();
+    m_history = {};
 }
 
 } // namespace daybook

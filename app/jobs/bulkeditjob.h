@@ -1,49 +1,50 @@
 #pragma once
 
-#include "app/profile/profilepaths.h"
-#include "app/workthread.h"
+#include "app/jobs/jobqueue.h"
 #include "models/store/entrystore.h"
 
 #include <QObject>
 
-#include <atomic>
+#include <functional>
 
 namespace daybook {
 
-/// What the person does with so many entries at once that the window would stand still.
-/// **Thread:** the window's. **Ends:** the destructor waits for a piece at most; the rest stays as it is.
+/// Changes many entries in the background: deleting, retrying, undoing or redoing them.
+///
+/// Edits run in the order of submission and commit in batches. The destructor cancels them and waits for the
+/// current batch. Lives on the GUI thread.
 class BulkEditJob final : public QObject
 {
     Q_OBJECT
 
 public:
-    using Work = std::function<Result<void>(EntryStore &)>;
+    using Edit = std::function<Result<void>(EntryStore &)>;
 
-    /// Fewer are done at once.
+    /// An edit of at most this many entries is fast enough for the GUI thread.
     static constexpr qsizetype maxSynchronousEntries = 200;
 
-    explicit BulkEditJob(ProfilePaths paths, QObject *parent = nullptr);
-    ~BulkEditJob() override;
+    explicit BulkEditJob(QString databasePath, QObject *parent = nullptr);
 
-    /// Does it with another object of the same account, which has the history of \p store until all is done.
-    void run(EntryStore &store, const Work &work);
-    void stop();
-    bool isBusy() const { return m_running > 0; }
+    /// Runs \p edit on a worker thread, with a second store for the account of \p store.
+    ///
+    /// Takes the undo history of \p store; finished() returns it. Call abandon() before passing the store of
+    /// another account.
+    void start(EntryStore &store, const Edit &edit);
+    /// Cancels all edits and emits no further signals for them. Committed batches are not rolled back.
+    void abandon();
+    bool isBusy() const { return m_queue.isBusy(); }
 
 Q_SIGNALS:
-    void progressed(); ///< some entries are done; now and then
-    void finished(daybook::AccountId account, const daybook::UndoHistory &history,
-                  const daybook::Result<void> &outcome);
+    /// Emitted at most twice a second while an edit commits batches.
+    void entriesChanged();
+    /// Emitted once for each edit. \p history is empty while more edits are queued; after the last edit it
+    /// holds the undo history of all of them.
+    void finished(const daybook::Result<void> &result, const daybook::UndoHistory &history);
 
 private:
-    void tell(AccountId account, const UndoHistory &history, const Result<void> &outcome);
-
-    ProfilePaths m_paths;
-    int m_running = 0;
-    AccountId m_account{};
-    UndoHistory m_history; ///< of \c m_account, of what is done while more is under way
-    std::atomic<int> m_stops = 0;
-    WorkThread m_thread{QStringLiteral("bulk")};
+    QString m_databasePath;
+    UndoHistory m_history; ///< Collects the history of finished edits until the queue is empty.
+    JobQueue m_queue;
 };
 
 } // namespace daybook

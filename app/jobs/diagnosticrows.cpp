@@ -50,7 +50,7 @@ QString metricNameWithLabel(const char *family, const char *label, const QString
     return QStringLiteral("%1{%2=\"%3\"}").arg(QLatin1StringView(family), QLatin1StringView(label), value);
 }
 
-QString clockDifferenceText(std::optional<Milliseconds> difference)
+QString clockOffsetText(std::optional<Milliseconds> difference)
 {
     if (!difference)
         return {};
@@ -61,8 +61,8 @@ QString clockDifferenceText(std::optional<Milliseconds> difference)
 
 } // namespace
 
-QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
-                                       std::optional<Milliseconds> clockDifference, Instant now)
+QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset,
+                                       Instant now)
 {
     QList<DiagnosticMetric> rows;
     RowGroup queue(DiagnosticRows::tr("Queue"), rows);
@@ -94,7 +94,7 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
     RowGroup device(DiagnosticRows::tr("This Device"), rows);
     device.add(DiagnosticRows::tr("Database size"), QLocale().formattedDataSize(metrics.databaseBytes),
                QStringLiteral("offline_database_bytes"));
-    device.add(DiagnosticRows::tr("Server clock"), clockDifferenceText(clockDifference),
+    device.add(DiagnosticRows::tr("Server clock"), clockOffsetText(clockOffset),
                QStringLiteral("offline_clock_difference_seconds"));
     return rows;
 }

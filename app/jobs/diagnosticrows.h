@@ -12,7 +12,7 @@ namespace daybook {
 struct QueueMetrics;
 
 /// Returns the metrics of prometheusText(), under the same names, as rows for the diagnostics dialog.
-QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics,
-                                       std::optional<Milliseconds> clockDifference, Instant now);
+QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset,
+                                       Instant now);
 
 } // namespace daybook

@@ -2,11 +2,11 @@
 
 #include "app/jobs/diagnosticrows.h"
 #include "app/profile/supportreport.h"
-#include "sync/core/clock.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/sql/connection.h"
 #include "sync/store/integrity/integritycheck.h"
 
+#include <QDir>
 #include <QLocale>
 #include <QSaveFile>
 
@@ -16,22 +16,23 @@ namespace daybook {
 
 namespace {
 
-VerificationResult toVerifyOutcome(const IntegrityReport &report)
+VerificationResult toVerificationResult(const IntegrityReport &report)
 {
     const QLocale locale;
-    const qint64 found =
+    const qint64 problemCount =
         std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
-    VerificationResult outcome;
-    outcome.isClean = report.isClean();
-    outcome.summary =
-        Diagnostics::tr("Entries: %1, operations: %2, attempts: %3. %4")
-            .arg(locale.toString(report.entries), locale.toString(report.operations),
-                 locale.toString(report.attempts),
-                 report.isClean() ? Diagnostics::tr("Everything is as it must be.")
-                                  : Diagnostics::tr("Findings: %1.").arg(locale.toString(found)));
-    for (const Violation &finding : report.violations)
-        outcome.violations += Diagnostics::tr("Rule %1: %2").arg(finding.invariant).arg(finding.detail);
-    return outcome;
+    const QString verdict = report.isClean() ? Diagnostics::tr("No problems were found.")
+                                             : Diagnostics::tr("%Ln problem(s) were found.", nullptr,
+                                                               static_cast<int>(problemCount));
+    const QString totals = Diagnostics::tr("Entries: %1, operations: %2, attempts: %3")
+                               .arg(locale.toString(report.entries), locale.toString(report.operations),
+                                    locale.toString(report.attempts));
+    VerificationResult result;
+    result.isClean = report.isClean();
+    result.summary = verdict + u'\n' + totals;
+    for (const Violation &violation : report.violations)
+        result.violations += Diagnostics::tr("Rule %1: %2").arg(violation.invariant).arg(violation.detail);
+    return result;
 }
 
 Result<void> writeReportFile(const QString &path, const QString &text)
@@ -40,7 +41,8 @@ Result<void> writeReportFile(const QString &path, const QString &text)
     if (file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) >= 0 && file.commit())
         return {};
     return Error{ErrorKind::InvalidArgument,
-                 Diagnostics::tr("%1 cannot be written: %2").arg(path, file.errorString())};
+                 Diagnostics::tr("Could not save the report to “%1”: %2. Choose another location.")
+                     .arg(QDir::toNativeSeparators(path), file.errorString())};
 }
 
 } // namespace
@@ -53,45 +55,58 @@ Diagnostics::Diagnostics(QString databasePath, QObject *parent)
 
 void Diagnostics::loadMetrics(const Context &context)
 {
-    run([this, context](Connection &connection) -> Result<void> {
-        TRY_ASSIGN(const auto metrics, queueMetrics(connection, context.account, SystemClock().now()));
-        Q_EMIT metricsLoaded(context.account,
-                             diagnosticRows(metrics, context.clockDifference, SystemClock().now()));
-        return {};
-    });
+    m_metricsQueue.run(
+        [path = m_databasePath, account = context.account](JobPromise &) -> Result<QueueMetrics> {
+            TRY_ASSIGN(const auto connection, Connection::open(path));
+            return queueMetrics(*connection, account, SystemClock().now());
+        },
+        [this, context](const Result<QueueMetrics> &metrics, bool) {
+            if (metrics)
+                Q_EMIT metricsLoaded(diagnosticRows(*metrics, context.clockOffset, SystemClock().now()));
+            else
+                Q_EMIT failed(metrics.error());
+        });
 }
 
 void Diagnostics::verify()
 {
-    run([this](Connection &connection) -> Result<void> {
-        TRY_ASSIGN(const auto report, checkIntegrity(connection));
-        Q_EMIT verified(toVerifyOutcome(report));
-        if (report.violationCounts[0] > 0)
-            Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report.violations.first().detail});
-        return {};
-    });
+    m_verifyQueue.run(
+        [path = m_databasePath](JobPromise &) -> Result<IntegrityReport> {
+            TRY_ASSIGN(const auto connection, Connection::open(path));
+            return checkIntegrity(*connection);
+        },
+        [this](const Result<IntegrityReport> &report, bool) {
+            if (!report) {
+                Q_EMIT failed(report.error());
+                return;
+            }
+            Q_EMIT verified(toVerificationResult(*report));
+            if (report->violationCounts[0] > 0) // Rule 0 covers damage to the file itself.
+                Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
+        });
 }
 
 void Diagnostics::saveReport(const Context &context, const QString &path)
 {
-    run([this, context, path](Connection &connection) -> Result<void> {
-        TRY_ASSIGN(const auto text,
-                   supportReport(connection, context.account, context.clockDifference, SystemClock().now()));
-        TRY(writeReportFile(path, text));
-        Q_EMIT reportSaved(path);
-        return {};
-    });
+    m_reportQueue.run(
+        [databasePath = m_databasePath, context, path](JobPromise &) -> Result<void> {
+            TRY_ASSIGN(const auto connection, Connection::open(databasePath));
+            TRY_ASSIGN(const auto text,
+                       supportReport(*connection, context.account, context.clockOffset, SystemClock().now()));
+            return writeReportFile(path, text);
+        },
+        [this, path](const Result<void> &result, bool) {
+            if (result)
+                Q_EMIT reportSaved(path);
+            else
+                Q_EMIT failed(result.error());
+        });
 }
 
-/// Signals are emitted there and received, queued, here.
-void Diagnostics::run(Work work)
+void Diagnostics::abandonAccountJobs()
 {
-    m_thread.run([this, work = std::move(work)] {
-        const auto connection = Connection::open(m_databasePath);
-        const Result<void> done = connection ? work(**connection) : Result<void>(connection.error());
-        if (!done)
-            Q_EMIT failed(done.error());
-    });
+    m_metricsQueue.abandonAll();
+    m_reportQueue.abandonAll();
 }
 
 } // namespace daybook

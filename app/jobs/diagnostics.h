@@ -1,53 +1,59 @@
 #pragma once
 
-#include "app/workthread.h"
+#include "app/jobs/jobqueue.h"
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
-#include "sync/core/result.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
 
 #include <QObject>
 
-#include <functional>
+#include <optional>
 
 namespace daybook {
 
-class Connection;
-
-/// Answers the diagnostics of the window. Figures, *Verify* and the report read the whole file, so they do it
-/// on a thread and a connection of their own, one after the other.
-/// **Thread:** the window's. **Ends:** the destructor waits for the one that runs.
+/// Loads the metrics, checks the database and writes the support report for the diagnostics dialog.
+///
+/// These jobs scan whole tables, so they run in the background. The destructor waits for running jobs. Lives
+/// on the GUI thread.
 class Diagnostics final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// What is asked about.
+    /// The session state that the metrics and the report describe.
     struct Context
     {
         AccountId account;
-        std::optional<Milliseconds> clockDifference; ///< see ServiceStatus
+        std::optional<Milliseconds> clockOffset; ///< See ServiceStatus::clockOffset.
     };
 
     explicit Diagnostics(QString databasePath, QObject *parent = nullptr);
 
+    /// Emits metricsLoaded() or failed().
     void loadMetrics(const Context &context);
+    /// Checks the integrity of the whole database. Emits verified() or failed().
     void verify();
+    /// Writes the support report to \p path. Emits reportSaved() or failed().
     void saveReport(const Context &context, const QString &path);
+    /// Cancels loadMetrics() and saveReport(), and emits no further signals for them. verify() continues,
+    /// because it does not belong to an account.
+    void abandonAccountJobs();
 
 Q_SIGNALS:
-    void metricsLoaded(daybook::AccountId account, const QList<daybook::DiagnosticMetric> &rows);
-    void verified(const daybook::VerificationResult &outcome);
-    void corruptionDetected(const daybook::Error &error); ///< by verify, in the file itself
+    void metricsLoaded(const QList<daybook::DiagnosticMetric> &rows);
+    void verified(const daybook::VerificationResult &result);
+    /// Emitted after verified() if the database file itself is corrupt.
+    void corruptionDetected(const daybook::Error &error);
     void reportSaved(const QString &path);
+    /// The error kind is InvalidArgument if the report cannot be written.
     void failed(const daybook::Error &error);
 
 private:
-    using Work = std::function<Result<void>(Connection &)>;
-    void run(Work work);
-
     QString m_databasePath;
-    WorkThread m_thread{QStringLiteral("diagnostics")};
+    // Separate queues, so that the metrics do not wait for an integrity check.
+    JobQueue m_metricsQueue;
+    JobQueue m_reportQueue;
+    JobQueue m_verifyQueue;
 };
 
 } // namespace daybook

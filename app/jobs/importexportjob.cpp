@@ -2,6 +2,7 @@
 
 #include "app/io/exporter.h"
 #include "app/io/importer.h"
+#include "app/jobs/reloadthrottle.h"
 
 namespace daybook {
 
@@ -11,42 +12,50 @@ ImportExportJob::ImportExportJob(ProfilePaths paths, QObject *parent)
 {
 }
 
-ImportExportJob::~ImportExportJob() { stop(); }
-
-void ImportExportJob::stop() { ++m_wanted; }
-
-void ImportExportJob::importFile(AccountId account, const ImportRequest &request)
+void ImportExportJob::startImport(AccountId account, const ImportRequest &request)
 {
-    m_thread.run([this, account, request, number = ++m_wanted] {
-        ListThrottle list;
-        const auto goesOn = [&](const ImportReport &soFar, double done) {
-            if (request.writeEntries) {
-                Q_EMIT importProgressed(soFar.added, done);
-                if (list.isDue())
-                    Q_EMIT entriesAdded();
-            }
-            return m_wanted == number;
-        };
-        const ImportReport report = daybook::importFile(m_paths, account, request, goesOn);
-        if (request.writeEntries)
-            Q_EMIT entriesAdded();
-        if (request.writeEntries || m_wanted == number)
-            Q_EMIT imported(report, account);
-    });
+    cancel();
+    m_queue.run(
+        [paths = m_paths, account, request](JobPromise &promise) -> Result<ImportReport> {
+            return importFile(paths, account, request, [&](const ImportReport &partial, double fraction) {
+                if (request.writeEntries)
+                    promise.addResult(JobProgress{partial.added, fraction});
+                return !promise.isCanceled();
+            });
+        },
+        [this, isPreview = !request.writeEntries](const Result<ImportReport> &report, bool isCanceled) {
+            if (isPreview && isCanceled)
+                return;
+            if (!isPreview)
+                Q_EMIT entriesChanged();
+            ImportReport notStarted;
+            notStarted.isWritten = true;
+            Q_EMIT imported(report ? *report : notStarted);
+        },
+        [this, throttle = ReloadThrottle()](const JobProgress &progress) mutable {
+            Q_EMIT importProgressed(progress.count, progress.fraction);
+            if (throttle.tryAcquire())
+                Q_EMIT entriesChanged();
+        });
 }
 
-void ImportExportJob::exportFile(AccountId account, const QString &path)
+void ImportExportJob::startExport(AccountId account, const QString &path)
 {
-    m_thread.run([this, account, path, number = ++m_wanted] {
-        const auto count = exportEntries(m_paths, account, path, ExistingFile::Replace, [&](qint64 written) {
-            Q_EMIT exportProgressed(written);
-            return m_wanted == number;
-        });
-        if (count)
-            Q_EMIT exported(*count, path);
-        else
-            Q_EMIT exportFailed(count.error());
-    });
+    cancel();
+    m_queue.run(
+        [paths = m_paths, account, path](JobPromise &promise) {
+            return exportEntries(paths, account, path, ExistingFile::Replace, [&promise](qint64 count) {
+                promise.addResult(JobProgress{.count = count});
+                return !promise.isCanceled();
+            });
+        },
+        [this, path](const Result<qint64> &count, bool) {
+            if (count)
+                Q_EMIT exported(*count, path);
+            else
+                Q_EMIT exportFailed(count.error());
+        },
+        [this](const JobProgress &progress) { Q_EMIT exportProgressed(progress.count); });
 }
 
 } // namespace daybook

@@ -1,46 +1,48 @@
 #pragma once
 
+#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
-#include "app/workthread.h"
 #include "models/io/importtypes.h"
+#include "sync/core/ids.h"
 
 #include <QObject>
 
-#include <atomic>
-
 namespace daybook {
 
-/// Files with entries on their way in and out, without holding the window up. What is asked for takes over
-/// from what runs. **Thread:** the window's. **Ends:** the destructor waits for a piece at most; what was
-/// added by then stays.
+/// Imports and exports files in the background.
+///
+/// Each request cancels the previous request. The destructor cancels the current request and waits for its
+/// current batch. Lives on the GUI thread.
 class ImportExportJob final : public QObject
 {
     Q_OBJECT
 
 public:
     explicit ImportExportJob(ProfilePaths paths, QObject *parent = nullptr);
-    ~ImportExportJob() override;
 
-    /// See importfile.h; imported() follows, of what is only looked through not once something else was asked
-    /// for.
-    void importFile(AccountId account, const ImportRequest &request);
-    /// Of all entries of the account; exported() or exportFailed() follows. Somebody agreed to replace the
-    /// file.
-    void exportFile(AccountId account, const QString &path);
-    void stop();
+    /// Starts an import or a preview, then emits imported(). A canceled preview emits nothing.
+    void startImport(AccountId account, const ImportRequest &request);
+    /// Exports all entries of \p account, then emits exported() or exportFailed(). Replaces an existing file.
+    void startExport(AccountId account, const QString &path);
+    /// Cancels the current request. Entries that are already imported are kept and reported.
+    void cancel() { m_queue.cancelAll(); }
+    /// Cancels the current request and emits no further signals for it.
+    void abandon() { m_queue.abandonAll(); }
 
 Q_SIGNALS:
-    void importProgressed(qint64 added, double done); ///< \p done from 0 to 1
-    void entriesAdded();                              ///< some; now and then, and at the end
-    void imported(const daybook::ImportReport &report, daybook::AccountId account);
+    /// \p fraction is the part of the file that has been read, from 0 to 1.
+    void importProgressed(qint64 added, double fraction);
+    /// Emitted at most twice a second during an import, and once at its end.
+    void entriesChanged();
+    void imported(const daybook::ImportReport &report);
     void exportProgressed(qint64 count);
     void exported(qint64 count, const QString &path);
-    void exportFailed(const daybook::Error &error); ///< Stale where it was stopped
+    /// The error kind is Stale if the export was canceled.
+    void exportFailed(const daybook::Error &error);
 
 private:
     ProfilePaths m_paths;
-    std::atomic<int> m_wanted = 0; ///< number of what was asked for last
-    WorkThread m_thread{QStringLiteral("files")};
+    JobQueue m_queue;
 };
 
 } // namespace daybook

@@ -13,11 +13,17 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Several changes are one.
-constexpr Milliseconds shortestRest = 50ms;
-constexpr Milliseconds longestRest = 1min;
-/// After a reading there is none for this many times as long as it took.
-constexpr int restFactor = 20;
+/// Coalesces bursts of changes into one reload.
+constexpr Milliseconds minTrendCooldown = 50ms;
+constexpr Milliseconds maxTrendCooldown = 1min;
+/// The cooldown is this multiple of the duration of the last load.
+constexpr int trendCooldownFactor = 20;
+
+struct TimedTrend
+{
+    Trend trend;
+    Milliseconds duration;
+};
 
 } // namespace
 
@@ -25,59 +31,52 @@ TrendLoader::TrendLoader(QString databasePath, QObject *parent)
     : QObject(parent),
       m_databasePath(std::move(databasePath))
 {
-    m_again.setSingleShot(true);
-    connect(&m_again, &QTimer::timeout, this, &TrendLoader::start);
+    m_reloadTimer.setSingleShot(true);
+    connect(&m_reloadTimer, &QTimer::timeout, this, &TrendLoader::restart);
 }
 
-TrendLoader::~TrendLoader() { ++m_number; }
-
-void TrendLoader::load(AccountId account, const TrendRange &range)
+void TrendLoader::setAccount(const std::optional<AccountId> &account)
 {
     m_account = account;
-    m_range = range;
-    start();
+    restart();
 }
 
-void TrendLoader::stop()
+void TrendLoader::setRange(const std::optional<TrendRange> &range)
 {
-    m_range.reset();
-    m_again.stop();
-    ++m_number;
+    m_range = range;
+    restart();
 }
 
 void TrendLoader::scheduleReload()
 {
-    if (m_range && !m_again.isActive())
-        m_again.start();
+    if (m_range && !m_reloadTimer.isActive())
+        m_reloadTimer.start();
 }
 
-void TrendLoader::start()
+void TrendLoader::restart()
 {
-    m_again.stop();
-    m_again.setInterval(longestRest); // until it is known how long this one takes
-    m_thread.run([this, account = m_account, range = *m_range, number = ++m_number] {
-        const auto isWanted = [this, number] { return m_number == number; };
-        if (!isWanted())
-            return;
-        QElapsedTimer timer;
-        timer.start();
-        const auto connection = Connection::open(m_databasePath);
-        const auto trend = connection ? readTrend(**connection, account, range, isWanted)
-                                      : Result<Trend>(connection.error());
-        if (!trend) // the list tells what is wrong with the file
-            return;
-        const Milliseconds taken(timer.elapsed());
-        QMetaObject::invokeMethod(
-            this, [=, this] { answer(number, range, *trend, taken); }, Qt::QueuedConnection);
-    });
-}
-
-void TrendLoader::answer(int number, const TrendRange &range, const Trend &trend, Milliseconds taken)
-{
-    if (number != m_number)
+    m_queue.abandonAll();
+    m_reloadTimer.stop();
+    m_reloadTimer.setInterval(maxTrendCooldown); // Applies until the duration of this load is known.
+    if (!m_account || !m_range)
         return;
-    m_again.setInterval(std::clamp(taken * restFactor, shortestRest, longestRest));
-    Q_EMIT loaded(range, trend);
+    m_queue.run(
+        [path = m_databasePath, account = *m_account,
+         range = *m_range](JobPromise &promise) -> Result<TimedTrend> {
+            QElapsedTimer timer;
+            timer.start();
+            TRY_ASSIGN(const auto connection, Connection::open(path));
+            TRY_ASSIGN(auto trend,
+                       readTrend(*connection, account, range, [&promise] { return !promise.isCanceled(); }));
+            return TimedTrend{std::move(trend), Milliseconds(timer.elapsed())};
+        },
+        [this, range = *m_range](const Result<TimedTrend> &result, bool) {
+            if (!result) // The entry table reports database errors.
+                return;
+            m_reloadTimer.setInterval(
+                std::clamp(result->duration * trendCooldownFactor, minTrendCooldown, maxTrendCooldown));
+            Q_EMIT loaded(range, result->trend);
+        });
 }
 
 } // namespace daybook

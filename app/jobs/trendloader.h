@@ -1,43 +1,43 @@
 #pragma once
 
-#include "app/workthread.h"
+#include "app/jobs/jobqueue.h"
 #include "models/entry/trend.h"
+#include "sync/core/ids.h"
 
 #include <QObject>
 #include <QTimer>
 
-#include <atomic>
+#include <optional>
 
 namespace daybook {
 
-/// Reads what the chart shows, and reads it again when entries change, without holding the window up: only
-/// the last question counts, and after a long reading it rests.
-/// **Thread:** the window's. **Ends:** the destructor gives up what is being read.
+/// Loads the data of the trend chart in the background.
+///
+/// A load starts whenever both an account and a range are set. Changing either one cancels the running load,
+/// so loaded() always refers to the current values. Lives on the GUI thread.
 class TrendLoader final : public QObject
 {
     Q_OBJECT
 
 public:
     explicit TrendLoader(QString databasePath, QObject *parent = nullptr);
-    ~TrendLoader() override;
 
-    void load(AccountId account, const TrendRange &range);
-    void stop();
+    void setAccount(const std::optional<AccountId> &account);
+    void setRange(const std::optional<TrendRange> &range);
+    /// Loads the trend again after a cooldown that is proportional to the duration of the last load.
     void scheduleReload();
 
 Q_SIGNALS:
     void loaded(const daybook::TrendRange &range, const daybook::Trend &trend);
 
 private:
-    void start();
-    void answer(int number, const TrendRange &range, const Trend &trend, Milliseconds taken);
+    void restart();
 
     QString m_databasePath;
-    AccountId m_account;
+    std::optional<AccountId> m_account;
     std::optional<TrendRange> m_range;
-    std::atomic<int> m_number = 0; ///< of the reading whose answer is wanted
-    QTimer m_again;
-    WorkThread m_thread{QStringLiteral("trend")};
+    QTimer m_reloadTimer;
+    JobQueue m_queue;
 };
 
 } // namespace daybook

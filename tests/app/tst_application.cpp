@@ -6,6 +6,7 @@
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/abortedattempts.h"
+#include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/account/signoutdialog.h"
@@ -21,6 +22,7 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -28,6 +30,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+#include <QThread>
 
 #include <algorithm>
 
@@ -45,8 +48,8 @@ private Q_SLOTS:
     void signOutAbortsRequestAndClearsWindow();
     void discardCompletesBeforeExit();
     void lateResponseAffectsOnlyItsAccount();
-    void adoptsLocalEntriesInBackground();
-    void laterAdoptionSupersedesEarlierOne();
+    void movesLocalEntriesInBackground();
+    void laterMoveSupersedesEarlierMove();
     void promptsAgainForNewLocalEntries();
     void staysSignedInIfExportFails();
     void signOutEndsOfflineMode();
@@ -56,6 +59,7 @@ private Q_SLOTS:
     void startsWhileServerIsDown();
     void chartUpdatesAndSurvivesRestart();
     void importsInBackground();
+    void importResultDoesNotReachNextAccount();
     void copyAndPastePreservesFields();
     void startsWithInaccessibleSettings();
     void startupWritesNoSettings();
@@ -182,7 +186,7 @@ void TestApplication::lateResponseAffectsOnlyItsAccount()
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
 }
 
-void TestApplication::adoptsLocalEntriesInBackground()
+void TestApplication::movesLocalEntriesInBackground()
 {
     constexpr int count = 400;
     for (int i = 0; i < count; ++i)
@@ -210,7 +214,7 @@ void TestApplication::adoptsLocalEntriesInBackground()
     QVERIFY(notes().isEmpty());
 }
 
-void TestApplication::laterAdoptionSupersedesEarlierOne()
+void TestApplication::laterMoveSupersedesEarlierMove()
 {
     constexpr int count = 200; // Several batches.
     for (int i = 0; i < count; ++i)
@@ -219,11 +223,11 @@ void TestApplication::laterAdoptionSupersedesEarlierOne()
     const Account ana = current();
     signIn(QStringLiteral("bob"));
     AccountTransferJob job(paths());
-    QSignalSpy adopted(&job, &AccountTransferJob::adopted);
-    job.adoptLocalEntries(ana.id);
-    job.adoptLocalEntries(current().id);
+    QSignalSpy moved(&job, &AccountTransferJob::entriesMoved);
+    job.moveLocalEntries(ana.id);
+    job.moveLocalEntries(current().id);
     QTRY_COMPARE_WITH_TIMEOUT(profileSummary(paths()).value().localEntryCount, 0, syncTimeoutMs);
-    WAIT_VERIFY(adopted.size() >= 2);
+    WAIT_VERIFY(moved.size() >= 2);
 }
 
 void TestApplication::promptsAgainForNewLocalEntries()
@@ -240,7 +244,7 @@ void TestApplication::promptsAgainForNewLocalEntries()
     driver().adoptLocalEntries();
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
-    WAIT_VERIFY(!driver().action("adoptEntriesAction").isVisible());
+    WAIT_VERIFY(!driver().action("moveLocalEntriesAction").isVisible());
     driver().signOut();
     add(QStringLiteral("third"));
     signIn(QStringLiteral("ana"));
@@ -301,8 +305,8 @@ void TestApplication::pendingSignOutIgnoresNewAccount()
     m_server->kill();
     add(QStringLiteral("of ana"));
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
-    QVERIFY(
-        setCurrentAccount(paths(), bob)); // Another process switches accounts before the export is reported.
+    // Another process switches accounts before the export is reported.
+    QVERIFY(setCurrentAccount(paths(), bob));
     QVERIFY(m_application->sessions().reloadCurrent());
     driver().adoptLocalEntries(); // Queued behind the export.
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
@@ -354,7 +358,7 @@ void TestApplication::importsInBackground()
     file.close();
     window().importExport().importFile(file.fileName());
     auto *dialog = window().findChild<ImportDialog *>();
-    const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("import")); };
+    const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("importButton")); };
     WAIT_VERIFY(button()->isEnabled());
     const auto *summary = childNamed<QLabel>(*dialog, "summaryLabel");
     const QString preview = summary->text();
@@ -377,6 +381,32 @@ void TestApplication::importsInBackground()
     WAIT_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
 }
 
+void TestApplication::importResultDoesNotReachNextAccount()
+{
+    signIn(QStringLiteral("ana"));
+    const auto previewFile = [this](const QByteArray &rows) -> QPushButton * {
+        const QString path = m_folder->filePath(QStringLiteral("rows.csv"));
+        if (!overwriteFile(path, rows))
+            return nullptr;
+        window().importExport().importFile(path);
+        auto *button = childNamed<QPushButton>(*driver().dialog<ImportDialog>(), "importButton");
+        return QTest::qWaitFor([button] { return button->isEnabled(); }, testTimeoutMs) ? button : nullptr;
+    };
+    QPushButton *button = previewFile("2026-04-03;1;Food;of ana\n");
+    QVERIFY(button);
+    button->click();
+    // Wait without processing events, so that the result is still undelivered at sign-out.
+    for (const QDeadlineTimer deadline(testTimeoutMs); notes().isEmpty() && !deadline.hasExpired();)
+        QThread::msleep(1);
+    QCOMPARE(notes(), QStringList{QStringLiteral("of ana")});
+    m_application->sessions().signOut();
+    QVERIFY(current().isLocalOnly());
+
+    QVERIFY(previewFile("2026-04-04;2;Food;local\n")); // Queued behind the import.
+    QVERIFY(notes().isEmpty());
+    QVERIFY(!driver().action("undoAction").isEnabled());
+}
+
 void TestApplication::copyAndPastePreservesFields()
 {
     const QStringList texts = {QStringLiteral("two\nlines,\ttab and \"quotes\""), QStringLiteral("=1+1"),
@@ -395,7 +425,8 @@ void TestApplication::copyAndPastePreservesFields()
     QVERIFY(notes().isEmpty());
 
     driver().trigger("pasteEntriesAction");
-    auto *import = window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("import"));
+    auto *import =
+        window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("importButton"));
     WAIT_VERIFY(import->isEnabled());
     QVERIFY(notes().isEmpty());
     import->click();
@@ -431,8 +462,8 @@ void TestApplication::startupWritesNoSettings()
 void TestApplication::chartUpdatesAndSurvivesRestart()
 {
     const auto summary = [this] { return window().findChild<TrendChart *>()->summary(); };
-    constexpr int chartTimeoutMs =
-        60'000 + syncTimeoutMs; // Covers the chart's maximum cooldown after a slow query.
+    // Covers the chart's maximum cooldown after a slow query.
+    constexpr int chartTimeoutMs = 60'000 + syncTimeoutMs;
     window().setChart(true, TrendSpan::Week);
     driver().addEntry(QStringLiteral("7.5"));
     QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), chartTimeoutMs);

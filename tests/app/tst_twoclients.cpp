@@ -94,9 +94,10 @@ public:
         if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, longTimeoutMs))
             return nullptr;
         table.selectRowAt(0, {});
-        if (!QTest::qWaitFor([this] { return driver().action("decideAction").isEnabled(); }, testTimeoutMs))
+        if (!QTest::qWaitFor([this] { return driver().action("resolveConflictAction").isEnabled(); },
+                             testTimeoutMs))
             return nullptr;
-        driver().trigger("decideAction");
+        driver().trigger("resolveConflictAction");
         return window().findChild<ConflictDialog *>();
     }
 
@@ -209,8 +210,8 @@ void TestTwoClients::conflictResolutionReachesBothClients_data()
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::addColumn<int>("entries");
-    QTest::newRow("keep local") << QStringLiteral("keepMineButton") << QStringLiteral("73 ") << 1;
-    QTest::newRow("keep server") << QStringLiteral("keepTheirsButton") << QStringLiteral("74 home") << 1;
+    QTest::newRow("keep local") << QStringLiteral("keepLocalButton") << QStringLiteral("73 ") << 1;
+    QTest::newRow("keep server") << QStringLiteral("keepServerButton") << QStringLiteral("74 home") << 1;
     QTest::newRow("keep both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
 }
 
@@ -236,11 +237,11 @@ void TestTwoClients::deletionConflictResolutionReachesBothClients_data()
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::newRow("restore remotely deleted entry")
-        << true << QStringLiteral("keepMineButton") << QStringLiteral("73 ");
-    QTest::newRow("accept remote deletion") << true << QStringLiteral("keepTheirsButton") << QString();
-    QTest::newRow("delete remotely edited entry") << false << QStringLiteral("keepMineButton") << QString();
+        << true << QStringLiteral("keepLocalButton") << QStringLiteral("73 ");
+    QTest::newRow("accept remote deletion") << true << QStringLiteral("keepServerButton") << QString();
+    QTest::newRow("delete remotely edited entry") << false << QStringLiteral("keepLocalButton") << QString();
     QTest::newRow("keep remotely edited entry")
-        << false << QStringLiteral("keepTheirsButton") << QStringLiteral("74 ");
+        << false << QStringLiteral("keepServerButton") << QStringLiteral("74 ");
 }
 
 void TestTwoClients::deletionConflictResolutionReachesBothClients()
@@ -267,7 +268,7 @@ void TestTwoClients::conflictDialogShowsConcurrentChange()
     const ClientEntryId id = createConflict();
     const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
-    WindowDriver::click(*dialog, "keepMineButton");
+    WindowDriver::click(*dialog, "keepLocalButton");
     const auto *message = dialog->findChild<InlineMessage *>();
     QVERIFY(!message->isVisible());
     m_home->edit(id, 75, QStringLiteral("home"));
@@ -300,12 +301,12 @@ void TestTwoClients::undoPreservesRemoteEdit()
     QVERIFY(waitForConvergence(id, QStringLiteral("72 work")));
     m_work->edit(id, 74, QStringLiteral("work"));
     QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));
-    m_home->trigger("redoAction",
-                    redoText(MutationKind::Edit)); // Both clients changed the value, which is a conflict.
+    // Both clients changed the value, which is a conflict.
+    m_home->trigger("redoAction", redoText(MutationKind::Edit));
     QTRY_COMPARE_WITH_TIMEOUT(m_home->describe(id), QStringLiteral("73 work conflict"), longTimeoutMs);
     const QPointer<ConflictDialog> dialog = m_home->openConflictDialog();
     QVERIFY(dialog);
-    WindowDriver::click(*dialog, "keepTheirsButton");
+    WindowDriver::click(*dialog, "keepServerButton");
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(waitForConvergence(id, QStringLiteral("74 work")));

@@ -180,7 +180,7 @@ public:
     /// Starts moving the entries that have no account into the current account.
     void adoptLocalEntries() const
     {
-        trigger("adoptEntriesAction");
+        trigger("moveLocalEntriesAction");
         clickMessageBoxButton(QMessageBox::AcceptRole);
     }
 

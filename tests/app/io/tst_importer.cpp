@@ -6,8 +6,8 @@
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
 #include "sync/core/random.h"
-#include "sync/store/accounttransfer.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/secureerase.h"
 #include "tests/support/entrygenerators.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
@@ -242,11 +242,11 @@ void TestImporter::restoresChangesExportedAtSignOut()
     StoreFixture fixture(paths().databasePath());
     const ClientEntryId id = fixture.addSynced(120);
     unwrap(fixture.edit(id, fieldsWith(130)));
-    const auto transfer =
-        unwrap(AccountTransfer::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsynced = unwrap(transfer->unsyncedEntries());
+    const auto erase =
+        unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
+    const QList<Entry> unsynced = unwrap(erase->unsyncedEntries());
     unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
-    QCOMPARE(unwrap(transfer->discard(unsynced)), 1);
+    QCOMPARE(unwrap(erase->discard(unsynced)), 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
     QCOMPARE(runImport(paths(), file).changed, 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(130)});
@@ -264,12 +264,12 @@ void TestImporter::keepsServerStateOfExportedConflict()
     const AttemptOutcome conflict =
         attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
     unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
-    const auto transfer =
-        unwrap(AccountTransfer::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsynced = unwrap(transfer->unsyncedEntries());
+    const auto erase =
+        unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
+    const QList<Entry> unsynced = unwrap(erase->unsyncedEntries());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
     unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
-    unwrap(transfer->discard(unsynced));
+    unwrap(erase->discard(unsynced));
     QCOMPARE(runImport(paths(), file).added, 1);
     QCOMPARE(unwrap(fixture.store->entry(id)).fields, serverFields);
     QCOMPARE(storedFields(paths()).size(), 2);

@@ -85,7 +85,7 @@ void TestBulkEdits::startImport(int count)
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
     window().importExport().importFile(file.fileName());
-    auto *button = dialog()->findChild<QPushButton *>(QStringLiteral("import"));
+    auto *button = dialog()->findChild<QPushButton *>(QStringLiteral("importButton"));
     QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), longTimeoutMs);
     button->click();
 }

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "app/jobs/accounttransferjob.h"
+#include "app/profile/profilepaths.h"
+#include "sync/core/account.h"
+
+#include <QObject>
+
+namespace daybook {
+
+class MainWindow;
+class Preferences;
+class SessionController;
+
+/// Carries out the main window's account commands: signing in and out, exporting or discarding unsynced
+/// changes at sign-out, and moving local entries into an account.
+///
+/// Local entries are entries that were recorded while no user was signed in. Lives on the GUI thread.
+class AccountController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p preferences, \p sessions and \p window must outlive the controller.
+    AccountController(ProfilePaths paths, Preferences &preferences, SessionController &sessions,
+                      MainWindow &window, QObject *parent = nullptr);
+
+    /// Starts purging expired data and the search index in the background.
+    void startMaintenance();
+    /// Follows a sign-in, a sign-out or a move of local entries by another process.
+    void reload();
+    /// Blocks until a sign-out that is waiting for its export has been carried out.
+    ///
+    /// Call this before the application exits. Otherwise the next start would send changes that the user has
+    /// chosen to discard.
+    void finishPendingSignOut() { m_transfer.finishExport(); }
+
+    /// Returns the number of local entries, or 0 if no user is signed in.
+    qint64 localEntryCount() const { return m_localEntryCount; }
+    /// Counts the local entries and emits localEntryCountUpdated().
+    void updateLocalEntryCount();
+
+Q_SIGNALS:
+    void localEntryCountUpdated();
+    /// Emitted when local entries have been moved into an account, also while the move is in progress.
+    void entriesMoved();
+    /// Emitted for errors that the sign-in and sign-out dialogs do not show.
+    void failed(const daybook::Error &error);
+
+private:
+    void connectSignIn();
+    void connectSignOut();
+    void connectLocalEntries();
+    void signOutAndDiscard(AccountId id, const QList<Entry> &unsynced, bool isExported);
+    void handleSignOutError(const Error &error);
+    void promptAboutLocalData();
+    const Account &account() const;
+
+    ProfilePaths m_paths;
+    Preferences &m_preferences;
+    SessionController &m_sessions;
+    MainWindow &m_window;
+    AccountTransferJob m_transfer;
+    qint64 m_localEntryCount = 0;
+};
+
+} // namespace daybook

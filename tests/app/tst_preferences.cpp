@@ -1,0 +1,48 @@
+#include "app/preferences.h"
+
+#include "app/profile/profilepaths.h"
+#include "tests/support/testing.h"
+
+#include <QTemporaryDir>
+
+namespace daybook::tst_preferences {
+
+class TestPreferences : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void storesLanguage()
+    {
+        const QTemporaryDir folder;
+        const ProfilePaths paths(folder.path());
+        QCOMPARE(Preferences(paths).language(), QString());
+        Preferences(paths).setLanguage(QStringLiteral("pt_BR"));
+        QCOMPARE(Preferences(paths).language(), QStringLiteral("pt_BR"));
+    }
+
+    void readsLegacyLanguageIndex_data()
+    {
+        QTest::addColumn<int>("index");
+        QTest::addColumn<QString>("language");
+        QTest::newRow("system") << 0 << QString();
+        QTest::newRow("English") << 1 << QStringLiteral("en");
+        QTest::newRow("Korean") << 2 << QStringLiteral("ko");
+        QTest::newRow("out of range") << 3 << QString();
+    }
+
+    void readsLegacyLanguageIndex()
+    {
+        QFETCH(int, index);
+        const QTemporaryDir folder;
+        QSettings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat)
+            .setValue(QStringLiteral("window/language"), index);
+        QTEST(Preferences(ProfilePaths(folder.path())).language(), "language");
+    }
+};
+
+DAYBOOK_TEST(TestPreferences)
+
+} // namespace daybook::tst_preferences
+
+#include "tst_preferences.moc"
