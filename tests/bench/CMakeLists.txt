@@ -1,48 +1,48 @@
 find_package(SQLite3 REQUIRED)
 set(CMAKE_AUTOMOC ON)
-set(CMAKE_UNITY_BUILD OFF) # The measurements use the same file-local names.
+set(CMAKE_UNITY_BUILD OFF) # The benchmarks use the same file-local names.
 
 add_executable(daybook-bench
+  baselinewriters.cpp baselinewriters.h
+  benchmarks.h
   capidatabase.cpp capidatabase.h
   capistore.cpp capistore.h
-  syncrunner.cpp syncrunner.h
-  pushbenchmark.cpp
-  storesetup.cpp storesetup.h
-  startupbenchmark.cpp
+  commands.cpp commands.h
+  diskusagebenchmark.cpp
+  durations.cpp durations.h
   httpload.cpp httpload.h
   idlebenchmark.cpp
   latencybenchmark.cpp
   leasebenchmark.cpp
   main.cpp
-  benchmarks.h
   pullbenchmark.cpp
+  pushbenchmark.cpp
   report.cpp report.h
   responsivenessbenchmark.cpp
   samples.h
   savebenchmark.cpp
   serverbenchmark.cpp
-  commands.cpp commands.h
-  diskusagebenchmark.cpp
-  durations.cpp durations.h
-  baselinewriters.cpp baselinewriters.h)
-target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_store daybook_client daybook_programs daybook_server_core
+  startupbenchmark.cpp
+  storesetup.cpp storesetup.h
+  syncrunner.cpp syncrunner.h)
+target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_entrystore daybook_client daybook_programs daybook_server_core
   daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
 
-# What it starts as processes of their own, to be measured from outside.
+# Helper executables that daybook-bench starts and measures as separate processes.
 add_executable(daybook-bench-launch launch.cpp)
 target_link_libraries(daybook-bench-launch PRIVATE daybook_options)
 add_executable(daybook-bench-select selectnewest.cpp)
 target_link_libraries(daybook-bench-select PRIVATE daybook_options SQLite::SQLite3)
 add_executable(daybook-bench-window window.cpp)
-target_link_libraries(daybook-bench-window PRIVATE daybook_profile daybook_store daybook_items daybook_ui)
+target_link_libraries(daybook-bench-window PRIVATE daybook_profile daybook_entrystore daybook_items daybook_ui)
 add_executable(daybook-bench-stalls
-  syncrunner.cpp syncrunner.h
-  storesetup.cpp storesetup.h
+  durations.cpp durations.h
   eventloopmonitor.h
   report.cpp report.h
   samples.h
   stalls.cpp
-  durations.cpp durations.h)
+  storesetup.cpp storesetup.h
+  syncrunner.cpp syncrunner.h)
 target_link_libraries(daybook-bench-stalls PRIVATE daybook_application)
 add_dependencies(daybook-bench
   daybook-bench-launch daybook-bench-select daybook-bench-stalls daybook-bench-window daybook daybook-cli daybook-server)

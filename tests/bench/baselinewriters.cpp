@@ -33,26 +33,25 @@ SampleCreate sampleCreate(const Operation &operation)
 
 Result<ClientBaselineWriter> ClientBaselineWriter::open(const QString &databasePath, AccountId account)
 {
-    auto database = CApiDatabase::open(
-        databasePath, "",
-        {R"(INSERT INTO operation_attempts (operation_id, attempt_no, account_id, trigger, started_at, finished_at,
+    TRY_ASSIGN(
+        auto database,
+        CApiDatabase::open(
+            databasePath, "",
+            {R"(INSERT INTO operation_attempts (operation_id, attempt_no, account_id, trigger, started_at, finished_at,
     result, http_status, charged) VALUES (?, 1, ?, 1, ?, ?, 1, 201, 1))",
-         R"(UPDATE offline_operations SET state = 6, attempt_count = 1, first_attempt_at = ?, completed_at = ?
+             R"(UPDATE offline_operations SET state = 6, attempt_count = 1, first_attempt_at = ?, completed_at = ?
 WHERE operation_id = ?)",
-         R"(UPDATE entries SET server_id = ?, version = 1, sync_state = 0
-WHERE account_id = ? AND local_id = ?)"});
-    if (!database)
-        return database.error();
+             R"(UPDATE entries SET server_id = ?, version = 1, sync_state = 0
+WHERE account_id = ? AND local_id = ?)"}));
     ClientBaselineWriter rows;
-    rows.m_database = *std::move(database);
+    rows.m_database = std::move(database);
     rows.m_account = account;
     return rows;
 }
 
 Result<void> ClientBaselineWriter::write(const QList<SampleCreate> &batch)
 {
-    if (const auto begun = m_database->begin(); !begun)
-        return begun;
+    TRY(m_database->begin());
     for (const auto &[operation, fields, response] : batch) {
         const qint64 timestamp = toEpochMilliseconds(operation.createdAt);
         const QByteArray id = operation.id.uuid().toRfc4122();
@@ -68,27 +67,26 @@ Result<void> ClientBaselineWriter::write(const QList<SampleCreate> &batch)
 
 Result<ServerBaselineWriter> ServerBaselineWriter::open(const QString &databasePath)
 {
-    auto database = CApiDatabase::open(
-        databasePath, "",
-        {R"(INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint, fingerprint_version,
+    TRY_ASSIGN(
+        auto database,
+        CApiDatabase::open(
+            databasePath, "",
+            {R"(INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint, fingerprint_version,
     status, response_status, response_headers, response_body, client_entry_id, resource_id, resource_version,
     created_at, completed_at, response_expires_at, tombstone_expires_at)
 VALUES (?, ?, 1, ?, 1, 'completed', 201, ?, ?, ?, ?, 1, ?, ?, ?, ?))",
-         R"(INSERT INTO entries (actor_id, client_entry_id, entry_id, version, deleted, value, recorded_at,
+             R"(INSERT INTO entries (actor_id, client_entry_id, entry_id, version, deleted, value, recorded_at,
     recorded_offset, category, note, created_at, updated_at, change_number, last_operation_id)
 VALUES (?, ?, ?, 1, 0, ?, ?, ?, ?, ?, ?, ?, ?, ?))",
-         "UPDATE accounts SET last_change = ? WHERE actor_id = ?"});
-    if (!database)
-        return database.error();
+             "UPDATE accounts SET last_change = ? WHERE actor_id = ?"}));
     ServerBaselineWriter rows;
-    rows.m_database = *std::move(database);
+    rows.m_database = std::move(database);
     return rows;
 }
 
 Result<void> ServerBaselineWriter::write(const QList<SampleCreate> &batch)
 {
-    if (const auto begun = m_database->begin(); !begun)
-        return begun;
+    TRY(m_database->begin());
     for (const auto &[operation, fields, response] : batch) {
         const qint64 timestamp = toEpochMilliseconds(operation.createdAt);
         const Utf8 id = toUtf8Value(operation.id.toString());
@@ -107,8 +105,7 @@ Result<void> ServerBaselineWriter::write(const QList<SampleCreate> &batch)
             if (!written)
                 return written;
     }
-    if (const auto counted = m_database->run(UpdateChangeCounter, m_changeCount, serverAccountId); !counted)
-        return counted;
+    TRY(m_database->run(UpdateChangeCounter, m_changeCount, serverAccountId));
     return m_database->commit();
 }
 
@@ -125,12 +122,9 @@ QList<SampleCreate> sampleCreates(int first, int count)
 Result<void> fillServer(const QString &databasePath, int entries)
 {
     constexpr int batchSize = 200;
-    auto rows = ServerBaselineWriter::open(databasePath);
-    if (!rows)
-        return rows.error();
+    TRY_ASSIGN(auto rows, ServerBaselineWriter::open(databasePath));
     for (int first = 0; first < entries; first += batchSize)
-        if (const auto written = rows->write(sampleCreates(first, batchSize)); !written)
-            return written;
+        TRY(rows.write(sampleCreates(first, batchSize)));
     return {};
 }
 

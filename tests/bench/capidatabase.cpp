@@ -21,12 +21,9 @@ Result<std::unique_ptr<CApiDatabase>> CApiDatabase::open(const QString &path, co
     database->m_statements.resize(statements.size());
     auto statement = database->m_statements.begin();
     for (const char *sql : statements)
-        if (const auto prepared = database->prepare(sql, *statement++); !prepared)
-            return prepared.error();
-    if (const auto prepared = database->prepare("BEGIN IMMEDIATE", database->m_begin); !prepared)
-        return prepared.error();
-    if (const auto prepared = database->prepare("COMMIT", database->m_commit); !prepared)
-        return prepared.error();
+        TRY(database->prepare(sql, *statement++));
+    TRY(database->prepare("BEGIN IMMEDIATE", database->m_begin));
+    TRY(database->prepare("COMMIT", database->m_commit));
     return database;
 }
 

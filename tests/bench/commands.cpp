@@ -20,39 +20,26 @@ constexpr int firstRowCount = 50;
 
 Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count)
 {
-    const auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    const auto account = benchmarkAccount(**connection);
-    if (!account)
-        return account.error();
-    const auto filled = fillEntries(**connection, account->id, count);
-    if (!filled)
-        return filled.error();
-    return toJsonLine(count, filled->total(), *filled);
+    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
+    TRY_ASSIGN(const auto filled, fillEntries(*connection, account.id, count));
+    return toJsonLine(count, filled.total(), filled);
 }
 
 Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count)
 {
-    auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    const auto account = benchmarkAccount(**connection);
-    if (!account)
-        return account.error();
-    connection->reset();
+    TRY_ASSIGN(auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
+    connection.reset();
     SystemClock clock;
     SystemRandom random;
-    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
-    if (!store)
-        return store.error();
+    TRY_ASSIGN(const auto store, EntryStore::open(folder.databasePath(), account.id, clock, random));
     Durations saves;
     for (qint64 number = 0; number < count; ++number) {
         const EntryFields fields = sampleFields(static_cast<int>(number), clock.now());
         QElapsedTimer timer;
         timer.start();
-        if (const auto added = (*store)->addEntry(fields); !added)
-            return added.error();
+        TRY(store->addEntry(fields));
         saves.add(elapsedMs(timer));
     }
     return toJsonLine(count, saves.total(), saves);
@@ -62,24 +49,16 @@ Result<QByteArray> runFirstRows(const ProfilePaths &folder)
 {
     QElapsedTimer timer;
     timer.start();
-    auto connection = Connection::open(folder.databasePath());
-    if (!connection)
-        return connection.error();
-    const auto account = AccountRepository(**connection).current();
-    if (!account)
-        return account.error();
-    connection->reset();
+    TRY_ASSIGN(auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto account, AccountRepository(*connection).current());
+    connection.reset();
     SystemClock clock;
     SystemRandom random;
-    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
-    if (!store)
-        return store.error();
-    const auto entries = (*store)->entriesAfter({}, std::nullopt, firstRowCount);
-    if (!entries)
-        return entries.error();
+    TRY_ASSIGN(const auto store, EntryStore::open(folder.databasePath(), account.id, clock, random));
+    TRY_ASSIGN(const auto entries, store->entriesAfter({}, std::nullopt, firstRowCount));
     Durations durations;
     durations.add(elapsedMs(timer));
-    return toJsonLine(entries->size(), durations.total(), durations);
+    return toJsonLine(entries.size(), durations.total(), durations);
 }
 
 } // namespace daybook

@@ -28,22 +28,18 @@ Result<double> checkpointedSize(Connection &connection, const QString &path)
 }
 
 /// Rewrites all pending operations as if the server had acknowledged them.
-Result<void> confirmAll(Connection &connection, AccountId account, const QString &path)
+Result<void> acknowledgeAll(Connection &connection, AccountId account, const QString &path)
 {
-    auto rows = ClientBaselineWriter::open(path, account);
-    if (!rows)
-        return rows.error();
+    TRY_ASSIGN(auto rows, ClientBaselineWriter::open(path, account));
     for (;;) {
-        const auto ready = OperationQueue(connection, account).ready(SystemClock().now(), diskUsageBatchSize);
-        if (!ready)
-            return ready.error();
-        if (ready->isEmpty())
+        TRY_ASSIGN(const auto ready,
+                   OperationQueue(connection, account).ready(SystemClock().now(), diskUsageBatchSize));
+        if (ready.isEmpty())
             return {};
         QList<SampleCreate> batch;
-        for (const Operation &operation : *ready)
+        for (const Operation &operation : ready)
             batch.append(sampleCreate(operation));
-        if (const auto written = rows->write(batch); !written)
-            return written;
+        TRY(rows.write(batch));
     }
 }
 
@@ -52,11 +48,9 @@ Result<void> purgeExpiredOperations(AccountId account, const QString &path)
     FakeClock clock;
     clock.setNow(SystemClock().now() + pastRetention);
     SystemRandom random;
-    const auto syncStore = SyncStore::open(path, account, QStringLiteral("bench"), clock, random);
-    if (!syncStore)
-        return syncStore.error();
+    TRY_ASSIGN(const auto syncStore, SyncStore::open(path, account, QStringLiteral("bench"), clock, random));
     for (;;) {
-        const auto hasMore = (*syncStore)->purge(diskUsageBatchSize);
+        const auto hasMore = syncStore->purge(diskUsageBatchSize);
         if (!hasMore || !*hasMore)
             return hasMore ? Result<void>() : hasMore.error();
     }
@@ -67,12 +61,11 @@ Result<void> purgeExpiredOperations(AccountId account, const QString &path)
 Result<double> entriesOnlySize(Connection &connection, const QString &path)
 {
     for (const QString &sql :
-         {QStringLiteral("ATTACH '%1' AS alone").arg(path),
-          QStringLiteral("CREATE TABLE alone.entries AS SELECT account_id, %1 FROM main.entries")
+         {QStringLiteral("ATTACH '%1' AS baseline").arg(path),
+          QStringLiteral("CREATE TABLE baseline.entries AS SELECT account_id, %1 FROM main.entries")
               .arg(entryColumns()),
-          QStringLiteral("DETACH alone")})
-        if (const auto result = execute(connection, sql); !result)
-            return result.error();
+          QStringLiteral("DETACH baseline")})
+        TRY(execute(connection, sql));
     return static_cast<double>(QFileInfo(path).size());
 }
 
@@ -81,23 +74,16 @@ Result<double> entriesOnlySize(Connection &connection, const QString &path)
 Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale)
 {
     const QString path = folder.filePath(QStringLiteral("space.sqlite"));
-    const auto connection = Connection::open(path);
-    if (!connection)
-        return connection.error();
-    const auto account = benchmarkAccount(**connection);
-    if (!account)
-        return account.error();
+    TRY_ASSIGN(const auto connection, Connection::open(path));
+    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     const auto count = static_cast<double>(scale.operations.first());
-    if (const auto filled = fillQueue(**connection, account->id, scale.operations.first()); !filled)
-        return filled.error();
-    const auto queued = checkpointedSize(**connection, path);
-    if (const auto confirmed = confirmAll(**connection, account->id, path); !confirmed)
-        return confirmed.error();
-    const auto synced = checkpointedSize(**connection, path);
-    if (const auto purged = purgeExpiredOperations(account->id, path); !purged)
-        return purged.error();
-    const auto retained = checkpointedSize(**connection, path);
-    const auto entriesOnly = entriesOnlySize(**connection, folder.filePath(QStringLiteral("alone.sqlite")));
+    TRY(fillQueue(*connection, account.id, scale.operations.first()));
+    const auto queued = checkpointedSize(*connection, path);
+    TRY(acknowledgeAll(*connection, account.id, path));
+    const auto synced = checkpointedSize(*connection, path);
+    TRY(purgeExpiredOperations(account.id, path));
+    const auto retained = checkpointedSize(*connection, path);
+    const auto entriesOnly = entriesOnlySize(*connection, folder.filePath(QStringLiteral("baseline.sqlite")));
     for (const auto *bytes : {&queued, &synced, &retained, &entriesOnly})
         if (!*bytes)
             return bytes->error();
@@ -110,12 +96,11 @@ Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale
                          baseline,
                          goal};
     };
-    const QString entries = QStringLiteral(" of %L1 ").arg(scale.operations.first());
+    const QString prefix = QStringLiteral("bytes per entry, %L1 ").arg(scale.operations.first());
     return QList<ReportRow>{
-        row(QStringLiteral("one") + entries + QStringLiteral("pending entries vs. a fixed budget"), *queued,
-            queuedBytesGoal, 1),
-        row(QStringLiteral("one") + entries + QStringLiteral("synced entries vs. entries alone"), *synced,
-            *entriesOnly / count, *synced / *entriesOnly),
+        row(prefix + QStringLiteral("pending entries vs. a fixed budget"), *queued, queuedBytesGoal, 1),
+        row(prefix + QStringLiteral("synced entries vs. entries alone"), *synced, *entriesOnly / count,
+            *synced / *entriesOnly),
         row(QStringLiteral("the same after purging finished operations"), *retained, *entriesOnly / count,
             retainedGoal),
     };

@@ -100,12 +100,10 @@ Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
         for (std::size_t i = 0; i < clients.size(); ++i) {
             if (sockets[i].revents == 0)
                 continue;
-            const auto elapsed = clients[i].receive();
+            TRY_ASSIGN(const auto elapsed, clients[i].receive());
             if (!elapsed)
-                return elapsed.error();
-            if (!*elapsed)
                 continue;
-            load.requests.add(**elapsed);
+            load.requests.add(*elapsed);
             if (sent < requests.size() && !clients[i].send(requests[sent++]))
                 return noResponse;
         }

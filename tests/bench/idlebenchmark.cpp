@@ -72,11 +72,9 @@ Result<QList<ReportRow>> measureIdleProcess(const Installation &installation, co
 
 Result<double> countAttempts(const QString &databasePath)
 {
-    const auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
+    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
     const auto count =
-        selectFirst(**connection, QStringLiteral("SELECT count(*) FROM operation_attempts"), readNumber);
+        selectFirst(*connection, QStringLiteral("SELECT count(*) FROM operation_attempts"), readNumber);
     return count ? Result<double>(static_cast<double>(count->value_or(0))) : Result<double>(count.error());
 }
 
@@ -95,21 +93,19 @@ Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale)
         samplePassword.toUtf8() + '\n');
     if (signedIn.exitCode != 0)
         return Error{ErrorKind::Internal, QString::fromLocal8Bit(signedIn.description())};
-    const auto empty = measureIdleProcess(installation, QStringLiteral("idle with an empty queue"));
-    if (!empty)
-        return empty;
+    TRY_ASSIGN(const auto empty,
+               measureIdleProcess(installation, QStringLiteral("idle with an empty queue")));
 
     server.kill();
     const QString databasePath = ProfilePaths(installation.dataFolder()).databasePath();
-    if (const auto queued = fillQueue(databasePath, scale.pendingOperations); !queued)
-        return queued.error();
+    TRY(fillQueue(databasePath, scale.pendingOperations));
     const QString description =
         QStringLiteral("idle with %L1 operations and no server").arg(scale.pendingOperations);
     const auto withBacklog = measureIdleProcess(installation, description);
     const auto attempts = countAttempts(databasePath);
     if (!withBacklog || !attempts)
         return withBacklog ? attempts.error() : withBacklog.error();
-    return *empty + *withBacklog +
+    return empty + *withBacklog +
            QList<ReportRow>{{QStringLiteral("P9"),
                              description + QStringLiteral(": attempts"),
                              {},

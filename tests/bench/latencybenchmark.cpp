@@ -52,40 +52,32 @@ Result<double> timeQuit(bool isStoreLocked)
 /// Returns the milliseconds of the slowest save while another thread purges finished operations.
 Result<double> timeSaveDuringPurge(const QString &path)
 {
-    const auto connection = Connection::open(path);
-    if (!connection)
-        return connection.error();
-    const auto account = benchmarkAccount(**connection);
-    if (!account)
-        return account.error();
+    TRY_ASSIGN(const auto connection, Connection::open(path));
+    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     SystemClock clock;
     SystemRandom random;
     const auto filled =
-        fillOperations(**connection, account->id, maxFinishedOperations + 3'000, OperationState::Done);
-    const auto store = EntryStore::open(path, account->id, clock, random);
+        fillOperations(*connection, account.id, maxFinishedOperations + 3'000, OperationState::Done);
+    const auto store = EntryStore::open(path, account.id, clock, random);
     if (!filled || !store)
         return filled ? store.error() : filled.error();
     auto purgeResult = std::async(std::launch::async, [&]() -> Result<bool> {
         SystemRandom threadRandom;
-        const auto syncStore =
-            SyncStore::open(path, account->id, QStringLiteral("bench"), clock, threadRandom);
-        if (!syncStore)
-            return syncStore.error();
+        TRY_ASSIGN(const auto syncStore,
+                   SyncStore::open(path, account.id, QStringLiteral("bench"), clock, threadRandom));
         Result<bool> hasMore = true;
         while (hasMore.has_value() && *hasMore)
-            hasMore = (*syncStore)->purge(50);
+            hasMore = syncStore->purge(50);
         return hasMore;
     });
     Durations saves;
     while (purgeResult.wait_for(Milliseconds(5)) == std::future_status::timeout) {
         QElapsedTimer timer;
         timer.start();
-        if (const auto saved = (*store)->addEntry(sampleFields(saves.count(), clock.now())); !saved)
-            return saved.error();
+        TRY((*store)->addEntry(sampleFields(saves.count(), clock.now())));
         saves.add(elapsedMs(timer));
     }
-    if (const auto purged = purgeResult.get(); !purged)
-        return purged.error();
+    TRY(purgeResult.get());
     if (saves.count() == 0)
         return Error{ErrorKind::Internal, QStringLiteral("the purge ended before the first save")};
     return saves.percentile(100);

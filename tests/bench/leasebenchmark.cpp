@@ -19,20 +19,12 @@ constexpr double leaseScalingGoal = 1.5;
 Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count, OperationState state,
                                                Clock &clock, Random &random)
 {
-    auto connection = Connection::open(path);
-    if (!connection)
-        return connection.error();
-    const auto account = benchmarkAccount(**connection);
-    if (!account)
-        return account.error();
-    const auto store = EntryStore::open(path, account->id, clock, random);
-    if (!store)
-        return store.error();
-    if (const auto added = (*store)->addEntry(sampleFields(0, clock.now())); !added)
-        return added.error();
-    if (const auto filled = fillOperations(**connection, account->id, count, state); !filled)
-        return filled.error();
-    return SyncStore::open(path, account->id, QStringLiteral("bench"), clock, random);
+    TRY_ASSIGN(auto connection, Connection::open(path));
+    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
+    TRY_ASSIGN(const auto store, EntryStore::open(path, account.id, clock, random));
+    TRY(store->addEntry(sampleFields(0, clock.now())));
+    TRY(fillOperations(*connection, account.id, count, state));
+    return SyncStore::open(path, account.id, QStringLiteral("bench"), clock, random);
 }
 
 /// Acquires a lease, records the time taken in \p durations, and releases the lease.
@@ -69,10 +61,8 @@ Result<ReportRow> compareLeaseTimes(const QDir &folder, const Scale &scale, qint
         if (!syncStore || !empty)
             return syncStore ? empty.error() : syncStore.error();
         for (int number = 0; number < scale.leases; ++number) {
-            if (const auto result = timeLease(**empty, emptyLeases); !result)
-                return result.error();
-            if (const auto result = timeLease(**syncStore, leases); !result)
-                return result.error();
+            TRY(timeLease(**empty, emptyLeases));
+            TRY(timeLease(**syncStore, leases));
         }
     }
     QFile::remove(path);
@@ -91,10 +81,8 @@ Result<QList<ReportRow>> measureLeases(const QDir &folder, const Scale &scale)
     for (const OperationState state : {OperationState::Pending, OperationState::RetryWaiting,
                                        OperationState::PermanentFailed, OperationState::Done})
         for (const qint64 count : scale.operations) {
-            const auto row = compareLeaseTimes(folder, scale, count, state);
-            if (!row)
-                return row.error();
-            rows.append(*row);
+            TRY_ASSIGN(const auto row, compareLeaseTimes(folder, scale, count, state));
+            rows.append(row);
         }
     return rows;
 }

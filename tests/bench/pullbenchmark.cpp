@@ -24,35 +24,28 @@ Result<double> timePullBaseline(const QString &folder, int entries)
 {
     const QString path = ProfilePaths(folder).databasePath();
     const auto connection = Connection::open(path);
-    const auto account = connection ? benchmarkAccount(**connection) : connection.error();
-    if (!account)
-        return account.error();
-    const auto rows = CApiDatabase::open(
-        path, "",
-        {R"(INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category,
+    TRY_ASSIGN(const auto account, connection ? benchmarkAccount(**connection) : connection.error());
+    TRY_ASSIGN(
+        const auto rows,
+        CApiDatabase::open(
+            path, "",
+            {R"(INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category,
     note, deleted, server_id, version, sync_state, sync_error)
-VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, 1, 0, ''))"});
-    if (!rows)
-        return rows.error();
+VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, 1, 0, ''))"}));
     double milliseconds = 0;
     for (int first = 0; first < entries; first += pullPageSize) {
         const QList<SampleCreate> batch = sampleCreates(first, pullPageSize);
         QElapsedTimer timer;
         timer.start();
-        if (const auto begun = (*rows)->begin(); !begun)
-            return begun.error();
+        TRY(rows->begin());
         for (const auto &[operation, fields, response] : batch) {
             const qint64 recordedAt = toEpochMilliseconds(fields.recordedAt.instant);
-            const auto written =
-                (*rows)->run(0, recordedAt * pullPositionsPerMs, account->id.key(),
-                             operation.entryId.uuid().toRfc4122(), fields.value.thousandths(), recordedAt,
-                             fields.recordedAt.utcOffset.count(), Utf8{fields.category.toUtf8()},
-                             Utf8{fields.note.toUtf8()}, Utf8{operation.id.toString().toUtf8()});
-            if (!written)
-                return written.error();
+            TRY(rows->run(0, recordedAt * pullPositionsPerMs, account.id.key(),
+                          operation.entryId.uuid().toRfc4122(), fields.value.thousandths(), recordedAt,
+                          fields.recordedAt.utcOffset.count(), Utf8{fields.category.toUtf8()},
+                          Utf8{fields.note.toUtf8()}, Utf8{operation.id.toString().toUtf8()}));
         }
-        if (const auto committed = (*rows)->commit(); !committed)
-            return committed.error();
+        TRY(rows->commit());
         milliseconds += elapsedMs(timer);
     }
     return milliseconds;
@@ -85,8 +78,7 @@ Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
     ServerProcess server(path);
     if (!server.addAccount(sampleUsername, samplePassword))
         return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
-    if (const auto filled = fillServer(path, entries); !filled)
-        return filled.error();
+    TRY(fillServer(path, entries));
     if (!server.start())
         return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
     Durations pulled;
@@ -94,11 +86,9 @@ Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
     for (int round = 0; round < pullRounds; ++round) {
         for (const bool isBaseline : {true, false}) {
             const QString deviceFolder = folder.filePath(QStringLiteral("computer"));
-            const auto result =
-                isBaseline ? timePullBaseline(deviceFolder, entries) : timePull(deviceFolder, server);
-            if (!result)
-                return result.error();
-            (isBaseline ? rows : pulled).add(*result);
+            TRY_ASSIGN(const auto result,
+                       isBaseline ? timePullBaseline(deviceFolder, entries) : timePull(deviceFolder, server));
+            (isBaseline ? rows : pulled).add(result);
             QDir(deviceFolder).removeRecursively();
         }
     }

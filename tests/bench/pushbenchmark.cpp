@@ -36,15 +36,12 @@ struct PushMeasurements
 Result<QList<SampleCreate>> readPendingSamples(const QString &databasePath, AccountId account,
                                                qint64 maxOperations)
 {
-    const auto connection = Connection::open(databasePath);
-    if (!connection)
-        return connection.error();
-    const auto ready =
-        OperationQueue(**connection, account).ready(SystemClock().now(), static_cast<int>(maxOperations));
-    if (!ready)
-        return ready.error();
+    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(
+        const auto ready,
+        OperationQueue(*connection, account).ready(SystemClock().now(), static_cast<int>(maxOperations)));
     QList<SampleCreate> samples;
-    for (const Operation &operation : *ready)
+    for (const Operation &operation : ready)
         samples.append(sampleCreate(operation));
     return samples;
 }
@@ -68,19 +65,13 @@ public:
     /// Creates \p synced entries on both the client and the server, and enqueues \p pending operations.
     Result<void> fill(qint64 synced, qint64 pending)
     {
-        const auto connection = Connection::open(databasePath());
-        if (!connection)
-            return connection.error();
-        const auto account = benchmarkAccount(**connection);
-        if (!account)
-            return account.error();
-        m_account = *account;
+        TRY_ASSIGN(const auto connection, Connection::open(databasePath()));
+        TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
+        m_account = account;
         if (!m_server.addAccount(sampleUsername, samplePassword))
             return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
-        if (const auto filled = fillEntries(**connection, m_account.id, synced); !filled)
-            return filled.error();
-        if (const auto filled = fillServer(synced); !filled)
-            return filled;
+        TRY(fillEntries(*connection, m_account.id, synced));
+        TRY(fillServer(synced));
         return enqueue(pending);
     }
 
@@ -104,8 +95,7 @@ public:
         client.write(samplePassword.toUtf8() + '\n');
         client.closeWriteChannel();
         if (saves != nullptr)
-            if (const auto saved = saveUntilFinished(client, *saves); !saved)
-                return saved;
+            TRY(saveUntilFinished(client, *saves));
         client.waitForFinished(pushTimeoutMs);
         const QJsonObject line = QJsonDocument::fromJson(client.readAllStandardOutput()).object();
         const double count = line.value(QLatin1String("count")).toDouble();
@@ -129,10 +119,8 @@ public:
         timer.start();
         for (qsizetype first = 0; first < samples->size(); first += pushBatchSize) {
             const QList<SampleCreate> batch = samples->mid(first, pushBatchSize);
-            if (const auto written = server->write(batch); !written)
-                return written;
-            if (const auto written = client->write(batch); !written)
-                return written;
+            TRY(server->write(batch));
+            TRY(client->write(batch));
         }
         milliseconds.add(elapsedMs(timer));
         return {};
@@ -143,17 +131,14 @@ private:
 
     Result<void> fillServer(qint64 entries)
     {
-        auto rows = ServerBaselineWriter::open(m_serverPath);
-        if (!rows)
-            return rows.error();
+        TRY_ASSIGN(auto rows, ServerBaselineWriter::open(m_serverPath));
         SystemRandom random;
         const Instant now = SystemClock().now();
         for (int number = 0; number < entries;) {
             QList<SampleCreate> batch;
             for (; number < entries && batch.size() < fillBatchSize; ++number)
                 batch.append(sampleCreate(sampleOperation(number, random, now)));
-            if (const auto written = rows->write(batch); !written)
-                return written;
+            TRY(rows.write(batch));
         }
         return {};
     }
@@ -162,14 +147,11 @@ private:
     {
         SystemClock clock;
         SystemRandom random;
-        const auto store = EntryStore::open(databasePath(), m_account.id, clock, random);
-        if (!store)
-            return store.error();
+        TRY_ASSIGN(const auto store, EntryStore::open(databasePath(), m_account.id, clock, random));
         while (!client.waitForFinished(saveIntervalMs) && client.state() == QProcess::Running) {
             QElapsedTimer timer;
             timer.start();
-            if (const auto added = (*store)->addEntry(sampleFields(saves.count(), clock.now())); !added)
-                return added.error();
+            TRY(store->addEntry(sampleFields(saves.count(), clock.now())));
             saves.add(elapsedMs(timer));
         }
         return {};
@@ -187,12 +169,8 @@ Result<void> compareFromEmpty(const QDir &folder, qint64 operations, PushMeasure
 {
     for (const bool isBaseline : {true, false}) {
         PushFixture fixture(folder.filePath(QStringLiteral("drain")));
-        if (const auto filled = fixture.fill(0, operations); !filled)
-            return filled;
-        if (const auto result =
-                isBaseline ? fixture.writeRows(rows, operations) : fixture.push(operations, measurements);
-            !result)
-            return result;
+        TRY(fixture.fill(0, operations));
+        TRY(isBaseline ? fixture.writeRows(rows, operations) : fixture.push(operations, measurements));
     }
     return {};
 }
@@ -218,28 +196,21 @@ Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
     const qint64 backlogSize = scale.operations.first();
     PushFixture backlog(folder.filePath(QStringLiteral("drain-backlog")));
     PushFixture synced(folder.filePath(QStringLiteral("drain-synced")));
-    if (const auto filled = backlog.fill(0, backlogSize + (pushRounds + 1) * operations); !filled)
-        return filled.error();
-    if (const auto filled = synced.fill(backlogSize, 0); !filled)
-        return filled.error();
+    TRY(backlog.fill(0, backlogSize + (pushRounds + 1) * operations));
+    TRY(synced.fill(backlogSize, 0));
     Durations rows;
     PushMeasurements fromEmpty;
     PushMeasurements fromBacklog;
     PushMeasurements ontoSynced;
     for (int round = 0; round < pushRounds; ++round) {
-        if (const auto compared = compareFromEmpty(folder, operations, fromEmpty, rows); !compared)
-            return compared.error();
-        if (const auto drained = backlog.push(operations, fromBacklog); !drained)
-            return drained.error();
-        if (const auto queued = synced.enqueue(operations); !queued)
-            return queued.error();
-        if (const auto drained = synced.push(operations, ontoSynced); !drained)
-            return drained.error();
+        TRY(compareFromEmpty(folder, operations, fromEmpty, rows));
+        TRY(backlog.push(operations, fromBacklog));
+        TRY(synced.enqueue(operations));
+        TRY(synced.push(operations, ontoSynced));
     }
     PushMeasurements withSaves;
     Durations saves;
-    if (const auto drained = backlog.push(operations, withSaves, &saves); !drained)
-        return drained.error();
+    TRY(backlog.push(operations, withSaves, &saves));
 
     const double referenceMs = fromEmpty.milliseconds.median();
     const double referenceMb = fromEmpty.megabytes.median();

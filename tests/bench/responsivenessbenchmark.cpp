@@ -52,8 +52,7 @@ QList<ReportRow> stallRows(const QString &description, const Stalls &stalls)
 
 Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
 {
-    if (const auto filled = fillEntries(ProfilePaths(folder).databasePath(), entries); !filled)
-        return filled.error();
+    TRY(fillEntries(ProfilePaths(folder).databasePath(), entries));
     const auto searched = measureStalls({QStringLiteral("search"), folder});
     const auto scrolled = measureStalls({QStringLiteral("scroll"), folder});
     if (!searched || !scrolled)
@@ -67,21 +66,18 @@ Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
 Result<QList<ReportRow>> measureSync(const QString &description, const QString &folder, qint64 queued,
                                      int serverEntries)
 {
-    if (const auto filled = fillQueue(ProfilePaths(folder).databasePath(), queued); !filled)
-        return filled.error();
+    TRY(fillQueue(ProfilePaths(folder).databasePath(), queued));
     const QString path = folder + QStringLiteral("/server.sqlite");
     ServerProcess server(path);
     if (!server.addAccount(sampleUsername, samplePassword))
         return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
-    if (const auto filled = fillServer(path, serverEntries); !filled)
-        return filled.error();
+    TRY(fillServer(path, serverEntries));
     if (!server.start())
         return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
-    const auto synced = measureStalls(
-        {QStringLiteral("drain"), folder, server.url().toString(), sampleUsername}, samplePassword);
-    if (!synced)
-        return synced.error();
-    return stallRows(description, *synced);
+    TRY_ASSIGN(const auto synced,
+               measureStalls({QStringLiteral("drain"), folder, server.url().toString(), sampleUsername},
+                             samplePassword));
+    return stallRows(description, synced);
 }
 
 /// Measures stalls while importing a CSV file that resembles a bank statement, newest row first.
@@ -89,8 +85,7 @@ Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
 {
     {
         const auto connection = Connection::open(ProfilePaths(folder).databasePath());
-        if (const auto account = connection ? benchmarkAccount(**connection) : connection.error(); !account)
-            return account.error();
+        TRY(connection ? benchmarkAccount(**connection) : connection.error());
     }
     const QString path = folder + QStringLiteral("/rows.csv");
     QFile file(path);
@@ -109,12 +104,10 @@ Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
     file.close();
     QElapsedTimer timer;
     timer.start();
-    const auto imported = measureStalls({QStringLiteral("import"), folder, path});
-    if (!imported)
-        return imported.error();
+    TRY_ASSIGN(const auto imported, measureStalls({QStringLiteral("import"), folder, path}));
     const QString description = QStringLiteral("import %L1 rows").arg(rowCount);
     const double seconds = static_cast<double>(timer.elapsed()) / 1000;
-    return stallRows(description, *imported) +
+    return stallRows(description, imported) +
            QList<ReportRow>{{QStringLiteral("P5"), description, QStringLiteral("s"), seconds, seconds, 0, 0}};
 }
 
@@ -125,7 +118,7 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QString longList = folder.filePath(QStringLiteral("long-list"));
     const QString queue = folder.filePath(QStringLiteral("drain"));
-    const QString device = folder.filePath(QStringLiteral("new-computer"));
+    const QString device = folder.filePath(QStringLiteral("new-device"));
     const QString importFolder = folder.filePath(QStringLiteral("import"));
     auto listRows = measureLongList(longList, scale.entries.last());
     QDir(longList).removeRecursively();

@@ -46,10 +46,8 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
     SystemClock clock;
     SystemRandom random;
     const QString path = folder.filePath(QStringLiteral("saves.sqlite"));
-    const auto account = createBenchmarkStore(path);
-    if (!account)
-        return account.error();
-    const auto store = EntryStore::open(path, account->id, clock, random);
+    TRY_ASSIGN(const auto account, createBenchmarkStore(path));
+    const auto store = EntryStore::open(path, account.id, clock, random);
     const auto indexed = createBaselineStore(folder.filePath(QStringLiteral("saves-same.sqlite")),
                                              CApiStore::SearchIndex::Enabled);
     const auto unindexed = createBaselineStore(folder.filePath(QStringLiteral("saves-bare.sqlite")),
@@ -65,13 +63,10 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
         const EntryFields fields = sampleFields(number, clock.now());
         const Operation operation = makeOperation(OperationType::CreateEntry, ClientEntryId::random(random),
                                                   &fields, std::nullopt, std::nullopt, random, clock.now());
-        if (const auto saved = saveTimed(**indexed, fields, operation, indexedSaves); !saved)
-            return saved.error();
-        if (const auto saved = saveTimed(**unindexed, fields, operation, unindexedSaves); !saved)
-            return saved.error();
+        TRY(saveTimed(**indexed, fields, operation, indexedSaves));
+        TRY(saveTimed(**unindexed, fields, operation, unindexedSaves));
         timer.start();
-        if (const auto added = (*store)->addEntry(fields); !added)
-            return added.error();
+        TRY((*store)->addEntry(fields));
         saves.add(elapsedMs(timer));
     }
     const auto row = [&saves](const char *description, double measured, double baseline, double goal) {

@@ -95,8 +95,7 @@ Result<double> writeInBatches(ServerBaselineWriter &rows, const QList<SampleCrea
     QElapsedTimer timer;
     timer.start();
     for (qsizetype first = 0; first < samples.size(); first += serverBatchSize)
-        if (const auto written = rows.write(samples.mid(first, serverBatchSize)); !written)
-            return written.error();
+        TRY(rows.write(samples.mid(first, serverBatchSize)));
     return elapsedMs(timer);
 }
 
@@ -107,10 +106,8 @@ Result<QList<QByteArray>> signInUsers(const ServerProcess &server)
     while (users.size() < userCount) {
         const QString name = sampleUsername + QString::number(users.size());
         server.addAccount(name, samplePassword);
-        const auto headers = signIn(server.url(), name);
-        if (!headers)
-            return headers.error();
-        users.append(*headers);
+        TRY_ASSIGN(const auto headers, signIn(server.url(), name));
+        users.append(headers);
     }
     return users;
 }
@@ -229,23 +226,19 @@ Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
     ServerProcess server(database);
     if (!server.start())
         return serverStartError;
-    const auto users = signInUsers(server);
-    if (!users)
-        return users.error();
+    TRY_ASSIGN(const auto users, signInUsers(server));
     server.terminate();
 
     std::map<int, Durations> loads = {{1, {}}, {2, {}}, {4, {}}}; // keyed by process count
     for (int round = 0; round < serverRounds; ++round) {
         for (auto &[processes, durations] : loads) {
-            const auto load =
-                loadProcesses(database, processes, requestsFor(makeSamples(scale.requests), *users));
-            if (!load)
-                return load.error();
-            durations.add(load->milliseconds);
+            TRY_ASSIGN(const auto load,
+                       loadProcesses(database, processes, requestsFor(makeSamples(scale.requests), users)));
+            durations.add(load.milliseconds);
         }
     }
     if (!server.start() ||
-        countEntries(server.url(), *users) != qsizetype(loads.size()) * serverRounds * scale.requests ||
+        countEntries(server.url(), users) != qsizetype(loads.size()) * serverRounds * scale.requests ||
         server.run({QStringLiteral("check")}) != 0)
         return Error{ErrorKind::Internal, QStringLiteral("entries were lost or duplicated")};
     QList<ReportRow> rows;
@@ -267,37 +260,33 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
     ServerProcess other(database);
     if (!server.addAccount(sampleUsername, samplePassword) || !server.start() || !other.start())
         return serverStartError;
-    const auto headers = signIn(server.url());
-    if (!headers)
-        return headers.error();
+    TRY_ASSIGN(const auto headers, signIn(server.url()));
     const auto send = [](const ServerProcess &target, const QList<QByteArray> &requests, int parallel = 1) {
         return generateLoad({static_cast<quint16>(target.url().port())}, parallel, requests);
     };
 
-    QByteArray longPoll = server::get("/v1/changes?wait=30", *headers);
-    const QList<QByteArray> writes = requestsFor(makeSamples(10), {*headers});
+    QByteArray longPoll = server::get("/v1/changes?wait=30", headers);
+    const QList<QByteArray> writes = requestsFor(makeSamples(10), {headers});
     Durations wakeUps;
     for (const QByteArray &write : writes) {
         server::RawClient reader(server.url());
         reader.send(longPoll);
         reader.waitForInput(300); // lets the server register the long poll
-        if (const auto written = send(other, {write}); !written)
-            return written.error();
+        TRY(send(other, {write}));
         QElapsedTimer timer;
         timer.start();
         const auto page = decodeChangePage(reader.receive().body);
         wakeUps.add(elapsedMs(timer));
         if (!page)
             return Error{ErrorKind::Network, QStringLiteral("the long poll failed")};
-        longPoll = server::get("/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), *headers);
+        longPoll = server::get("/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), headers);
     }
 
     std::vector<server::RawClient> idleClients;
     for (int i = 0; i < connections; ++i)
         idleClients.emplace_back(server.url()).send(longPoll);
-    if (const auto replayed = send(server, QList<QByteArray>(1000, writes.first()), 16); !replayed)
-        return replayed.error();
-    const auto amongPolls = send(server, {server::get("/v1/changes", *headers)});
+    TRY(send(server, QList<QByteArray>(1000, writes.first()), 16));
+    const auto amongPolls = send(server, {server::get("/v1/changes", headers)});
     for (int i = 0; i < 100; ++i)
         idleClients.emplace_back(other.url()).send("GET / HT");
     const auto amongStalled = send(other, QList<QByteArray>(200, server::get("/livez")));

@@ -42,20 +42,16 @@ public:
 
     Result<void> showCurrent()
     {
-        auto connection = Connection::open(m_folder.databasePath());
-        if (!connection)
-            return connection.error();
-        const auto account = AccountRepository(**connection).current();
+        TRY_ASSIGN(auto connection, Connection::open(m_folder.databasePath()));
+        const auto account = AccountRepository(*connection).current();
         return account ? show(*account) : account.error();
     }
 
     Result<void> show(const Account &account)
     {
         CredentialScope credentials;
-        auto session = AccountSession::open(m_folder, account, credentials, m_clock, m_random);
-        if (!session)
-            return session.error();
-        m_session = std::move(*session);
+        TRY_ASSIGN(auto session, AccountSession::open(m_folder, account, credentials, m_clock, m_random));
+        m_session = std::move(session);
         connect(m_session.get(), &AccountSession::viewStateChanged, this,
                 [this] { m_window.setViewState(m_session->viewState()); });
         m_window.setEntryModel(&model());
@@ -156,13 +152,13 @@ int runScroll(WindowFixture &fixture)
 int runImport(WindowFixture &fixture, const QStringList &arguments)
 {
     EventLoopMonitor monitor;
-    ImportExportJob files{ProfilePaths(arguments.at(2))};
+    ImportExportJob job{ProfilePaths(arguments.at(2))};
     EntryStore &store = fixture.session().store();
-    QObject::connect(&files, &ImportExportJob::entriesAdded, &fixture, [&] {
+    QObject::connect(&job, &ImportExportJob::entriesChanged, &fixture, [&] {
         fixture.session().reload();
         [[maybe_unused]] const auto categories = store.categories(maxCategories);
     });
-    QObject::connect(&files, &ImportExportJob::imported, &fixture, [](const ImportReport &report) {
+    QObject::connect(&job, &ImportExportJob::imported, &fixture, [](const ImportReport &report) {
         QApplication::exit(report.error ? fail(*report.error) : EXIT_SUCCESS);
     });
     QTimer saves;
@@ -173,7 +169,7 @@ int runImport(WindowFixture &fixture, const QStringList &arguments)
     QTimer::singleShot(startupDelay, &fixture, [&] {
         monitor.start();
         saves.start(saveInterval);
-        files.importFile(store.account().id, {arguments.at(3), {}, true, true});
+        job.startImport(store.account().id, {arguments.at(3), {}, true, true});
     });
     const int exitCode = QApplication::exec();
     return exitCode != 0 ? exitCode : printResult(monitor);

@@ -62,9 +62,7 @@ Result<StartupCase> createStartupCase(const QDir &folder, qint64 entries)
     StartupCase startupCase;
     startupCase.entries = entries;
     startupCase.dataFolder = folder.filePath(QStringLiteral("first-rows-%1").arg(entries));
-    if (const auto filled = fillEntries(ProfilePaths(startupCase.dataFolder).databasePath(), entries);
-        !filled)
-        return filled.error();
+    TRY(fillEntries(ProfilePaths(startupCase.dataFolder).databasePath(), entries));
     return startupCase;
 }
 
@@ -80,8 +78,7 @@ Result<void> runAll(StartupCase &startupCase)
         {{programPath("daybook-bench-window"), startupCase.dataFolder}, &startupCase.window},
     };
     for (const auto &[command, runs] : programs)
-        if (const auto result = runOnce(command, *runs); !result)
-            return result;
+        TRY(runOnce(command, *runs));
     return {};
 }
 
@@ -121,15 +118,12 @@ Result<QList<ReportRow>> measureStartup(const QDir &folder, const Scale &scale)
     qputenv("QT_QPA_PLATFORM", "offscreen");
     QList<StartupCase> cases;
     for (const qint64 entries : scale.entries) {
-        auto created = createStartupCase(folder, entries);
-        if (!created)
-            return created.error();
-        cases.append(*std::move(created));
+        TRY_ASSIGN(auto created, createStartupCase(folder, entries));
+        cases.append(std::move(created));
     }
     for (int run = 0; run < scale.startupRuns; ++run)
         for (StartupCase &startupCase : cases)
-            if (const auto result = runAll(startupCase); !result)
-                return result.error();
+            TRY(runAll(startupCase));
 
     QList<ReportRow> rows;
     for (const StartupCase &startupCase : std::as_const(cases)) {

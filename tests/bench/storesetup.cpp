@@ -27,21 +27,15 @@ Result<Durations> insertInBatches(Connection &connection, AccountId account, qin
                                   const More &...extraValues)
 {
     // Random IDs spread the inserts over all index pages, so enlarge the cache to hold them.
-    if (const auto configured = executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288"));
-        !configured)
-        return configured.error();
+    TRY(executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288")));
     Durations durations;
     for (qint64 first = 1; first <= count; first += fillBatchSize) {
         const qint64 last = std::min(first + fillBatchSize - 1, count);
         QElapsedTimer timer;
         timer.start();
-        auto transaction = Transaction::begin(connection);
-        if (!transaction)
-            return transaction.error();
-        if (const auto result = executeUpdate(connection, sql, account, first, last, extraValues...); !result)
-            return result.error();
-        if (const auto committed = transaction->commit(); !committed)
-            return committed.error();
+        TRY_ASSIGN(auto transaction, Transaction::begin(connection));
+        TRY(executeUpdate(connection, sql, account, first, last, extraValues...));
+        TRY(transaction.commit());
         durations.add(elapsedMs(timer));
     }
     return durations;
@@ -63,19 +57,14 @@ Result<Account> benchmarkAccount(Connection &connection)
     auto current = accounts.current();
     if (!current || !current->isLocalOnly())
         return current;
-    auto transaction = Transaction::begin(connection);
-    if (!transaction)
-        return transaction.error();
+    TRY_ASSIGN(auto transaction, Transaction::begin(connection));
     Account account;
     account.serverOrigin = placeholderServer;
     account.serverAccountId = QStringLiteral("daybook-bench");
     account.username = QStringLiteral("bench");
     account.signedIn = true;
-    auto created = AccountRepository(connection).signIn(*transaction, account);
-    if (!created)
-        return created;
-    if (const auto committed = transaction->commit(); !committed)
-        return committed.error();
+    TRY_ASSIGN(auto created, AccountRepository(connection).signIn(transaction, account));
+    TRY(transaction.commit());
     return created;
 }
 
@@ -118,10 +107,8 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
             entry.id = operation.entryId;
             entry.fields = sampleFields(number, now + std::chrono::seconds(number));
             entry.sync.state = SyncState::Pending;
-            if (const auto added = entries.insert(transaction, entry); !added)
-                return added;
-            if (const auto queued = queue.append(transaction, operation); !queued)
-                return queued;
+            TRY(entries.insert(transaction, entry));
+            TRY(queue.append(transaction, operation));
         }
         return {};
     });
@@ -148,15 +135,13 @@ Result<void> fillOperations(Connection &connection, AccountId account, qint64 co
     sample.state = state;
     const SyncState syncState =
         deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
-    const auto entries = insertInBatches(connection, account, count, QStringLiteral(R"(
+    TRY_ASSIGN(const auto entries, insertInBatches(connection, account, count, QStringLiteral(R"(
 INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
     deleted, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
 numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
 SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
-                                         syncState);
-    if (!entries)
-        return entries.error();
+                                                   syncState));
 
     // Use a 24-hour backoff, so that no retry becomes ready during the benchmark.
     const Instant now = SystemClock().now();

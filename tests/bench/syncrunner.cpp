@@ -58,30 +58,20 @@ void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
 
 Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
 {
-    const auto connection = Connection::open(m_folder.databasePath());
-    if (!connection)
-        return connection.error();
-    AccountRepository accounts(**connection);
-    const auto current = accounts.current();
-    if (!current)
-        return current.error();
-    auto transaction = Transaction::begin(**connection);
-    if (!transaction)
-        return transaction.error();
+    TRY_ASSIGN(const auto connection, Connection::open(m_folder.databasePath()));
+    AccountRepository accounts(*connection);
+    TRY_ASSIGN(const auto current, accounts.current());
+    TRY_ASSIGN(auto transaction, Transaction::begin(*connection));
     // This account has never sent an operation, so it is safe to bind it to any server.
-    if (hasPlaceholderServer(*current))
-        if (const auto updated = executeUpdate(
-                **connection,
-                QStringLiteral(
-                    "UPDATE accounts SET server_origin = ?, server_account_id = ? WHERE account_id = ?"),
-                remoteAccount.serverOrigin, remoteAccount.serverAccountId, current->id);
-            !updated)
-            return updated.error();
-    const auto account = accounts.signIn(*transaction, remoteAccount);
-    if (!account)
-        return account.error();
-    m_account = *account;
-    return transaction->commit();
+    if (hasPlaceholderServer(current))
+        TRY(executeUpdate(
+            *connection,
+            QStringLiteral(
+                "UPDATE accounts SET server_origin = ?, server_account_id = ? WHERE account_id = ?"),
+            remoteAccount.serverOrigin, remoteAccount.serverAccountId, current.id));
+    TRY_ASSIGN(const auto account, accounts.signIn(transaction, remoteAccount));
+    m_account = account;
+    return transaction.commit();
 }
 
 /// Each operation causes two notifications: one when it is sent and one when it is acknowledged.
@@ -97,25 +87,20 @@ void SyncRunner::stop() { m_service->stop(); }
 /// Builds the result from the duration of each successful attempt.
 Result<QByteArray> SyncRunner::resultLine() const
 {
-    const auto connection = Connection::open(m_folder.databasePath());
-    if (!connection)
-        return connection.error();
-    const auto summary = queueSummary(**connection, m_account.id, m_clock.now());
-    if (!summary)
-        return summary.error();
-    if (m_maxOperations == 0 && summary->unfinished() > 0)
+    TRY_ASSIGN(const auto connection, Connection::open(m_folder.databasePath()));
+    TRY_ASSIGN(const auto summary, queueSummary(*connection, m_account.id, m_clock.now()));
+    if (m_maxOperations == 0 && summary.unfinished() > 0)
         return Error{ErrorKind::Network,
                      QStringLiteral("%1 operations are still unsynced (%2)")
-                         .arg(QString::number(summary->unfinished()), m_service->status().lastErrorDetail)};
-    const auto attempts = selectAll(**connection, QStringLiteral(R"(SELECT finished_at - started_at
+                         .arg(QString::number(summary.unfinished()), m_service->status().lastErrorDetail)};
+    TRY_ASSIGN(const auto attempts,
+               selectAll(*connection, QStringLiteral(R"(SELECT finished_at - started_at
 FROM operation_attempts WHERE account_id = ? AND result = ? AND started_at >= ?)"),
-                                    readNumber, m_account.id, AttemptResult::Acknowledged, m_startedAt);
-    if (!attempts)
-        return attempts.error();
+                         readNumber, m_account.id, AttemptResult::Acknowledged, m_startedAt));
     Durations durations;
-    for (const qint64 milliseconds : *attempts)
+    for (const qint64 milliseconds : attempts)
         durations.add(static_cast<double>(milliseconds));
-    return toJsonLine(attempts->size(), m_elapsedMs, durations);
+    return toJsonLine(attempts.size(), m_elapsedMs, durations);
 }
 
 } // namespace daybook

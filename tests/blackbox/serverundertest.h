@@ -13,12 +13,10 @@ namespace daybook {
 /// By default, this is the built `daybook-server` with a temporary SQLite database. Two environment variables
 /// select a different server:
 ///
-/// - `DAYBOOK_SUBJECT` is a shell command, to which the test appends options. The command must use a free
-/// port
-///   and a private database, allow registration, and print `listening on URL`. For example, `daybook-servers`
-///   runs several processes that share a database but have separate metrics and rate limits.
-/// - `DAYBOOK_SUBJECT_URL` is the URL of a running server. Tests that need options still start their own
-/// server.
+/// - `DAYBOOK_SUBJECT` is a shell command, to which the test appends options. The command must use a private
+///   database and a free port, allow registration, and print `listening on URL`. For example,
+///   `daybook-servers` runs several processes that share a database but not their metrics or rate limits.
+/// - `DAYBOOK_SUBJECT_URL` is the URL of a running server. Tests that need options still start a server.
 class ServerUnderTest
 {
 public:

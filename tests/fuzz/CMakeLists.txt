@@ -1,5 +1,5 @@
-# libFuzzer targets (clang only): each reads what strangers send. ctest runs each for a few seconds, DAYBOOK_FUZZ_SECONDS for
-# longer; what it learns stays below the build folder and is where the next run begins.
+# libFuzzer targets for the parsers of untrusted input. Requires Clang. The generated corpus is kept in the build folder,
+# so each run continues from the previous run.
 set(coverage -fsanitize-coverage=inline-8bit-counters,pc-table,trace-cmp)
 foreach(target daybook_core daybook_protocol daybook_server_http)
   target_compile_options(${target} PRIVATE ${coverage})
@@ -7,7 +7,7 @@ endforeach()
 foreach(name framing json canonical)
   add_executable(fuzz_${name} fuzz_${name}.cpp)
   target_link_libraries(fuzz_${name} PRIVATE daybook_options daybook_server_http daybook_protocol Boost::headers)
-  target_compile_options(fuzz_${name} PRIVATE ${coverage}) # Beast's parser is all headers
+  target_compile_options(fuzz_${name} PRIVATE ${coverage}) # Beast's parser is header-only.
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   add_test(NAME fuzz_${name}

@@ -2,6 +2,7 @@
 
 #include "sync/store/accountrepository.h"
 #include "sync/store/recordtable.h"
+#include "sync/store/secureerase.h"
 #include "tests/simulation/simulateduser.h"
 #include "tests/support/storefixture.h"
 
@@ -28,7 +29,7 @@ AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState,
 /// adopts them again.
 void AccountLifecycle::performRandomAction()
 {
-    if (!m_device.app || m_device.app->process->isStopped())
+    if (!m_device.app || m_device.app->process->isSuspended())
         return;
     if (std::exchange(m_seenRestoreCount, m_device.restoreCount()) < m_device.restoreCount())
         adoptLocalEntries();
@@ -95,8 +96,8 @@ bool AccountLifecycle::adoptLocalEntries()
     const auto belongsToOtherUser = [&otherUserEntries](const auto &entry) {
         return otherUserEntries.count(entry.first) > 0;
     };
-    if (std::any_of(before.begin(), before.end(),
-                    belongsToOtherUser)) // adopted by the other user before a restore
+    // A restore can bring back entries that the other user has already adopted.
+    if (std::any_of(before.begin(), before.end(), belongsToOtherUser))
         return false;
     const auto existing = entriesOf(m_device.accountId(user));
     const auto transfer =
@@ -132,9 +133,9 @@ bool AccountLifecycle::adoptLocalEntries()
 bool AccountLifecycle::exportUnsynced()
 {
     m_exportUser = m_device.app->user;
-    m_exported = unwrap(unwrap(AccountTransfer::open(m_device.path(), m_device.accountId(m_exportUser),
-                                                     m_device.clock, m_random))
-                            ->unsyncedEntries());
+    m_exported = unwrap(
+        unwrap(SecureErase::open(m_device.path(), m_device.accountId(m_exportUser), m_device.clock, m_random))
+            ->unsyncedEntries());
     return !m_exported.isEmpty();
 }
 
@@ -150,8 +151,8 @@ bool AccountLifecycle::discardExported()
     for (const Entry &entry : exported)
         if (const auto current = openStore(account)->entry(entry.id))
             before.insert(entry.id, *current);
-    const auto transfer = unwrap(AccountTransfer::open(m_device.path(), account, m_device.clock, m_random));
-    run([&] { unwrap(transfer->discard(exported)); });
+    const auto erase = unwrap(SecureErase::open(m_device.path(), account, m_device.clock, m_random));
+    run([&] { unwrap(erase->discard(exported)); });
     const auto store = openStore(account);
     for (const Entry &exportedEntry : exported) {
         if (!before.contains(exportedEntry.id))

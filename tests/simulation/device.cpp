@@ -58,7 +58,7 @@ void Device::installInvariantTriggers()
     const char *const statements[] = {
         R"(CREATE TABLE simulation_transitions (from_state INTEGER, to_state INTEGER, times INTEGER,
            PRIMARY KEY (from_state, to_state)) WITHOUT ROWID)",
-        R"(CREATE TRIGGER simulation_moved AFTER UPDATE OF state ON offline_operations
+        R"(CREATE TRIGGER simulation_state_changed AFTER UPDATE OF state ON offline_operations
            WHEN old.state <> new.state OR (new.state = 1 AND old.attempt_count <> new.attempt_count)
            BEGIN INSERT INTO simulation_transitions VALUES (old.state, new.state, 1)
            ON CONFLICT DO UPDATE SET times = times + 1; END)",
@@ -68,22 +68,22 @@ void Device::installInvariantTriggers()
            WHEN NOT EXISTS (SELECT 1 FROM entries WHERE account_id = old.account_id AND local_id = old.local_id)
            BEGIN INSERT INTO simulation_purged
            SELECT * FROM entry_history WHERE history_id = old.history_id; END)",
-        "CREATE TABLE simulation_broken (what TEXT)",
-        R"(CREATE TRIGGER simulation_changed AFTER UPDATE ON offline_operations
+        "CREATE TABLE simulation_violations (message TEXT)",
+        R"(CREATE TRIGGER simulation_immutable_changed AFTER UPDATE ON offline_operations
            WHEN old.operation_id <> new.operation_id OR old.account_id <> new.account_id
            OR old.local_entity_id <> new.local_entity_id OR old.seq <> new.seq
            OR old.payload_json <> new.payload_json OR old.payload_fingerprint <> new.payload_fingerprint
            OR (old.base_version IS NOT NULL AND old.base_version IS NOT new.base_version)
            OR (old.first_attempt_at IS NOT NULL AND old.first_attempt_at IS NOT new.first_attempt_at)
-           BEGIN INSERT INTO simulation_broken
-           VALUES (lower(hex(old.operation_id)) || ' changed what never changes'); END)",
-        R"(CREATE TRIGGER simulation_vanished AFTER DELETE ON offline_operations WHEN old.state <= 5
-           BEGIN INSERT INTO simulation_broken
-           VALUES (lower(hex(old.operation_id)) || ' was removed unfinished'); END)",
-        R"(CREATE TRIGGER simulation_older AFTER UPDATE OF version ON entries
+           BEGIN INSERT INTO simulation_violations
+           VALUES (lower(hex(old.operation_id)) || ' changed an immutable column'); END)",
+        R"(CREATE TRIGGER simulation_pending_deleted AFTER DELETE ON offline_operations WHEN old.state <= 5
+           BEGIN INSERT INTO simulation_violations
+           VALUES (lower(hex(old.operation_id)) || ' was deleted while pending'); END)",
+        R"(CREATE TRIGGER simulation_version_decreased AFTER UPDATE OF version ON entries
            WHEN new.version < old.version AND new.server_epoch = old.server_epoch
-           BEGIN INSERT INTO simulation_broken
-           VALUES ('an older version replaced a newer one of ' || lower(hex(old.local_id))); END)",
+           BEGIN INSERT INTO simulation_violations
+           VALUES ('the version decreased for entry ' || lower(hex(old.local_id))); END)",
     };
     for (const char *statement : statements)
         unwrap(execute(*m_connection, QLatin1String(statement)));
@@ -144,7 +144,7 @@ void Device::startCli()
 
 void Device::quit(std::unique_ptr<Client> &client)
 {
-    if (client->process->isStopped()) // A suspended process handles SIGTERM only after it resumes.
+    if (client->process->isSuspended()) // A suspended process handles SIGTERM only after it resumes.
         client->process->resume();
     client->process->run([worker = client->worker.get()] { worker->stop(); });
     if (!client->process->isAlive())

@@ -27,7 +27,7 @@ public:
         std::unique_ptr<SyncWorker> worker;
         ServiceStatus status;
     };
-    /// The server session of each user who has an account on the device.
+    /// The server session for each account on the device.
     using Sessions = std::map<UserName, server::TestAccount>;
 
     Device(QString name, Scheduler &scheduler, SimulatedNetwork &network,

@@ -88,7 +88,7 @@ bool detectsMutant(const ServerSnapshot &snapshot, const RunOptions &options, co
     return false;
 }
 #else
-bool detectsMutant(const ServerSnapshot &, const Seeds &, const QString &)
+bool detectsMutant(const ServerSnapshot &, const RunOptions &, const QString &)
 {
     qFatal("--mutant requires a build with DAYBOOK_MUTANTS.");
 }
@@ -119,13 +119,15 @@ int main(int argc, char **argv)
     const QCommandLineOption count(QStringLiteral("seeds"), QStringLiteral("The number of seeds to run."),
                                    QStringLiteral("K"), QStringLiteral("1"));
     const QCommandLineOption trace(
-        QStringLiteral("story"), QStringLiteral("Print the trace of every seed, not only of failing seeds."));
+        QStringList{QStringLiteral("trace"), QStringLiteral("story")},
+        QStringLiteral("Print the trace of every seed, not only of failing seeds."));
     const QCommandLineOption fullCoverage(
         QStringLiteral("everything"),
         QStringLiteral("Fail if any action, fault or state transition was not covered."));
     const QCommandLineOption lifecycle(
-        QStringLiteral("passages"), QStringLiteral("Also simulate entries without an account, sign-out with "
-                                                   "discard, and restores of data folders and the server."));
+        QStringList{QStringLiteral("lifecycle"), QStringLiteral("passages")},
+        QStringLiteral("Also simulate entries without an account, sign-out with "
+                       "discard, and restores of data folders and the server."));
     const QCommandLineOption mutant(
         QStringLiteral("mutant"),
         QStringLiteral("Enable a deliberate bug, and fail unless a seed detects it."),

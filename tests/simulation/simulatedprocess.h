@@ -20,13 +20,13 @@ struct SimulatedCrash
 class SimulatedProcess
 {
 public:
-    bool isAlive() const { return m_alive; }
-    bool isStopped() const { return m_stopped; }
-    void kill() { m_alive = false; }
-    void stop() { m_stopped = true; }
+    bool isAlive() const { return m_isAlive; }
+    bool isSuspended() const { return m_isSuspended; }
+    void kill() { m_isAlive = false; }
+    void suspend() { m_isSuspended = true; }
     void resume()
     {
-        m_stopped = false;
+        m_isSuspended = false;
         for (const Scheduler::Event &event : std::exchange(m_deferredEvents, {}))
             run(event);
     }
@@ -35,9 +35,9 @@ public:
     /// dead. A SimulatedCrash kills the process.
     void run(const Scheduler::Event &event)
     {
-        if (!m_alive)
+        if (!m_isAlive)
             return;
-        if (m_stopped) {
+        if (m_isSuspended) {
             m_deferredEvents.push_back(event);
             return;
         }
@@ -45,7 +45,7 @@ public:
             event();
         } catch (const SimulatedCrash &crash) {
             m_crashedAt = crash.point;
-            m_alive = false;
+            m_isAlive = false;
         }
     }
 
@@ -53,8 +53,8 @@ public:
     const std::optional<Failpoint> &crashedAt() const { return m_crashedAt; }
 
 private:
-    bool m_alive = true;
-    bool m_stopped = false;
+    bool m_isAlive = true;
+    bool m_isSuspended = false;
     std::optional<Failpoint> m_crashedAt;
     std::vector<Scheduler::Event> m_deferredEvents;
 };

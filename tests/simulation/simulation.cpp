@@ -1,21 +1,78 @@
 #include "tests/simulation/simulation.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/sql/statement.h"
+#include "sync/store/integrity/integritycheck.h"
+#include "sync/store/recordtable.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
+#include "tests/support/storefixture.h"
 
 #include <QCoreApplication>
 
+#include <algorithm>
+#include <set>
 #include <thread>
 
 namespace daybook {
 
 namespace {
 
+using std::chrono::hours;
 using std::chrono::minutes;
 using std::chrono::seconds;
 
 constexpr int stepsPerRun = 120;
+constexpr minutes maxRetryAfter(11);                  ///< Exceeds every injected Retry-After.
+constexpr Milliseconds convergenceTimeout = hours(6); ///< Time to drain a queue without faults.
+constexpr int maxResolveRounds = 20;                  ///< Rounds of syncing and resolving failures.
+
+/// A client detects a server restore through its change cursor, so a client without a cursor cannot detect
+/// it.
+bool hasSyncedEntriesWithoutCursor(const Device &device)
+{
+    const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN entries USING (account_id) "
+                                       "WHERE change_cursor = '' AND version > 0");
+    return unwrap(selectOne(device.connection(), sql, readNumber)) > 0;
+}
+
+/// Describes each operation of the current user that is ready or in flight and is not blocked by an earlier
+/// operation.
+QStringList describeSendableOperations(Device &device)
+{
+    const auto describe = [](const Statement &row) -> Result<QString> {
+        return QStringLiteral("%1 of %2, %3 attempts, %4")
+            .arg(name(static_cast<OperationState>(row.number(0))), row.id<ClientEntryId>(1).toString())
+            .arg(row.number(2))
+            .arg(row.text(3));
+    };
+    return unwrap(
+        selectAll(device.connection(),
+                  QStringLiteral("SELECT state, local_entity_id, attempt_count, last_error_code "
+                                 "FROM offline_operations AS candidate WHERE account_id = ? AND state <= 2 "
+                                 "AND NOT EXISTS (SELECT 1 FROM offline_operations AS earlier "
+                                 "WHERE earlier.account_id = candidate.account_id AND earlier.state <= 5 "
+                                 "AND earlier.local_entity_id = candidate.local_entity_id "
+                                 "AND earlier.seq < candidate.seq) ORDER BY seq"),
+                  describe, device.accountId(device.currentUser())));
+}
+
+std::optional<EntryFields> serverFields(const ServerSideEntries &serverEntries, const ClientEntryId &id)
+{
+    const auto it = serverEntries.find(id);
+    const bool exists = it != serverEntries.end() && !it->second.deleted;
+    return exists ? std::optional(it->second.fields) : std::nullopt;
+}
+
+/// Removes the versions that contain a field value that is not in \p recoverable.
+void removeUnrecoverable(QList<EntryFields> &versions, const QStringList &recoverable)
+{
+    versions.removeIf([&recoverable](const EntryFields &version) {
+        const QStringList values = fieldValues(version);
+        return std::any_of(values.begin(), values.end(),
+                           [&recoverable](const QString &value) { return !recoverable.contains(value); });
+    });
+}
 
 } // namespace
 
@@ -151,7 +208,7 @@ void Simulation::restartCrashedClients()
             recordCrash(device.name, (*client)->process->crashedAt().value());
             device.kill(*client);
         }
-        if (device.app || node.isRestartScheduled || m_isAway)
+        if (device.app || node.isRestartScheduled || m_areAllClientsOff)
             continue;
         node.isRestartScheduled = true;
         m_scheduler.postDelayed(Milliseconds(randomInt(60'000)), [this, &node] {
@@ -169,12 +226,485 @@ void Simulation::recordCrash(const QString &location, Failpoint point)
 
 void Simulation::startApp(Node &node)
 {
-    if (node.device->app || m_isAway) // The app may have been started since this call was scheduled.
+    if (node.device->app ||
+        m_areAllClientsOff) // The app may have been started since this call was scheduled.
         return;
     m_trace.log(node.device->name + QStringLiteral(" starts"));
     node.device->startApp();
     if (node.device->app->process->isAlive())
         node.user->verifyAfterRestart();
+}
+
+void Simulation::registerEvents()
+{
+    const auto endApp = [](void (Device::*method)(std::unique_ptr<Device::Client> &)) {
+        return [method](Device &device) {
+            const bool isRunning = device.app != nullptr;
+            if (isRunning)
+                (device.*method)(device.app);
+            return isRunning;
+        };
+    };
+    m_events.add("arm client failpoint", 2, [this](Device &) {
+        m_crashAt = randomFailpoint(FailpointTarget::Client);
+        return true;
+    });
+    m_events.add("arm server failpoint", 2, [this](Device &) {
+        m_server.crashAt(randomFailpoint(FailpointTarget::Server));
+        return true;
+    });
+    m_events.add("kill app", 1, endApp(&Device::kill));
+    m_events.add("quit app", 1, endApp(&Device::quit));
+    m_events.add("work offline", 2, [this](Device &device) { return workOffline(device); });
+    m_events.add("suspend app", 1, [this](Device &device) { return suspendApp(device); });
+    m_events.add("suspend on next send", 4, [this](Device &device) { return suspendOnNextSend(device); });
+    m_events.add("start or stop CLI", 3, [this](Device &device) { return toggleCli(device); });
+    m_events.add("switch user", 1, [this](Device &device) { return switchUser(device); });
+    m_events.add("sign in again", 4, [this](Device &device) { return signInIfRequired(device); });
+    m_events.add("jump clock", 1, [this](Device &device) { return jumpClock(device); });
+    m_events.add("disconnect device", 1,
+                 [this](Device &device) { return disconnectTemporarily(device.isConnected); });
+    m_events.add("server outage", 1, [this](Device &) { return disconnectTemporarily(m_network.isUp); });
+    m_events.add("restart server", 1, [this](Device &) {
+        m_server.restart();
+        return true;
+    });
+    m_events.add("external write", 2, [this](Device &) { return writeFromExternalDevice(); });
+    m_events.add("long absence", 1, [this](Device &) { return simulateLongAbsence(); });
+    m_events.add("change fault rates", 1, [this](Device &) { return randomizeFaultRates(); });
+    if (!m_withLifecycle)
+        return;
+    m_events.add("restore data folder", 4, [this](Device &device) { return restoreDataFolder(device); });
+    m_events.add("back up or restore server", 3, [this](Device &) { return backUpOrRestoreServer(); });
+}
+
+bool Simulation::disconnectTemporarily(bool &isAvailable)
+{
+    const bool wasAvailable = std::exchange(isAvailable, false);
+    m_scheduler.postDelayed(Milliseconds(randomInt(1'200'000)), [&isAvailable] { isAvailable = true; });
+    return wasAvailable;
+}
+
+bool Simulation::workOffline(Device &device)
+{
+    if (!device.app || device.app->process->isSuspended())
+        return false;
+    const auto setOffline = [process = device.app->process, worker = device.app->worker.get()](bool offline) {
+        process->run([worker, offline] { worker->setWorkingOffline(offline); });
+    };
+    setOffline(true);
+    m_scheduler.postDelayed(Milliseconds(randomInt(600'000)), [setOffline] { setOffline(false); });
+    return true;
+}
+
+/// Suspends \p process, as SIGSTOP, a debugger or heavy swapping would.
+void Simulation::suspendFor(const std::shared_ptr<SimulatedProcess> &process, Milliseconds duration)
+{
+    m_trace.log(m_checker.processName(*process) + QStringLiteral(" is suspended"));
+    process->suspend();
+    m_scheduler.postDelayed(duration, [this, process] {
+        m_trace.log(m_checker.processName(*process) + QStringLiteral(" resumes"));
+        process->resume();
+    });
+}
+
+bool Simulation::suspendApp(Device &device)
+{
+    if (!device.app || device.app->process->isSuspended())
+        return false;
+    suspendFor(device.app->process, Milliseconds(randomInt(600'000)));
+    return true;
+}
+
+bool Simulation::suspendOnNextSend(Device &device)
+{
+    if (!device.app || device.app->process->isSuspended())
+        return false;
+    m_deviceToSuspend = &device;
+    return true;
+}
+
+/// Syncs from the client that is not suspended, which takes over the expired leases.
+void Simulation::syncFromOtherClient(Device &device)
+{
+    if (m_areAllClientsOff)
+        return;
+    if (device.app && !device.app->process->isSuspended())
+        return device.app->process->run([worker = device.app->worker.get()] { worker->syncNow(); });
+    if (device.cli)
+        device.quit(device.cli);
+    device.startCli();
+}
+
+bool Simulation::toggleCli(Device &device)
+{
+    if (!device.cli)
+        device.startCli();
+    else if (randomInt(2) == 0)
+        device.quit(device.cli);
+    else
+        device.kill(device.cli);
+    return true;
+}
+
+bool Simulation::switchUser(Device &device)
+{
+    const std::vector<UserName> users = device.users();
+    if (users.size() < 2)
+        return false;
+    device.signIn(device.currentUser() == users[0] ? users[1] : users[0]);
+    return true;
+}
+
+Failpoint Simulation::randomFailpoint(FailpointTarget target)
+{
+    const std::vector<Failpoint> points = failpointsFor(target);
+    return points[static_cast<size_t>(randomInt(static_cast<int>(points.size())))];
+}
+
+bool Simulation::signInIfRequired(Device &device)
+{
+    using Connection = ServiceStatus::Connection;
+    if (!device.app || device.app->process->isSuspended())
+        return false;
+    const Connection connection = device.app->status.connection;
+    if (connection != Connection::SignInNeeded && connection != Connection::Paused)
+        return false;
+    m_trace.log(device.name + QStringLiteral(" signs in"));
+    device.renewSession(device.currentUser(), m_server.createSession(device.currentUser()));
+    return true;
+}
+
+bool Simulation::jumpClock(Device &device)
+{
+    constexpr std::array<seconds, 7> jumps = {hours(24 * 365), -hours(24 * 365), hours(25), -hours(1),
+                                              seconds(100),    -seconds(40),     hours(1)};
+    device.setClock(device.clock.now() + jumps[static_cast<size_t>(randomInt(jumps.size()))]);
+    return true;
+}
+
+/// Keeps all devices off for weeks while an external device writes. Stored responses and tokens expire during
+/// that time.
+bool Simulation::simulateLongAbsence()
+{
+    quitAllClients();
+    for (int remaining = randomInt(4); remaining >= 0; --remaining) {
+        advance(hours(randomInt(24 * 20)));
+        writeFromExternalDevice();
+    }
+    startAllApps();
+    return true;
+}
+
+void Simulation::quitAllClients()
+{
+    m_areAllClientsOff = true;
+    for (const Node &node : m_nodes) {
+        for (std::unique_ptr<Device::Client> *client : {&node.device->app, &node.device->cli}) {
+            if (*client)
+                node.device->quit(*client);
+        }
+    }
+}
+
+void Simulation::startAllApps()
+{
+    m_areAllClientsOff = false;
+    for (Node &node : m_nodes)
+        startApp(node);
+}
+
+bool Simulation::randomizeFaultRates()
+{
+    const int severity = randomInt(4);
+    const int maxRate = severity == 0 ? 10 : severity == 1 ? 40 : 90;
+    for (int &rate : m_network.faultRates.perMille)
+        rate = randomInt(maxRate);
+    m_network.faultRates.perMille[static_cast<size_t>(NetworkFault::Rejection)] =
+        randomInt(severity == 3 ? 300 : 30);
+    return true;
+}
+
+/// Edits or deletes an entry directly on the server, as a device outside the simulation would.
+bool Simulation::writeFromExternalDevice()
+{
+    const UserName user = allUsers[static_cast<size_t>(randomInt(2))];
+    const std::vector<ServerSideEntry> entries = m_server.entries(user);
+    if (entries.empty())
+        return false;
+    // Prefer an entry that a user has just edited, to provoke conflicts.
+    const ClientEntryId &latest = randomNode().user->lastEntryId();
+    const auto match = std::find_if(entries.begin(), entries.end(),
+                                    [&](const ServerSideEntry &candidate) { return candidate.id == latest; });
+    const ServerSideEntry &entry =
+        match != entries.end() ? *match
+                               : entries[static_cast<size_t>(randomInt(static_cast<int>(entries.size())))];
+    if (entry.deleted)
+        return false;
+    std::optional<EntryFields> fields = entry.fields;
+    if (randomInt(4) == 0)
+        fields.reset();
+    else if (randomInt(2) == 0)
+        fields->category = QStringLiteral("phone");
+    else
+        fields->value = Decimal::fromThousandths(1'000'000 + randomInt(1000)).value();
+    // After a data folder was restored, the server may hold the only copy of a version. Overwriting that
+    // version is not data loss in the client.
+    ExpectedEntry &expected = m_expectedState[user][entry.id];
+    if (expected.device != nullptr && expected.device->restoreCount() > 0)
+        removeUnrecoverable(expected.savedVersions, recoverableValues(user, entry.id, {}));
+    m_checker.recordExternalWrite(user, entry.id, entry.fields, fields);
+    m_server.writeFromExternalDevice(user, entry.id, fields, OperationId::random(m_random));
+    m_network.wakeLongPolls();
+    return true;
+}
+
+/// Restores the last backup of \p device. Changes that were saved after the backup and never sent are lost.
+bool Simulation::restoreDataFolder(Device &device)
+{
+    if (!device.app) // The outcome of a crash is still unverified, and may be on the server.
+        return false;
+    quitAllClients();
+    advance(minutes(1)); // Lets in-flight requests arrive.
+    const bool isRestored = device.restore();
+    for (const UserName user : isRestored ? device.users() : std::vector<UserName>()) {
+        for (auto &[id, expected] : m_expectedState[user])
+            expected.isConcurrentlyEdited = expected.isConcurrentlyEdited || expected.device == &device;
+    }
+    if (isRestored) {
+        m_checker.recordDeviceRestore(device);
+        dropUnrecoverableVersions();
+    }
+    startAllApps();
+    return isRestored;
+}
+
+/// Backs up or restores the server while the clients keep running. The devices still have the changes that
+/// the server loses.
+bool Simulation::backUpOrRestoreServer()
+{
+    if (randomInt(2) == 0) {
+        m_server.backUp();
+        return true;
+    }
+    if (std::any_of(m_nodes.begin(), m_nodes.end(),
+                    [](const Node &node) { return hasSyncedEntriesWithoutCursor(*node.device); }))
+        return false;
+    std::map<UserName, ServerSideEntries> before;
+    for (const UserName user : allUsers)
+        before[user] = readServerEntries(user);
+    if (!m_server.restore())
+        return false;
+    m_isServerRestored = true;
+    for (const UserName user : allUsers) {
+        const ServerSideEntries after = readServerEntries(user);
+        for (const auto &[id, entry] : before[user]) {
+            if (const auto it = after.find(id); it != after.end() && it->second == entry)
+                continue;
+            m_expectedState[user][id].isConcurrentlyEdited = true;
+            m_checker.recordServerLoss(id);
+        }
+    }
+    dropUnrecoverableVersions();
+    return true;
+}
+
+/// Stops expecting the versions that a restore has removed from every device and from the server.
+void Simulation::dropUnrecoverableVersions()
+{
+    for (const UserName user : allUsers) {
+        const ServerSideEntries onServer = readServerEntries(user);
+        for (auto &[id, expected] : m_expectedState[user])
+            removeUnrecoverable(expected.savedVersions, recoverableValues(user, id, onServer));
+    }
+}
+
+/// Stops injecting faults and lets every device sync until its queue is empty.
+void Simulation::converge()
+{
+    m_trace.log(QStringLiteral("fault injection ends"));
+    m_network.faultRates = {};
+    m_network.isUp = true;
+    m_crashAt.reset();
+    m_deviceToSuspend = nullptr;
+    m_server.crashAt(std::nullopt);
+    drainAllQueues();
+    if (m_isServerRestored) // Some devices detect the restore only during the first pass.
+        drainAllQueues();
+}
+
+void Simulation::drainAllQueues()
+{
+    for (Node &node : m_nodes) {
+        node.device->isConnected = true;
+        if (node.device->app && node.device->app->process->isSuspended())
+            node.device->app->process->resume();
+        advance(minutes(2)); // Also lets crashed apps restart.
+        for (const UserName user : node.device->users()) {
+            if (m_trace.isPassing())
+                drainQueue(node, user);
+        }
+    }
+    advance(maxRetryAfter);
+    for (Node &node : m_nodes) {
+        for (const UserName user : node.device->users())
+            catchUp(node, user);
+    }
+}
+
+/// Pulls the changes that the other devices have sent in the meantime.
+void Simulation::catchUp(Node &node, UserName user)
+{
+    node.device->signIn(user);
+    startApp(node);
+    for (int halfMinutes = 4; halfMinutes > 0 && m_trace.isPassing(); --halfMinutes) {
+        signInIfRequired(*node.device);
+        advance(seconds(30));
+    }
+}
+
+void Simulation::drainQueue(Node &node, UserName user)
+{
+    Device &device = *node.device;
+    device.signIn(user);
+    startApp(node);
+    for (int round = 0; round < maxResolveRounds && m_trace.isPassing(); ++round) {
+        const Milliseconds end = m_scheduler.now() + convergenceTimeout;
+        while (!describeSendableOperations(device).isEmpty() && m_scheduler.now() < end &&
+               m_trace.isPassing()) {
+            signInIfRequired(device);
+            advance(seconds(30));
+        }
+        if (const QStringList unsent = describeSendableOperations(device); !unsent.isEmpty())
+            return m_trace.fail(
+                QStringLiteral("%1 never sends %2").arg(device.name, unsent.join(QLatin1String("; "))));
+        if (unwrap(device.app->store->queueSummary()).unfinished() == 0)
+            return node.user->verifyAllEntries();
+        node.user->resolveAll();
+    }
+    if (m_trace.isPassing())
+        m_trace.fail(
+            QStringLiteral("the queue of %1 is not empty after resolving all failures").arg(device.name));
+}
+
+void Simulation::verifyFinalState()
+{
+    for (const UserName user : allUsers) {
+        const ServerSideEntries serverEntries = readServerEntries(user);
+        verifyServerState(user, serverEntries);
+        verifyNoDataLoss(user, serverEntries);
+        for (const Node &node : m_nodes)
+            if (node.device->hasAccount(user))
+                verifyDeviceState(*node.device, user, serverEntries);
+    }
+    for (const Node &node : m_nodes)
+        verifyStore(*node.device);
+}
+
+ServerSideEntries Simulation::readServerEntries(UserName user) const
+{
+    ServerSideEntries serverEntries;
+    for (const ServerSideEntry &entry : m_server.entries(user))
+        serverEntries[entry.id] = entry;
+    return serverEntries;
+}
+
+/// Verifies that the server has exactly the expected entries.
+void Simulation::verifyServerState(UserName user, const ServerSideEntries &serverEntries)
+{
+    for (const auto &[id, expected] : m_expectedState[user]) {
+        const auto actual = serverFields(serverEntries, id);
+        if (!expected.isConcurrentlyEdited && actual != expected.fields)
+            m_trace.fail(QStringLiteral("%1 is %2 on the server, expected %3")
+                             .arg(id.toString(), describe(actual), describe(expected.fields)));
+    }
+    for (const auto &[id, entry] : serverEntries) {
+        if (m_expectedState[user].count(id) == 0)
+            m_trace.fail(QStringLiteral("the server has %1, which no user created").arg(id.toString()));
+    }
+}
+
+void Simulation::verifyDeviceState(const Device &device, UserName user,
+                                   const ServerSideEntries &serverEntries)
+{
+    const auto store =
+        unwrap(EntryStore::open(device.path(), device.accountId(user), m_server.clock(), m_random));
+    std::set<ClientEntryId> ids;
+    for (const auto &[id, entry] : serverEntries)
+        ids.insert(id);
+    for (const Entry &entry : unwrap(store->entriesAfter({}, {}, 1'000'000)))
+        ids.insert(entry.id);
+    for (const ClientEntryId &id : ids) {
+        if (const auto visible = visibleFields(*store, id); visible != serverFields(serverEntries, id))
+            m_trace.fail(QStringLiteral("%1 has %2 as %3, but the server has %4")
+                             .arg(device.name, id.toString(), describe(visible),
+                                  describe(serverFields(serverEntries, id))));
+    }
+}
+
+/// Returns all field values of entry \p id that exist on the server, on a device, or in a revision history.
+QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id,
+                                          const ServerSideEntries &serverEntries) const
+{
+    QStringList values;
+    if (const auto fields = serverFields(serverEntries, id))
+        values += fieldValues(*fields);
+    for (const Node &node : m_nodes) {
+        const Device &device = *node.device;
+        if (!device.hasAccount(user))
+            continue;
+        const AccountId account = device.accountId(user);
+        if (const auto entry = unwrap(RecordTable(device.connection(), account).find(id)))
+            values += fieldValues(entry->fields);
+        for (const Revision &revision : historyOf(device.connection(), account, id))
+            values += fieldValues(revision.fields);
+        const auto purged = unwrap(selectAll(
+            device.connection(),
+            QStringLiteral("SELECT value, recorded_at, recorded_offset, category, note "
+                           "FROM simulation_purged WHERE account_id = ? AND local_id = ?"),
+            [](const Statement &row) { return readFields(row, 0); }, account, id));
+        for (const EntryFields &fields : purged)
+            values += fieldValues(fields);
+    }
+    return values;
+}
+
+/// Verifies that every value that a user saved is either current or in a revision history.
+void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries)
+{
+    for (const auto &[id, expected] : m_expectedState[user]) {
+        const QStringList recoverable = recoverableValues(user, id, serverEntries);
+        for (const EntryFields &saved : expected.savedVersions) {
+            for (const QString &value : fieldValues(saved)) {
+                if (!recoverable.contains(value))
+                    return m_trace.fail(QStringLiteral("\"%1\" of %2 is lost").arg(value, id.toString()));
+            }
+        }
+    }
+}
+
+void Simulation::verifyStore(const Device &device)
+{
+    Connection &connection = device.connection();
+    for (const Violation &violation : unwrap(checkIntegrity(connection)).violations)
+        m_trace.fail(QStringLiteral("invariant %1 on %2: %3")
+                         .arg(violation.invariant)
+                         .arg(device.name, violation.detail));
+    const auto readText = [](const Statement &row) -> Result<QString> { return row.text(0); };
+    for (const QString &message :
+         unwrap(selectAll(connection, QStringLiteral("SELECT message FROM simulation_violations"), readText)))
+        m_trace.fail(message);
+    const auto readTransition = [this](const Statement &row) -> Result<bool> {
+        const auto from = static_cast<OperationState>(row.number(0));
+        const auto to = static_cast<OperationState>(row.number(1));
+        if (!canTransition(from, to))
+            m_trace.fail(QStringLiteral("invalid transition from %1 to %2").arg(name(from), name(to)));
+        m_coverage.count(transitionName(from, to), row.number(2));
+        return true;
+    };
+    unwrap(selectAll(connection,
+                     QStringLiteral("SELECT from_state, to_state, times FROM simulation_transitions"),
+                     readTransition));
 }
 
 } // namespace daybook

@@ -42,6 +42,7 @@ private:
     void recordCrash(const QString &location, Failpoint point);
     void startApp(Node &node);
 
+    // Random events. A function that returns bool returns false if its event does not apply.
     bool disconnectTemporarily(bool &isAvailable);
     bool workOffline(Device &device);
     void suspendFor(const std::shared_ptr<SimulatedProcess> &process, Milliseconds duration);
@@ -62,6 +63,7 @@ private:
     bool randomizeFaultRates();
     bool writeFromExternalDevice();
 
+    // Convergence and final checks.
     void converge();
     void drainAllQueues();
     void drainQueue(Node &node, UserName user);
@@ -90,7 +92,7 @@ private:
     TrafficChecker m_checker;
     std::vector<Node> m_nodes;
     WeightedChoice<Device &> m_events;
-    bool m_isAway = false;
+    bool m_areAllClientsOff = false;
     bool m_isServerRestored = false;
     Device *m_deviceToSuspend = nullptr;
     std::optional<Failpoint> m_crashAt;

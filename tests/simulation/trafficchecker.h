@@ -23,7 +23,7 @@ public:
     void recordExternalWrite(UserName user, const ClientEntryId &id, const EntryFields &before,
                              const std::optional<EntryFields> &after);
     /// Records the values that differ between \p before and \p after as unseen by all devices except \p
-    /// writer. A null \p writer stands for the external device.
+    /// writer. A null \p writer means the external device.
     void recordRemoteValues(const ClientEntryId &id, const EntryFields &before,
                             const std::optional<EntryFields> &after, const Device *writer = nullptr);
     /// Returns true if the server is not known to have values newer than \p fields.

@@ -9,12 +9,12 @@
 namespace daybook {
 
 /// Runs randomly selected actions, each with a probability proportional to its weight.
-template<typename... Where>
+template<typename... Args>
 class WeightedChoice
 {
 public:
     /// Returns false if the action does not apply in the current state.
-    using Action = std::function<bool(Where...)>;
+    using Action = std::function<bool(Args...)>;
 
     WeightedChoice(const char *category, Random &random, Coverage &coverage)
         : m_category(category),
@@ -31,7 +31,7 @@ public:
     }
 
     /// Runs one action and returns its name for the trace.
-    QString runRandom(Where... arguments)
+    QString runRandom(Args... arguments)
     {
         int remaining = static_cast<int>(m_random.next64() % static_cast<quint64>(m_totalWeight));
         auto choice = m_choices.cbegin();

@@ -69,13 +69,13 @@ private:
 
     /// Plays an action of the sync worker.
     ///
-    /// - "lease" leases the operation; "due" first advances the clock past the retry delay.
-    /// - "ok", "refuse" and "later" acknowledge, reject and defer the operation.
-    /// - "no-answer" loses the response, and "busy" fails to reach the server.
-    /// - "absent" reports that a canceled operation was not executed.
-    /// - "conflict", "merge" and "vanished" report a remote change of the value, a remote change of the note,
-    /// and a remote deletion.
-    /// - "quit" releases the lease.
+    /// - `lease` leases the operation; `due` first advances the clock past the retry delay.
+    /// - `ack`, `reject` and `defer` record an acknowledgment, a rejection and a temporary failure.
+    /// - `timeout` loses the response, and `unreachable` fails to connect.
+    /// - `not-executed` reports that the server has not executed a canceled operation.
+    /// - `conflict` reports a remote change to the value, and `merge` a remote change to the note.
+    /// - `remote-delete` reports that another device has deleted the entry.
+    /// - `release` releases the lease, as at shutdown.
     bool playSyncStep(const QString &step)
     {
         SyncStore &syncStore = *m_fixture.syncStore;
@@ -83,28 +83,28 @@ private:
             m_fixture.clock.advance(retryDelay);
         if (step == QLatin1String("due") || step == QLatin1String("lease"))
             m_lease = m_fixture.lease();
-        else if (step == QLatin1String("ok"))
+        else if (step == QLatin1String("ack"))
             m_fixture.acknowledge(m_lease, executeOnServer());
-        else if (step == QLatin1String("no-answer"))
+        else if (step == QLatin1String("timeout"))
             unwrap(syncStore.recordRetry(m_lease, attemptOutcome(AttemptResult::Unknown, clientcode::noReply),
                                          retryDelay));
         else if (step == QLatin1String("blocked")) // A proxy responds instead of the server.
             unwrap(syncStore.recordRetry(
                 m_lease, attemptOutcome(AttemptResult::Unexpected, clientcode::unexpectedReply), retryDelay));
-        else if (step == QLatin1String("later"))
+        else if (step == QLatin1String("defer"))
             unwrap(syncStore.recordRetry(m_lease, attemptOutcome(AttemptResult::Deferred), retryDelay));
-        else if (step == QLatin1String("busy"))
+        else if (step == QLatin1String("unreachable"))
             unwrap(syncStore.recordImmediateRetry(m_lease, attemptOutcome(AttemptResult::NotReachable)));
-        else if (step == QLatin1String("refuse"))
+        else if (step == QLatin1String("reject"))
             unwrap(syncStore.recordRejected(
                 m_lease, attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"))));
-        else if (step == QLatin1String("absent"))
+        else if (step == QLatin1String("not-executed"))
             unwrap(syncStore.recordRejected(m_lease, attemptOutcome(AttemptResult::NotExecuted)));
         else if (step == QLatin1String("conflict"))
             unwrap(syncStore.recordConflict(
                 m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
                 makeServerState(m_version += 5, fieldsWith(7))));
-        else if (step == QLatin1String("vanished"))
+        else if (step == QLatin1String("remote-delete"))
             unwrap(syncStore.recordConflict(
                 m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("ENTRY_DELETED")),
                 makeServerState(m_version += 5, fieldsWith(0), true)));
@@ -112,7 +112,7 @@ private:
             unwrap(syncStore.recordConflict(
                 m_lease, attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT")),
                 makeServerState(m_version += 5, withRemoteNote(m_lease.operation.base.value()))));
-        else if (step == QLatin1String("quit"))
+        else if (step == QLatin1String("release"))
             unwrap(syncStore.releaseLeases());
         else
             return false;
@@ -153,8 +153,8 @@ inline QString describeEntry(const StoreFixture &fixture, const ClientEntryId &i
         {SyncState::Synced, QStringLiteral("synced")},
         {SyncState::Pending, QStringLiteral("waiting")},
         {SyncState::Sending, QStringLiteral("sending")},
-        {SyncState::AwaitingReply, QStringLiteral("unanswered")},
-        {SyncState::RetryWaiting, QStringLiteral("later")},
+        {SyncState::AwaitingReply, QStringLiteral("awaiting-reply")},
+        {SyncState::RetryWaiting, QStringLiteral("retrying")},
         {SyncState::NeedsAttention, QStringLiteral("attention")},
         {SyncState::Conflict, QStringLiteral("conflict")},
     };
@@ -171,13 +171,13 @@ inline void addScenarioColumns()
 {
     QTest::addColumn<QString>("steps");
     QTest::addColumn<QString>("operations");
-    QTest::addColumn<QString>("shown");
+    QTest::addColumn<QString>("localState");
 }
 
-inline void addScenarioRow(const char *steps, const char *operations, const char *shown)
+inline void addScenarioRow(const char *steps, const char *operations, const char *localState)
 {
     QTest::newRow(steps) << QString::fromLatin1(steps) << QString::fromLatin1(operations)
-                         << QString::fromLatin1(shown);
+                         << QString::fromLatin1(localState);
 }
 
 inline void playScenarioRow(StoreFixture &fixture)
@@ -186,7 +186,7 @@ inline void playScenarioRow(StoreFixture &fixture)
     const ClientEntryId id = fixture.add(100);
     play(fixture, id, steps);
     QTEST(fixture.operations(id), "operations");
-    QTEST(describeEntry(fixture, id), "shown");
+    QTEST(describeEntry(fixture, id), "localState");
 }
 
 } // namespace daybook

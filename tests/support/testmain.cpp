@@ -104,6 +104,9 @@ int main(int argc, char **argv)
     const QCoreApplication application(argc, argv);
 #endif
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
+    QTranslator englishPlurals; // Embedded only in the tests that link the user interface.
+    if (englishPlurals.load(QStringLiteral(":/daybook/translations/daybook_en.qm")))
+        QCoreApplication::installTranslator(&englishPlurals);
     PseudoTranslator translator;
     if (qEnvironmentVariableIsSet("DAYBOOK_TEST_PSEUDO_TRANSLATION"))
         QCoreApplication::installTranslator(&translator);
