@@ -45,7 +45,8 @@ void AccountController::updateLocalEntryCount()
     if (!account().isLocalOnly()) {
         if (const auto summary = profileSummary(m_paths)) {
             m_localEntryCount = summary->localEntryCount;
-            // Some declined entries are gone. Lower the threshold, so that new entries cause a prompt.
+            // Some entries that the user declined to move no longer exist. Lower the stored count, so that
+            // new local entries cause a prompt.
             if (m_localEntryCount < m_preferences.declinedLocalEntryCount())
                 m_preferences.setDeclinedLocalEntryCount(m_localEntryCount);
         }
@@ -91,7 +92,7 @@ void AccountController::connectSignOut()
 void AccountController::connectLocalEntries()
 {
     connect(&m_window, &MainWindow::moveLocalEntriesRequested, this, [this] {
-        // The move cannot be undone, so Undo must not revert an earlier edit instead.
+        // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
         m_sessions.session()->store().takeUndoHistory();
         m_transfer.moveLocalEntries(account().id);
     });
@@ -114,7 +115,7 @@ void AccountController::signOutAndDiscard(AccountId id, const QList<Entry> &unsy
         m_transfer.discardUnsynced(id, unsynced, isExported);
 }
 
-/// The sign-out dialog lets the user choose again after an error, so the previous choice is canceled.
+/// Shows \p error and cancels a pending export, because the sign-out dialog lets the user choose again.
 void AccountController::handleSignOutError(const Error &error)
 {
     m_transfer.cancelExport();

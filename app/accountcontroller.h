@@ -15,7 +15,9 @@ class SessionController;
 /// Carries out the main window's account commands: signing in and out, exporting or discarding unsynced
 /// changes at sign-out, and moving local entries into an account.
 ///
-/// Local entries are entries that were recorded while no user was signed in. Lives on the GUI thread.
+/// Local entries are entries that were recorded while no user was signed in, and the entries of a deleted
+/// account that the current account replaces. See AccountRepository::transferSources(). Lives on the GUI
+/// thread.
 class AccountController final : public QObject
 {
     Q_OBJECT
@@ -25,9 +27,10 @@ public:
     AccountController(ProfilePaths paths, Preferences &preferences, SessionController &sessions,
                       MainWindow &window, QObject *parent = nullptr);
 
-    /// Starts purging expired data and the search index in the background.
+    /// Starts two background jobs: removing discarded text from the search index, and purging expired data.
     void startMaintenance();
-    /// Follows a sign-in, a sign-out or a move of local entries by another process.
+    /// Updates the session and the local entry count after another process has signed in, signed out or moved
+    /// local entries.
     void reload();
     /// Blocks until a sign-out that is waiting for its export has been carried out.
     ///

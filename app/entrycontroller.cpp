@@ -204,7 +204,8 @@ void EntryController::handleEntriesChanged(const QList<ClientEntryId> &ids)
         m_categoryTimer.start();
 }
 
-/// A job writes through its own connection, so the session's store emits no signals for its changes.
+/// Reloads the entries. A job writes through its own connection, so the session's store emits no signals for
+/// its changes.
 void EntryController::reloadAfterJob() { reload(AttemptTrigger::NewOperation); }
 
 void EntryController::updateCategories()

@@ -66,7 +66,8 @@ private:
     AccountSession *m_session = nullptr;
     std::optional<ClientEntryId> m_detailsId; ///< The entry that the Sync Details panel shows.
     QTimer m_categoryTimer;
-    /// Set aside during an import. The import is recorded after it, but before any edit made in the meantime.
+    /// The undo history from before the running import. Keeping it apart lets finishImport() record the
+    /// import before any edit that the user made in the meantime.
     UndoHistory m_historyBeforeImport;
     ImportExportJob m_importExport;
     BulkEditJob m_bulkEdit;

@@ -107,7 +107,8 @@ Result<int> runApplication(const ProfilePaths &paths, const Options &options,
     return exitCode;
 }
 
-/// Offers to recover or reopen the database. Returns true if the application should start again.
+/// Runs the recovery that the user requested or, if \p result is an error, offers to recover or reopen the
+/// database. Returns true if the application should start again.
 bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
                    const TerminationSignals &termination)
 {

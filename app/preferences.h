@@ -18,7 +18,7 @@ class Preferences
 public:
     explicit Preferences(const ProfilePaths &paths);
 
-    /// Returns a name from availableLanguages(), or an empty string for the system language.
+    /// Returns the stored language without validating it. An empty or unknown name means the system language.
     QString language() const;
     void setLanguage(const QString &language);
     Theme theme() const;

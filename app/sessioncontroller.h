@@ -27,7 +27,7 @@ public:
                       QObject *parent = nullptr);
     ~SessionController() override;
 
-    /// Opens a session for the most recently used account.
+    /// Opens a session for the signed-in account, or for the local-only account if no user is signed in.
     Result<void> openCurrent();
     /// Switches the session if another process has changed the current account.
     Result<void> reloadCurrent();
@@ -38,6 +38,7 @@ public:
     /// If \p fileAllowed is true and no keychain is available, the tokens are stored in a file.
     void signIn(const QString &serverOrigin, const QString &username, const QString &password,
                 bool fileAllowed);
+    /// Starts creating an account, then signs in to it like signIn().
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
                 const QString &displayName, bool fileAllowed);
     /// Cancels a sign-in or sign-up, even if the tokens are already being written to the keychain.

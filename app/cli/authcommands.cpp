@@ -177,8 +177,8 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
                  u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
 }
 
-/// Signs \p account out and prints the result. If \p discards is true, also exports and discards its unsynced
-/// changes.
+/// Signs \p account out and prints the result. If \p discards is true, also discards its unsynced changes,
+/// after exporting them if `--export` was given.
 Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool discards)
 {
     const QString &exportPath = context.arguments.path;

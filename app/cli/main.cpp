@@ -10,8 +10,8 @@ using namespace daybook;
 
 namespace {
 
-/// Enforces retention after a command that changes entries, because the CLI exits before it is ever idle.
-/// A failure is only a warning, since the command itself has completed.
+/// Purges expired data after `add`, `edit`, `delete` and `sync`, because the CLI has no idle time in which to
+/// do so. A failure is only a warning, since the command itself has completed.
 void purgeAfterCommand(const CommandContext &context, ExitCode code)
 {
     const CommandHandler handler = context.arguments.handler;

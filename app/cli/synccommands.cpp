@@ -84,8 +84,9 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
     if (run.queue.sending > 0)
         console.printWarning(u"Another process is sending changes. If it does not finish, they can be "
                              "retried within 90 seconds."_s);
-    // Each failed operation blocks one entry, including the operations that are queued behind it.
-    // Another process may have written between the two reads, so the entry count only refines the summary.
+    // A failed operation blocks the later operations of its entry, so those do not count as pending. Other
+    // changes are pending only if more entries are unsynced than operations have failed. The entry count is
+    // read separately and may be newer, so it is used only if an operation has failed.
     const qint64 failed = run.queue.needAttention() + run.queue.conflict;
     if (run.queue.queued() > 0 && (failed == 0 || run.entries.notSynced > failed)) {
         if (!run.status.lastErrorDetail.isEmpty())

@@ -30,7 +30,7 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
 /// Formats and durability are the same as for writeEntries().
 ///
 /// Calls \p shouldContinue after each batch with the number of entries so far. If it returns false, the
-/// export fails with Stale and leaves no file.
+/// export fails with Stale and writes no file.
 /// \returns the number of exported entries.
 Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);

@@ -230,7 +230,7 @@ private:
         m_report.changed = m_writer.editCount();
         m_report.duplicates += m_batch.size() - *accepted;
         m_batch.clear();
-        // Pause as long as the batch took, because other writers are also slower under load.
+        // Pause for as long as the batch took, so that the write lock is free half of the time.
         if (m_request.writeEntries && *accepted > 0)
             QThread::msleep(static_cast<unsigned long>(std::max(minImportPauseMs, timer.elapsed())));
     }

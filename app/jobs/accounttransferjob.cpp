@@ -122,7 +122,7 @@ void AccountTransferJob::purgeExpiredData()
         purgeErrorLogger("cannot purge expired data:"));
 }
 
-/// A purge can take minutes, and the user must not wait behind it.
+/// Cancels both purges. They can take minutes and would delay the work that the user has requested.
 void AccountTransferJob::cancelPurges()
 {
     m_indexPurge.cancel();

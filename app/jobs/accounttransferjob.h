@@ -26,7 +26,7 @@ public:
     ///
     /// Replaces an existing file. Cancels a previous export and a running move. Emits exported() or failed().
     void exportUnsynced(AccountId account, const QString &exportPath);
-    /// Suppresses the signals of a pending export.
+    /// Cancels a pending export and suppresses its signals. An export that has started still writes its file.
     void cancelExport() { m_export.cancel(); }
     /// Blocks until a pending export is complete and emits its signal. Call this before the application
     /// exits.
@@ -38,11 +38,11 @@ public:
     /// \p account must be signed out, so that none of the changes is sent in the meantime.
     void discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported);
 
-    /// Moves all entries of the local-only account into \p account, oldest first.
+    /// Moves all local entries into \p account. See adoptLocalEntries().
     ///
     /// Cancels a move into another account. Emits entriesMoved(), and failed() on error.
     void moveLocalEntries(AccountId account);
-    /// Stops moving after the current batch. The remaining entries stay in the local-only account.
+    /// Stops moving after the current batch. The remaining entries stay in their source account.
     void cancelMove() { m_move.cancel(); }
 
     /// Removes the text of discarded entries from the search index. Resumes after other work interrupts it.
@@ -51,7 +51,7 @@ public:
     void purgeExpiredData();
 
 Q_SIGNALS:
-    /// \p isWritten is false if no export path was given.
+    /// Emitted when exportUnsynced() succeeds. \p isWritten is false if no export path was given.
     void exported(daybook::AccountId account, const QList<daybook::Entry> &unsynced, bool isWritten);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();

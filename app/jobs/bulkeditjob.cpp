@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// A waiting writer polls for the write lock every millisecond, so this pause lets it in.
+/// The minimum pause between batches. Other writers poll for the write lock every millisecond.
 constexpr qint64 minBatchPauseMs = 3;
 
 Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, JobPromise &promise)

@@ -27,8 +27,8 @@ public:
 
     /// Runs \p edit on a worker thread, with a second store for the account of \p store.
     ///
-    /// Takes the undo history of \p store; finished() returns it. Call abandon() before passing the store of
-    /// another account.
+    /// Removes the undo history from \p store and passes it back through finished(). Call abandon() before
+    /// passing the store of another account.
     void start(EntryStore &store, const Edit &edit);
     /// Cancels all edits and emits no further signals for them. Committed batches are not rolled back.
     void abandon();

@@ -35,8 +35,9 @@ public:
     void verify();
     /// Writes the support report to \p path. Emits reportSaved() or failed().
     void saveReport(const Context &context, const QString &path);
-    /// Cancels loadMetrics() and saveReport(), and emits no further signals for them. verify() continues,
-    /// because it does not belong to an account.
+    /// Drops queued loadMetrics() and saveReport() requests, and emits no further signals for them. A report
+    /// that has already started is still written. verify() continues, because it does not belong to an
+    /// account.
     void abandonAccountJobs();
 
 Q_SIGNALS:

@@ -36,7 +36,7 @@ Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder);
 struct ProfileSummary
 {
     QList<UnsyncedAccountSummary> unsyncedAccounts; ///< signed-out accounts that have unsynced changes
-    qint64 localEntryCount = 0;                     ///< number of entries that belong to no account
+    qint64 localEntryCount = 0;                     ///< number of entries that adoptLocalEntries() can move
     Account lastAccount;                            ///< the account that signed in most recently
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &folder);
@@ -54,8 +54,8 @@ Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QLi
 /// Removes the text of discarded entries from the search index, in batches, while \p shouldContinue returns
 /// true. Also completes a purge that an earlier process left unfinished.
 Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue);
-/// Moves the entries that belong to no account into account \p id, in batches, until \p shouldContinue
-/// returns false.
+/// Moves the entries of the local-only account, and of any deleted account that account \p id replaces, into
+/// account \p id. Works in batches until \p shouldContinue returns false.
 /// \returns the number of moved entries.
 Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
                                  const std::function<bool()> &shouldContinue);

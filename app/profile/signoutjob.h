@@ -20,6 +20,7 @@ class SignOutJob final : public QObject
     Q_OBJECT
 
 public:
+    /// The results of removing and revoking the tokens.
     struct Outcome
     {
         Result<void> removal;   ///< After a failure, accountsWithPendingSignOut() still lists the account.

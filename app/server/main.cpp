@@ -38,8 +38,8 @@ Error withDatabaseName(const Error &error, const QString &location)
                                            .arg(withoutPassword(location))};
 }
 
-/// Only `serve` and `account add` create a missing database. Other commands treat a missing database as a
-/// mistyped path.
+/// Opens the service. Only `serve` and `account add` create a missing database; for other commands, a missing
+/// database is an error, because the path is probably mistyped.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
     const QString &path = options.service.databaseLocation;
@@ -54,7 +54,7 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
     return withDatabaseName(service.error(), path);
 }
 
-/// Raises the soft limit, typically 1024, because each connection needs a file descriptor.
+/// Raises the soft limit on open files, typically 1024, because each connection needs a file descriptor.
 void raiseFileDescriptorLimit()
 {
     rlimit files = {};
@@ -64,8 +64,8 @@ void raiseFileDescriptorLimit()
     }
 }
 
-/// Blocks SIGTERM and SIGINT for sigwait(). Must be called before any thread starts, so that all threads
-/// inherit the mask.
+/// Blocks SIGTERM and SIGINT and returns them as a set for sigwait(). Also ignores SIGPIPE and SIGXFSZ. Must
+/// be called before any thread starts, so that all threads inherit the signal mask.
 sigset_t blockTerminationSignals()
 {
     std::signal(SIGPIPE, SIG_IGN);

@@ -269,8 +269,8 @@ void addOption(CLI::App &app, const OptionSpec &spec, const char *heading = "Opt
     option->description(spec.description)->group(heading)->take_last();
 }
 
-/// The top level has every option, so that options can precede the command. Each command repeats the options
-/// that affect it, so that they appear in its help.
+/// Adds all commands and options to \p app. The top level has every option, so that options can precede the
+/// command. Each command repeats the options that affect it, so that they appear in its help.
 void describeCommandLine(CLI::App &app)
 {
     app.get_formatter()->column_width(32);
@@ -383,7 +383,8 @@ QString defaultDatabase(const QProcessEnvironment &environment)
     return dataHome + "/daybook-server/server.sqlite"_L1;
 }
 
-/// Does not use CLI11's environment and file support, because there the file overrides the environment.
+/// Applies each setting from the command line, the environment or the configuration file, in that order of
+/// precedence. CLI11's own support is not used, because it lets the file override the environment.
 Result<void> applySettings(ServerOptions &options, const OptionValues &commandLine,
                            const QProcessEnvironment &environment)
 {

@@ -20,8 +20,8 @@ struct TrendPoint
 struct TrendRange
 {
     QString category;
-    std::optional<Instant> from{};  ///< unbounded if empty
-    std::optional<Instant> until{}; ///< unbounded if empty
+    std::optional<Instant> from{};  ///< inclusive; unbounded if empty
+    std::optional<Instant> until{}; ///< exclusive; unbounded if empty
 
     bool operator==(const TrendRange &) const = default;
 };

@@ -9,7 +9,7 @@ namespace {
 /// Long enough for the user to identify the row.
 constexpr qsizetype maxRowExcerptLength = 80;
 
-/// Korean amounts usually end in this word instead of the currency sign. They have no fraction.
+/// Korean amounts usually end in the word "won" instead of the currency sign. Such amounts have no fraction.
 constexpr QChar koreanWon = u'원';
 
 bool isSpaceOrCurrency(QChar c)

@@ -27,7 +27,8 @@ constexpr int noColumn = -1;
 
 /// Describes how to parse a CSV file.
 ///
-/// CsvSniffer fills in unset members. A member that remains unset is ambiguous, and the user must specify it.
+/// EncodingDetector, detectSeparator() and CsvSniffer detect the members that are not set. If the format is
+/// still incomplete after that, the user must specify the rest.
 struct CsvFormat
 {
     std::optional<TextEncoding> encoding;

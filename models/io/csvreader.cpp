@@ -7,12 +7,13 @@ namespace daybook {
 
 namespace {
 
-/// In characters. Far larger than any valid entry.
+/// The maximum row length in characters, far more than any valid entry needs.
 constexpr qsizetype maxCsvRowLength = 1'000'000;
 
 bool isLineBreak(QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); }
 
-/// Includes all common separators, so that other applications do not split the cell.
+/// Returns true if a cell that contains \p c must be quoted. Covers all common separators, so that other
+/// applications do not split the cell.
 bool needsQuotes(QChar c) { return QStringView(u",;\t|\"\r\n").contains(c); }
 
 /// Returns true if \p text starts like a formula after any leading apostrophes.

@@ -73,8 +73,8 @@ qsizetype nonEmptyCellCount(const QStringList &cells) { return cells.size() - ce
 
 } // namespace
 
-/// Bank exports put the account, period and balance above the table, in rows with fewer cells than the
-/// header.
+/// Returns true if \p row is the best header so far. A wider row replaces an earlier header, because bank
+/// exports put the account, period and balance above the table, in rows with fewer cells.
 bool CsvSniffer::isHeaderRow(const CsvRow &row) const
 {
     return !m_hasEntries && nonEmptyCellCount(row.cells) > nonEmptyCellCount(m_columnNames) &&
@@ -122,7 +122,8 @@ void CsvSniffer::addCell(Column &column, const QString &cell) const
     }
 }
 
-/// Requires only half of the cells to match, because some rows may be invalid.
+/// Returns true if the cells of this column suit \p role. For numbers, dates and times, half of the non-empty
+/// cells are sufficient, because some rows may be invalid.
 bool CsvSniffer::Column::matchesRole(ColumnRole role) const
 {
     const auto isMajority = [this](qint64 count) { return count > 0 && count * 2 >= nonEmptyCount; };
@@ -153,9 +154,9 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
         if (matches && firstMatch == noColumn && !isKnownColumnName(m_columnNames.value(i)))
             firstMatch = i;
     }
-    // Without headers, the first text column is the category and the second is the note. A single text column
-    // is the note. This must not depend on the content: a later export from the same source must be mapped
-    // the same way, so that duplicates are detected.
+    // Without known column names, the first text column is the category and the second is the note. A single
+    // text column is the note, however short its cells are: a later export from the same source must be
+    // mapped the same way, so that duplicates are detected.
     if (role == ColumnRole::Category && firstMatch != noColumn) {
         CsvFormat remaining = assigned;
         remaining.column(role) = firstMatch;
@@ -196,8 +197,9 @@ CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
     }
     format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
     const Column valueColumn = m_columns.value(format.columnIndex(ColumnRole::Value));
+    // Detect the decimal point even in a Daybook export, because a spreadsheet may have rewritten the file.
     if (const auto best = valueColumn.numbers.best(); best && !format.decimalPoint)
-        format.decimalPoint = decimalPoints[*best]; // A spreadsheet may have rewritten a Daybook export.
+        format.decimalPoint = decimalPoints[*best];
     if (!format.decimalPoint && format.isDaybookExport)
         format.decimalPoint = decimalPoints[0];
     const Column timeColumn = m_columns.value(format.columnIndex(ColumnRole::Time));

@@ -47,7 +47,8 @@ class CsvSniffer
 {
 public:
     void addRow(const CsvRow &row);
-    /// Returns \p format with each unset member filled in if the rows determine it unambiguously.
+    /// Returns \p format with the unset columns, decimal point, date order and header line filled in. An
+    /// ambiguous decimal point or date order stays unset; an ambiguous value column becomes noColumn.
     CsvFormat completeFormat(CsvFormat format) const;
     /// Returns how many of the two required roles, value and time, have a matching column.
     int requiredColumnsFound() const;

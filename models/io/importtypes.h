@@ -22,8 +22,8 @@ struct ImportReport
     bool isCsv = true;
     CsvFormat format;        ///< the detected format; no rows are parsed if it is incomplete
     QStringList columns;     ///< the column names in the file
-    QString ambiguousNumber; ///< a sample of an ambiguous cell; empty if there is none
-    QString ambiguousDate;
+    QString ambiguousNumber; ///< a cell with an ambiguous decimal point; empty if there is none
+    QString ambiguousDate;   ///< a cell with an ambiguous date order; empty if there is none
 
     qint64 added = 0;
     qint64 changed = 0;    ///< existing entries to which an exported unsynced change was applied
@@ -31,7 +31,7 @@ struct ImportReport
     qint64 invalid = 0;
     QList<InvalidRow> invalidRows; ///< the first few invalid rows
     QList<EntryFields> preview;    ///< the first few parsed entries
-    QList<EntryChange> changes;    ///< all applied changes, for undo
+    QList<EntryChange> changes;    ///< for undo; see ImportWriter::undoableChanges()
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
 
     qint64 importedCount() const { return added + changed; }

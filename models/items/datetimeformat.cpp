@@ -28,7 +28,7 @@ QString dayFormat(const QLocale &locale, bool withYear)
 {
     QString format = locale.dateFormat(QLocale::LongFormat);
     static const QRegularExpression weekday(QStringLiteral(R"((?<!\p{L})dddd)"));
-    if (locale.language() != QLocale::Korean) // The Korean abbreviation is a single syllable.
+    if (locale.language() != QLocale::Korean) // In Korean, only a single syllable would remain.
         format.replace(weekday, QStringLiteral("ddd"));
     format.replace(QLatin1String("MMMM"), QLatin1String("MMM"));
     static const QRegularExpression year(

@@ -7,7 +7,8 @@
 
 namespace daybook {
 
-/// Tracks the local date and emits dateChanged() at midnight or after the system clock changes.
+/// Tracks the local date and emits dateChanged() when it changes, either at midnight or within a minute of a
+/// clock adjustment.
 class DateWatcher final : public QObject
 {
     Q_OBJECT

@@ -268,7 +268,8 @@ void EntryPageCache::splitLargePages()
     }
 }
 
-/// The first page is never evicted, because most new entries are inserted there.
+/// Evicts the least recently used pages until maxPages remain. Keeps the page with the pinned entry, and the
+/// page at row 0, where most new entries are inserted.
 void EntryPageCache::evictPages()
 {
     if (m_pages.size() <= maxPages)

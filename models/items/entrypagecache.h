@@ -53,8 +53,10 @@ public:
     /// Returns the range of at most pageSize uncached rows that contains \p row.
     Gap gapAt(int row) const;
     /// Stores the \p entries that were read for \p gap.
-    /// \returns false, without storing anything, if they do not fit between the adjacent pages or one of them
-    /// is already cached. Both indicate an unreported change.
+    ///
+    /// Returns false, without storing anything, if their number differs from the length of the gap, they do
+    /// not sort between the adjacent pages, or an entry is already cached. Each case means that the source
+    /// has changed without notification.
     bool fill(const Gap &gap, QList<Entry> entries);
 
     /// Returns the row that \p key has or would have, or nothing if that position is among uncached rows.

@@ -22,7 +22,8 @@ constexpr Milliseconds refreshDelay = 50ms;
 constexpr int changeBatchSize = 256;
 /// Changes up to this size, such as a user edit or one acknowledged batch, are applied synchronously.
 constexpr int maxImmediateChanges = 64;
-/// If a range differs by more rows, it is replaced instead of compared row by row.
+/// If the size of a cached range is wrong by more rows than this, the range is replaced instead of compared
+/// row by row.
 constexpr int maxReconciledRows = 512;
 
 } // namespace
@@ -101,7 +102,7 @@ const Entry *EntryTableModel::loadRow(int row) const
     return nullptr;
 }
 
-/// Queues the signal, because the view may be painting.
+/// Emits readFailed() from the event loop, because the view may be painting.
 void EntryTableModel::reportError(const Error &error) const
 {
     auto *self = const_cast<EntryTableModel *>(this);
@@ -356,8 +357,10 @@ void EntryTableModel::appendRows(int count)
     tryFinishSeek(false);
 }
 
-/// It is unknown which uncached rows were inserted or removed, so the whole range is replaced. This clears a
-/// selection in the range instead of moving it to a wrong entry.
+/// Corrects the number of rows after \p from. A cached range with a small difference is compared row by row.
+///
+/// Any other range is replaced as a whole, because it is unknown which rows were inserted or removed. This
+/// clears a selection in the range instead of moving it to a wrong entry.
 void EntryTableModel::handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount,
                                           int actualCount)
 {

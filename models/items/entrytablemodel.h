@@ -40,7 +40,7 @@ public:
 
     /// Returns the sort key of the entry, or nothing if it does not exist or the filter hides it.
     std::optional<EntryKey> visibleKey(const ClientEntryId &id) const;
-    /// Keeps the entry cached until another one is pinned, so that a selection stays on this entry.
+    /// Keeps the entry \p id cached until another entry is pinned, so that a selection stays on it.
     void pin(const std::optional<ClientEntryId> &id) { m_cache.pin(id); }
     /// Completes any pending row count synchronously. See RowCounter::finishCounting().
     void finishCounting() { m_counter->finishCounting(); }

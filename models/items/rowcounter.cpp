@@ -104,8 +104,8 @@ void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPage
         finishPass();
 }
 
-/// A view iterates over all of its rows on each insertion, so new rows are reported in batches that grow with
-/// the list.
+/// Records a chunk beyond the known end of the list. New rows are reported in batches that grow with the
+/// list, because a view iterates over all of its rows on each insertion.
 void RowCounter::appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk)
 {
     const EntryPageCache::Anchor reached{from.rows + static_cast<int>(chunk.count),

@@ -19,8 +19,8 @@ class RowCounter final : public QObject
     Q_OBJECT
 
 public:
-    /// The initial distance between anchors, in rows. One iteration reads at most twice as many rows. So does
-    /// a seek, unless many entries were inserted since the last pass.
+    /// The initial distance between anchors, in rows. One event loop iteration counts at most twice as many
+    /// rows. The same bound applies to a seek, unless many entries were inserted since the last pass.
     static constexpr int chunkSize = 8192;
 
     /// The delay before a failed read is retried.

@@ -7,6 +7,7 @@ namespace daybook {
 /// The row operations that bring an EntryPageCache up to date after some entries have changed.
 struct RowDiff
 {
+    /// The new state of a cached row.
     struct Edit
     {
         int row = 0;

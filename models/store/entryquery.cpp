@@ -169,7 +169,7 @@ Result<EntryRange> EntryQuery::countRange(const EntryFilter &filter, const std::
 Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
 {
     TRY_ASSIGN(const auto expression, searchExpression(m_connection, m_account, filter));
-    // Without the hint, SQLite prefers scanning a whole category to 50 lookups.
+    // Without INDEXED BY, SQLite would scan a whole category instead of looking up 50 ids.
     const SqlFragment from =
         fromEntries(filter, m_account, expression, QStringLiteral("INDEXED BY entries_by_id"));
     QList<Entry> entries;

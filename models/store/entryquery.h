@@ -24,7 +24,7 @@ public:
     Result<QList<Entry>> entriesById(const EntryFilter &filter,
                                      const QList<ClientEntryId> &ids) const override;
 
-    /// Returns the number of entries that match each sync filter.
+    /// Returns the number of entries that are not synced, that need attention and that are in conflict.
     Result<EntryCounts> counts() const;
     /// Returns the error codes of the entries that need attention, most frequent first.
     Result<QList<FailureGroup>> attentionCauses() const;

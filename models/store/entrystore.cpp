@@ -46,7 +46,7 @@ struct EntryStore::Private
     UndoWriter undoWriter;
     UndoHistory history;
     std::function<bool()> shouldContinue;
-    QString lastUsedCategory; ///< of the entry added last, regardless of its timestamp
+    QString lastUsedCategory; ///< the category of the entry that was added last, whatever its timestamp
 };
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,

@@ -64,8 +64,9 @@ public:
 
     /// Makes the entry's rejected or backing-off operation pending again.
     ///
-    /// The operation keeps its id, because the server does not store rejections. A backoff that the server
-    /// imposed on the whole account still applies. Fails with Stale if the entry has no such operation.
+    /// The operation keeps its id, because a request that the server rejects as invalid does not consume its
+    /// idempotency key. A backoff that the server imposed on the whole account still applies. Fails with
+    /// Stale if the entry has no such operation.
     Result<void> retryChange(const ClientEntryId &id);
     /// Discards all unfinished operations of the entry, resets it to the server state and clears the undo
     /// history.

@@ -192,8 +192,9 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
     const EntryFields &fields = entry.fields;
     const Instant at = fields.recordedAt.instant;
     const qint64 occurrence = countOccurrence(fields);
-    // The position range allows for overflow into later milliseconds. An edited entry also matches by its
-    // revisions, except for a discarded change that this row is meant to apply again.
+    // A millisecond has 32768 positions, and further entries overflow into later milliseconds, so the
+    // position range is wider. An edited entry also matches by its revisions, except for a discarded change
+    // that this row is meant to apply again.
     const auto excludedReason = entry.baseVersion ? std::optional(RevisionReason::Discarded) : std::nullopt;
     TRY_ASSIGN(
         const auto matches,

@@ -37,8 +37,8 @@ public:
                                                       bool skipDuplicates, Clock &clock, Random &random);
     ~ImportWriter();
 
-    /// Imports \p entries in one transaction, so the list should be short, and returns the number that were
-    /// not skipped.
+    /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
+    /// should be short.
     ///
     /// Entries keep their exported ids; see "Importing an export" in queue.md. An exported unsynced edit is
     /// applied again if its entry has not changed since.

@@ -10,7 +10,7 @@ namespace {
 
 constexpr int cancelCheckInterval = 4096;
 
-/// Returns a query for \p columns in chronological order that uses the category index.
+/// Returns a query for \p columns that uses the category index. \p order is appended to `ORDER BY position`.
 QString selectTrendSql(const char *columns, const char *order)
 {
     return QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "

@@ -11,11 +11,12 @@ namespace daybook {
 class ConnectionMonitor
 {
 public:
+    /// Specifies whether a request sent operations or read the change feed.
     enum class Direction { Push, Pull };
 
     /// Records a completed request.
     ///
-    /// A push error remains the last error until a push succeeds; a successful pull does not clear it.
+    /// Any error replaces the last error. A successful pull does not clear the error of a push.
     /// \returns true if \p reply came from a Daybook server.
     bool recordResponse(const ClassifiedResponse &response, const TransportReply &reply, Instant sentAt,
                         Instant now, Direction direction = Direction::Push);

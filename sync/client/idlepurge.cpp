@@ -22,7 +22,7 @@ std::optional<Milliseconds> IdlePurge::step()
     const auto hasMore = m_store.purge(purgeBatchSize);
     if (hasMore && *hasMore)
         return purgeBatchPause;
-    if (!hasMore) // Not urgent. The next purge retries.
+    if (!hasMore) // A failure is only logged, because the next purge retries.
         qCWarning(lcSync) << "purge failed:" << hasMore.error().detail;
     m_lastFinishedAt = m_clock.steady();
     return std::nullopt;

@@ -123,7 +123,8 @@ Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, co
     m_isCatchingUp = true;
     TRY_ASSIGN(const auto pulled,
                m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore));
-    // Without long polling, the caller is waiting, so retry at once.
+    // Delay the retry of a discarded page only in long polling mode. Otherwise the caller is waiting for the
+    // pull to complete.
     if (!pulled.isApplied && m_longPollTimeout.count() > 0)
         m_dueAt = m_clock.steady() + stalePageRetryDelay;
     m_receivedCount += entries.size();

@@ -41,7 +41,8 @@ public:
     void abort() { m_call.reset(); }
     /// Aborts the request in flight and makes a pull without long polling due immediately.
     void restart();
-    /// Makes a pull due and overdue immediately. Call this if the server is known to have changes.
+    /// Makes a pull due immediately, even while operations are being sent. Call this if the server is known
+    /// to have changes.
     void scheduleNow()
     {
         m_caughtUpAt.reset();

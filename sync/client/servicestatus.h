@@ -19,7 +19,7 @@ struct ServiceStatus
         NotReachable,  ///< no connection could be established
         NotResponding, ///< connected, but no valid Daybook response arrived
         SignInNeeded,  ///< the session has ended; the queue is preserved
-        Paused,        ///< the token belongs to another account, or the local database failed
+        Paused,        ///< the token belongs to another account, or the database or token store failed
         WorkingOffline ///< the user turned on offline mode
     };
 

@@ -19,7 +19,7 @@ enum class SyncPhase {
     RefreshingSession, ///< waiting for an access token
     SignInNeeded,      ///< the session has ended
     Paused,            ///< the token belongs to another account
-    StoreFailed,       ///< the local database failed; retried after storeRetryInterval
+    StoreFailed,       ///< the database or token store failed; retried after storeRetryInterval
     WorkingOffline,    ///< the user turned on offline mode
     Stopping,          ///< the final phase
 };
@@ -46,7 +46,7 @@ enum class SyncEvent {
     SessionLost,      ///< the tokens are missing or revoked
     SignedIn,         ///< the user signed in again
     AccountMismatch,  ///< the token belongs to another account
-    StoreFailed,      ///< the local database failed
+    StoreFailed,      ///< the database or the token store failed
     WentOffline,      ///< the user turned on offline mode
     WentOnline,       ///< the user turned off offline mode
     Stopped,          ///< the application quits or the account is closed

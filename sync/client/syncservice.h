@@ -26,6 +26,7 @@ class SyncService final : public QObject
     Q_OBJECT
 
 public:
+    /// The settings of the service. The constructor copies them.
     struct Configuration
     {
         QString databasePath;

@@ -55,7 +55,8 @@ void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now
     case ClassifiedResponse::Kind::ServerError:
     case ClassifiedResponse::Kind::Unknown: return handleEntryFailure(attempt.lease.operation.entryId, now);
     case ClassifiedResponse::Kind::NotReachable:
-    // A single request has no dependency that could fail. Back off to avoid a busy loop.
+    // Only the first unfinished operation of an entry is sent, so it has no dependency that could fail. Back
+    // off to avoid a busy loop.
     case ClassifiedResponse::Kind::DependencyFailed:
     case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
     case ClassifiedResponse::Kind::Throttled:

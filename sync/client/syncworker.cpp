@@ -99,7 +99,8 @@ void SyncWorker::handleTimeout()
     run();
 }
 
-/// Starts all work that the current phase allows. Every event handler ends by calling this function.
+/// Starts all work that the current phase allows. Every event handler except stop() ends by calling this
+/// function.
 void SyncWorker::run()
 {
     checkStoreResult(m_backoffStore.save());
@@ -145,7 +146,8 @@ void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
             m_connectionMonitor.recordResponse(attempt.response, outcome.reply, outcome.sentAt, now());
         processAttempt(attempt, outcome.accessToken, isServerResponse);
     }
-    // A pull contains no entry, so its result shows whether the server or an entry caused the failure.
+    // A pull request contains no entry, so its result shows whether the server or an entry caused the
+    // failure.
     const bool isAmbiguous = m_outageDetector.recordPush(outcome.attempts);
     if (isAmbiguous && m_stateMachine.phase() == SyncPhase::Unreachable &&
         (!m_outageDetector.isPullFailing() || m_puller.isOverdue())) {
@@ -187,7 +189,7 @@ void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
     const bool isServerUp = m_outageDetector.recordPull(outcome.response);
     if (m_pullsDuringBackoff && isServerUp) {
         m_tokenProvider.markAccepted(outcome.accessToken);
-        // If all pushes fail, a working pull changes neither their backoff nor the reported status.
+        // If pushes fail for many entries, a successful pull changes neither the backoff nor the status.
         if (!m_outageDetector.isPushFailing()) {
             m_connectionMonitor.recordResponse(outcome.response, outcome.reply, outcome.sentAt, now(),
                                                ConnectionMonitor::Direction::Pull);

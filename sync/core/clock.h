@@ -7,8 +7,8 @@
 
 namespace daybook {
 
-/// Selects UTC in QDateTime functions. Qt 6.5 added QTimeZone::UTC, and later versions deprecate Qt::UTC
-/// there.
+/// Selects UTC in QDateTime functions. Qt 6.5 added QTimeZone::UTC, and later versions deprecate the
+/// overloads that take Qt::UTC.
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
 inline constexpr auto utcZone = QTimeZone::UTC;
 #else

@@ -9,7 +9,7 @@ enum class CodeUnitKind { Single, SurrogatePair, Unstorable };
 CodeUnitKind codeUnitKindAt(const QString &text, qsizetype index)
 {
     const QChar unit = text[index];
-    // SQLite replaces these with U+FFFD.
+    // SQLite replaces U+FFFE and U+FFFF with U+FFFD.
     const bool isNoncharacter = unit == QChar(0xFFFE) || unit == QChar(0xFFFF);
     if (unit.isNull() || isNoncharacter || unit.isLowSurrogate())
         return CodeUnitKind::Unstorable;

@@ -18,6 +18,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
 /// Returns \p text without the characters that checkText() rejects. Use it for pasted and imported text.
 QString removeUnstorableCharacters(const QString &text);
 
+/// The notation that escapeControlCharacters() uses.
 enum class EscapeStyle {
     Text, ///< `<U+001B>`
     Json, ///< `\u001b`, for serialized JSON

@@ -32,7 +32,8 @@ QByteArray readBody(ObjectReader &members)
     return value ? serializeJson(*value) : QByteArray();
 }
 
-/// Ignores validation errors, because later operations on the entry must fail if its create is rejected.
+/// Returns the entry id in \p body, even if other members are invalid. The server needs the id to fail later
+/// operations on an entry whose create is rejected.
 ClientEntryId entryIdInBody(const JsonValue &body)
 {
     ObjectReader members(body);

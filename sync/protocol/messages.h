@@ -20,7 +20,7 @@ constexpr int maximumUsernameCodePoints = 64;
 constexpr int maximumDisplayNameCodePoints = 64;
 constexpr int maximumDeviceNameCodePoints = 64;
 
-/// The body of `POST /v1/entries` or `PUT /v1/entries/{id}`. The encoders are deterministic.
+/// The body of `POST /v1/entries` or `PUT /v1/entries/{id}`.
 struct EntryRequest
 {
     ClientEntryId clientEntryId; ///< null for an update, which has the id in its path
@@ -29,6 +29,7 @@ struct EntryRequest
     bool operator==(const EntryRequest &) const = default;
 };
 
+/// Encodes a request body. Like encodeUpdateEntry(), it always returns the same bytes for the same input.
 QByteArray encodeCreateEntry(const ClientEntryId &id, const EntryFields &fields);
 QByteArray encodeUpdateEntry(const EntryFields &fields);
 /// Decodes a request strictly: duplicate or unknown members and values out of range are errors. An absent or

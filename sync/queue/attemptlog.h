@@ -24,8 +24,8 @@ struct DeliveryStatus
 
 /// Returns the sync status of the entry whose first unfinished operation is \p head.
 ///
-/// An operation that has failed for 24 hours and at least 8 \p backoffAttempts is reported as needing
-/// attention, although it is still retried.
+/// \p backoffAttempts is the number of attempts that count toward its backoff. After at least 8 such attempts
+/// and 24 hours, the status is NeedsAttention, although the operation is still retried.
 SyncStatus syncStatusOf(const Operation &head, qint64 backoffAttempts);
 
 /// Records each attempt to send an operation of one account. Use it only in the thread of its connection.

@@ -11,6 +11,7 @@
 
 namespace daybook {
 
+/// The time after which another worker may reclaim a leased operation.
 constexpr Milliseconds leaseDuration = std::chrono::seconds(90);
 
 /// Returns true if the given lease owner has provably ended.

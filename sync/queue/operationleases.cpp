@@ -172,9 +172,8 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
     const Instant now = m_context.clock.now();
     TRY(m_context.attempts.finish(transaction, operation.id, operation.attemptCount, outcome, now));
     Operation next = withState(operation, state);
-    next.cancelRequested =
-        // A rejection completes the cancellation.
-        operation.cancelRequested && state != OperationState::PermanentFailed;
+    // A rejection completes the cancellation.
+    next.cancelRequested = operation.cancelRequested && state != OperationState::PermanentFailed;
     if (isMutant(Mutant::MergeByAttemptCount) && !outcome.countsTowardBackoff)
         next.firstAttemptAt.reset();
     // An attempt that never reached the server must not hide that an earlier attempt is still without a
@@ -208,7 +207,8 @@ Result<ChangedEntries> OperationLeases::expireBackoffs(Transaction &transaction,
     TRY_ASSIGN(const auto waiting, m_context.queue.backingOff(now, limit));
     ChangedEntries changed;
     for (const Operation &operation : waiting) {
-        // As a pending operation it would return to the front of the queue on every manual sync.
+        // Keep the state RetryWaiting. In the state Pending, a failing operation would return to the front of
+        // the queue on every manual sync.
         Operation ready = operation;
         ready.backoffStartedAt = std::min(operation.backoffStartedAt.value_or(now), now);
         ready.backoffDuration = {};
@@ -224,7 +224,8 @@ Result<void> OperationLeases::transition(Transaction &transaction, const Operati
     if (!moved) // Cannot happen: the row was read under the same write lock.
         return Error{ErrorKind::Internal,
                      QStringLiteral("an operation changed while the write lock was held")};
-    return m_context.updateSyncStatus(transaction, to); // Only a head is leased, and it remains the head.
+    // Only the first unfinished operation of an entry is leased, and it remains the first.
+    return m_context.updateSyncStatus(transaction, to);
 }
 
 } // namespace daybook

@@ -23,12 +23,13 @@ public:
     {
     }
 
+    /// Selects the ready operations that acquire() may lease.
     enum class Selection {
         All,
         Batchable, ///< only operations that may be part of a batch
     };
 
-    /// Leases up to \p limit ready operations. Returns no leases if the account is signed out or backing off.
+    /// Leases up to \p limit ready operations. Returns no leases if the account is signed out or throttled.
     Result<LeaseResult> acquire(Transaction &transaction, int limit, AttemptTrigger trigger,
                                 Selection selection);
     /// Returns when the next operation can be leased, or an empty value if no operation will become ready.

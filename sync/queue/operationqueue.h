@@ -46,8 +46,8 @@ public:
     Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
     /// Marks the leased \p operations as done.
     Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
-    /// Moves all unfinished operations of the entry to \p state, Superseded or Discarded, if the state table
-    /// allows it. \p successor may be a null id.
+    /// Moves each unfinished operation of the entry to \p state if canTransition() allows it. \p state must
+    /// be Superseded or Discarded. \p successor may be a null id.
     Result<void> closeAll(Transaction &, const ClientEntryId &id, OperationState state,
                           const OperationId &successor, Instant now);
     /// Supersedes an unsent operation. Returns false if it has been leased.

@@ -17,8 +17,8 @@ Operation makeOperation(const Entry &entry, Random &random, Instant now);
 /// Returns true if this client supports the payload version. Other versions were queued by a newer client.
 bool isKnownPayload(const Operation &operation);
 
-/// Returns true if the payload and the merge base can be decoded. Otherwise the response could not be
-/// reconciled.
+/// Returns true if the payload and the merge base can be decoded. An unreadable operation must not be sent,
+/// because its response could not be reconciled.
 bool isReadable(const Operation &operation);
 
 /// Returns the fields that a create or an update sends.

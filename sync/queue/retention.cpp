@@ -49,7 +49,8 @@ Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
     return Candidate{row.number(0), row.id<ClientEntryId>(1), static_cast<int>(row.number(2))};
 }
 
-/// The count limit uses sequence numbers, so that only the age limit depends on the clock.
+/// Returns the next finished operations that exceed the age limit or the count limit. The count limit uses
+/// sequence numbers, so that only the age limit depends on the clock.
 Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 {
     return selectAll(*m_context.connection,
@@ -119,8 +120,8 @@ Result<bool> Retention::purgeHistory(int rows)
     });
 }
 
-/// Returns true if the file has shrunk. Databases created with schema version 2 or earlier lack auto-vacuum
-/// and only reuse their free pages.
+/// Releases some free pages and returns true if the file has shrunk. Databases created with schema version 2
+/// or earlier lack auto-vacuum and only reuse their free pages.
 Result<bool> Retention::reclaimSpace()
 {
     TRY_ASSIGN(const auto before, freePages(*m_context.connection));

@@ -43,7 +43,7 @@ private:
 
     StoreContext &m_context;
     qint64 m_position = 0; ///< sequence number of the last operation visited
-    /// The id after which the pass continues in the history; empty when the history is done.
+    /// The last entry whose revisions this pass has visited; empty after all revisions have been visited.
     std::optional<ClientEntryId> m_historyPosition = ClientEntryId();
 };
 

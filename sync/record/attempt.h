@@ -32,7 +32,7 @@ enum class AttemptResult {
     ServerError = 5,          ///< any other 5xx status
     AuthenticationFailed = 6, ///< 401
     Rejected = 7,             ///< rejected permanently
-    Conflict = 8,             ///< 409 CLIENT_ENTRY_ID_TAKEN, 410, 412
+    Conflict = 8,             ///< 409 CLIENT_ENTRY_ID_TAKEN, 412, or an entry that is gone (404, 410)
     Aborted = 9,       ///< aborted by quitting, switching accounts or going offline; the outcome is unknown
     LeaseExpired = 10, ///< closed by the worker that reclaimed the lease
     NotExecuted = 11,  ///< the receipt shows that the server never applied the operation

@@ -6,6 +6,7 @@
 
 namespace daybook {
 
+/// Identifies a member of EntryFields.
 enum class EntryField { Value, RecordedAt, Category, Note };
 
 /// The result of a three-way merge. Conflicting fields keep their local value.

@@ -23,7 +23,7 @@ enum class SyncState {
     Sending = 2,        ///< a request is in flight
     AwaitingReply = 3,  ///< sent without a valid response; the server may have applied it
     RetryWaiting = 4,   ///< backing off after a temporary error
-    NeedsAttention = 5, ///< rejected or quarantined; the user must retry or discard it
+    NeedsAttention = 5, ///< rejected, quarantined or failing for a day; the user can retry or discard it
     Conflict = 6,       ///< changed concurrently on another device; the user must resolve it
     LocalOnly = 7,      ///< belongs to the local-only account and is never synced
 };

@@ -225,7 +225,7 @@ QSqlQuery Connection::takePrepared(const QString &sql)
 
 void Connection::cachePrepared(const QString &sql, QSqlQuery query)
 {
-    if (!query.lastError().isValid()) // A failed query may not be prepared.
+    if (!query.lastError().isValid()) // The error may mean that preparation failed.
         m_prepared.insert_or_assign(sql, std::move(query));
 }
 

@@ -12,8 +12,8 @@
 
 namespace daybook {
 
-/// SQLite strips a leading byte order mark from UTF-16 text, so text that starts with one needs an extra
-/// mark.
+/// SQLite strips a leading byte order mark from UTF-16 text, so an extra mark is prepended to text that
+/// starts with U+FEFF or U+FFFE.
 QVariant toColumn(const QString &text)
 {
     if (text.isNull())

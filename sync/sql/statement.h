@@ -18,8 +18,9 @@ namespace daybook {
 
 class Connection;
 
-/// Converts \p value for binding. Ids are stored as 16 bytes, instants and durations as milliseconds,
-/// decimals as thousandths, and enums as integers. A null QString is stored as empty text.
+/// Converts \p value for binding. UUIDs are stored as 16 bytes, instants as milliseconds since the Unix
+/// epoch, durations in their own unit, decimals as thousandths, and enums as integers. A null QString is
+/// stored as empty text.
 template<typename T>
 QVariant toColumn(const T &value)
 {

@@ -46,7 +46,7 @@ public:
     Result<void> clearPendingRevocation(Transaction &transaction, AccountId id);
 
     /// Returns the number of unsynced entries of each signed-out account that has any, most recent sign-in
-    /// first. The caller fills in the CLI commands.
+    /// first. Omits replaced accounts that transferSources() offers. The caller fills in `exportCommand`.
     Result<QList<UnsyncedAccountSummary>> unsyncedSummaries() const;
     /// Returns the accounts whose entries may be transferred to \p target.
     ///

@@ -62,11 +62,11 @@ Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountI
 Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId source, const Entry &entry)
 {
     TRY_ASSIGN(const auto duplicate, m_context->entries.find(entry.id));
-    // Operations of a replaced account can never be sent.
+    // Operations of a replaced account can never be sent. The state condition is always true, but lets SQLite
+    // use the two partial indexes.
     TRY(execute(*m_context->connection,
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ? "
-                               "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED
-                               ")"), // Lets SQLite use both partial indexes.
+                               "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ")"),
                 source, entry.id));
     TRY(RecordTable(*m_context->connection, source).clearServerState(transaction, entry.id));
     // An import or a restored data folder can put the same entry in both accounts. If the account's copy is

@@ -17,7 +17,7 @@ constexpr char16_t byteOrderMark = 0xFEFF;
 
 /// Must match the `prefix` option of `entries_search`.
 constexpr qsizetype indexedPrefixLengths[] = {2, 4, 7};
-/// With more alternatives, a plain prefix query is faster.
+/// The maximum number of terms that expandPrefix() produces. Above it, a plain prefix query is faster.
 constexpr qsizetype maxPrefixAlternatives = 200;
 
 constexpr const char *tokenizerTablesSql[] = {
@@ -49,8 +49,8 @@ Result<QStringList> tokenizeSearch(Connection &connection, QString text)
 
 /// Rewrites \p prefix as an OR of whole terms and indexed prefixes, unless there are too many.
 ///
-/// FTS5 reads these incrementally, whereas it collects all matches of an unindexed prefix before it returns
-/// the first row.
+/// FTS5 reads the matches of such a query incrementally, whereas it collects all matches of an unindexed
+/// prefix before it returns the first row.
 Result<QString> expandPrefix(Connection &connection, const QString &prefix)
 {
     const QString prefixQuery = quoted(prefix) + QLatin1Char('*');

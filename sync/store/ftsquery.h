@@ -8,7 +8,7 @@ namespace daybook {
 
 class Connection;
 
-/// Further words of a search are ignored.
+/// The maximum number of words in a search. Further words are ignored.
 constexpr int maxSearchWords = 32;
 
 /// Returns the FTS5 query that matches all entries of \p account.

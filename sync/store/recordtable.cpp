@@ -37,8 +37,8 @@ QString freePositionSql()
              highestPositionSql(QStringLiteral("at + 1")));
 }
 
-/// The epoch increases when the server's database is restored. Versions from different epochs are not
-/// comparable.
+/// Selects the server epoch of the entry's account. The epoch increases when the server's database is
+/// restored. Versions from different epochs are not comparable.
 constexpr QLatin1StringView
     currentEpochSql("(SELECT a.server_epoch FROM accounts a WHERE a.account_id = entries.account_id)");
 

@@ -243,11 +243,12 @@ const char *const v5FtsPrefixes[] = {
     R"(INSERT INTO entries_search (entries_search) VALUES ('rebuild'))",
 };
 
-/// With a start time, setting the clock back ends the account's backoff like any other backoff.
+/// Stores when the throttling of an account started, so that it also ends if the clock is set back.
 const char *const v6BlockStartTime[] = {R"(ALTER TABLE accounts ADD COLUMN blocked_at INTEGER)"};
 
 const char *const v7CountIndexes[] = {
-    // Polled during sign-out; the cost must not depend on the number of unsent operations.
+    // For awaitingResponseCount(), which is polled during sign-out. Its cost must not depend on the number of
+    // unsent operations.
     R"(CREATE INDEX operations_unanswered
 ON offline_operations (account_id, state) WHERE state <= 5
 AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')))",

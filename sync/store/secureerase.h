@@ -37,7 +37,7 @@ public:
     /// Discards the unsynced changes of \p entries and erases their data from the database file. Entries that
     /// have changed since they were listed are skipped.
     ///
-    /// Their words remain in the search index until purgeSearchIndex() has finished.
+    /// The words of the discarded changes remain in the search index until purgeSearchIndex() has finished.
     /// \returns the number of discarded entries.
     Result<qint64> discard(const QList<Entry> &entries, InFlightPolicy policy = InFlightPolicy::Cancel);
     /// Performs one step of removing discarded words from the search index. A step takes a few milliseconds.

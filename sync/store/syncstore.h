@@ -34,10 +34,11 @@ public:
 
     const Account &account() const;
 
-    /// Leases up to \p limit ready operations, oldest first, and records one attempt for each.
+    /// Leases up to \p limit operations in the order of OperationQueue::ready() and records one attempt for
+    /// each.
     ///
     /// Expired leases are reclaimed, and unreadable operations are quarantined. Returns no leases if nothing
-    /// is ready or the account is signed out or backing off.
+    /// is ready or the account is signed out or throttled.
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger);
     /// Works like lease(), but skips operations that need their own request: cancellations, and operations
     /// whose last response was unexpected.
@@ -82,7 +83,7 @@ public:
     /// Returns when the next operation becomes ready, or an empty value if there is nothing to send.
     ///
     /// If another process holds a lease, the result is no later than the expiry of that lease or the next
-    /// check of whether that process is still running, unless the account is backing off for longer.
+    /// check of whether that process is still running, unless the account is throttled for longer.
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 

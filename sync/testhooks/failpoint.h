@@ -13,7 +13,7 @@ enum class Failpoint {
     OperationInserted,    ///< save: the entry and its operation are written, but not committed
     SaveCommitted,        ///< save: committed, but no signal is emitted yet
     OperationsSuperseded, ///< operations are superseded, but their replacement is not queued
-    OperationsMoved,      ///< operation states are updated, but the entry's local state is not
+    OperationsMoved,      ///< operation states are updated, but the entry's sync status is not
     LeaseCommitted,       ///< push: the lease is committed, but the request is not sent
     ReplyReceived,        ///< push: the response arrived, but is not recorded
     AttemptClosed,        ///< push: the attempt result is written, but the operation state is not

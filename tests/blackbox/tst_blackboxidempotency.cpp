@@ -210,7 +210,8 @@ private Q_SLOTS:
         const QByteArray body = singleQuotedJson("{'refreshToken':'") +
                                 user.session()[QLatin1StringView("refreshToken")].toString().toLatin1() +
                                 "\"}";
-        QCOMPARE(user.send({.target = "/v1/sessions/refresh", .body = body}).status, 200); // Treated as lost.
+        // Ignore the new tokens, as if the response had been lost.
+        QCOMPARE(user.send({.target = "/v1/sessions/refresh", .body = body}).status, 200);
         const server::RawResponse second = user.send({.target = "/v1/sessions/refresh", .body = body});
         QCOMPARE(second.status, 200);
         const QByteArray token = jsonBody(second)[QLatin1StringView("accessToken")].toString().toLatin1();

@@ -53,11 +53,11 @@ void TestCli::rejectsInvalidInput_data()
     row("negative value with an option of another command", words("add -5 --limit 3"), 2, "--limit");
     row("two values", words("add 1 2"), 2, "not expected: 2");
     row("four decimals", words("add 1.2345"), 2, "3 decimal places");
-    row("no number", words("add twelve"), 2, "must be a number");
+    row("not a number", words("add twelve"), 2, "must be a number");
     row("too large", words("add 1000000000000"), 2, "up to 999,999,999,999.999");
     row("ambiguous date", words("add 1 --at 01/02/2026"), 2, "RFC 3339");
-    row("no such local day", words("add 1 --at 2026-02-30"), 2, "does not exist");
-    row("no such day", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
+    row("invalid date without time", words("add 1 --at 2026-02-30"), 2, "does not exist");
+    row("invalid date with time", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
     row("long category",
         {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--category"),
          QString(65, QLatin1Char('x'))},

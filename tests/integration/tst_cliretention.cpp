@@ -29,7 +29,7 @@ private Q_SLOTS:
 
         setup.client.setClockOffset(std::chrono::days(30));
         QCOMPARE(setup.sync().exitCode, 0);
-        QCOMPARE(rowCount(setup.client, u"offline_operations"_s), 1); // The latest acknowledgment stays.
+        QCOMPARE(rowCount(setup.client, u"offline_operations"_s), 1); // Keeps the latest acknowledgment.
     }
 
     void purgesHistoryWithoutServer()

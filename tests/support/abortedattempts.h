@@ -7,7 +7,8 @@
 namespace daybook {
 
 /// Counts the attempts, in all accounts, that the client canceled without waiting for a response or a
-/// timeout. \returns -1 if the store cannot be read.
+/// timeout.
+/// \returns -1 if the store cannot be read.
 inline qint64 countAbortedAttempts(Connection &connection)
 {
     const auto count =

@@ -61,8 +61,8 @@ SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
 
 SignOutDialog::~SignOutDialog() = default;
 
-/// Rejected and conflicting changes are not sent automatically, and unacknowledged changes may already be on
-/// the server. The hints mention these cases only if they apply.
+/// Updates the hint below each choice. The hints mention rejected or conflicting changes, which are not sent
+/// automatically, and unacknowledged changes, which may already be on the server, only if there are any.
 void SignOutDialog::updateHints()
 {
     const QString &name = m_viewState.account.username;

@@ -58,7 +58,7 @@ private:
     QPushButton *m_signOutButton = nullptr;
     ViewState m_viewState;
     Phase m_phase = Phase::InitialSync;
-    qint64 m_syncTotal = 0; ///< The number of pending changes when syncing started; the progress maximum.
+    qint64 m_syncTotal = 0; ///< The highest number of pending changes during this sync; the progress maximum.
     QTimer m_initialSyncTimer;
 };
 

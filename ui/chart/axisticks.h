@@ -34,7 +34,8 @@ struct TimeTick
 
 /// Returns at most \p maxTicks ticks at regular calendar intervals in local time.
 ///
-/// A tick at midnight shows the date, and a month tick in January shows the year.
+/// Hour ticks show the time, or the date at midnight. Day ticks show the date. Month ticks show the month, or
+/// the year in January.
 QList<TimeTick> timeTicks(Instant from, Instant until, int maxTicks, const QLocale &locale);
 
 /// Returns the longest gap that the chart bridges with a line: three times the upper quartile of the gaps

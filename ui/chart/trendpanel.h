@@ -34,7 +34,7 @@ public:
     void setCurrentEntry(const std::optional<EntryKey> &key);
 
 Q_SIGNALS:
-    /// An empty \p range cancels updates.
+    /// Requests the data for \p range, now and after each change. \c std::nullopt stops the updates.
     void trendRequested(const std::optional<daybook::TrendRange> &range);
     void spanChanged(daybook::TrendSpan span);
     void entryActivated(const daybook::EntryKey &key);

@@ -99,7 +99,7 @@ void ConflictDialog::setConflict(const std::optional<EntryConflict> &conflict)
     showError(tr("The entry has changed again. Review your selection before saving."));
 }
 
-/// Keeping both versions clears the per-field selection, which no longer applies.
+/// Checks or unchecks Keep Both. Checking it clears the per-field selection, which no longer applies.
 void ConflictDialog::setKeepBoth(bool enabled)
 {
     if (enabled)

@@ -13,7 +13,7 @@ struct AvailableActions
     bool canResend = false; ///< The change was rejected and can be edited or sent as new.
     bool canResolve = false;
     bool canDiscard = false;
-    bool canEdit = true; ///< Also applies to deleting. False if the entry is deleted locally.
+    bool canEdit = true; ///< Also applies to deleting. False for a local deletion that is not in conflict.
     bool canUndoDeletion = false;
 };
 

@@ -165,8 +165,8 @@ void SyncDetailsPanel::Private::setupUi()
     operationsLayout->addStretch(0);
     stack->addWidget(operationsPage);
     stack->addWidget(historyView);
-    for (QWidget *widget :
-         {operationsPage, static_cast<QWidget *>(historyView)}) // The lists fill the remaining height.
+    // Ignore the size hints of the lists, so that they fill the remaining height.
+    for (QWidget *widget : {operationsPage, static_cast<QWidget *>(historyView)})
         widget->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     tabBar->setAccessibleName(tr("Entry history"));
     tabBar->setExpanding(false);

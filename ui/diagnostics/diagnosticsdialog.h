@@ -27,7 +27,7 @@ struct DiagnosticMetric
 struct VerificationResult
 {
     bool isClean = false;
-    QString summary;        ///< A single translated sentence.
+    QString summary;        ///< The translated verdict, followed by a line with the row counts.
     QStringList violations; ///< Contains ids and counts, but never values or notes.
 };
 

@@ -70,8 +70,8 @@ void QuickEntryBar::setCategories(const QStringList &categories) { m_category->s
 
 void QuickEntryBar::clear()
 {
+    // Unlike QLineEdit::clear(), setText() resets the undo history, so Undo cannot restore saved input.
     for (QLineEdit *line : {m_value, static_cast<QLineEdit *>(m_category), m_note})
-        // Unlike clear(), this resets the undo history, so Undo cannot restore saved input.
         line->setText({});
     m_error->clear();
     m_time->followClock();

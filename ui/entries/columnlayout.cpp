@@ -205,7 +205,8 @@ void ColumnLayout::updateWidths()
              isNarrow);
 }
 
-/// Uses the width set by the user instead of \p width. In a narrow table, \p width is the upper limit.
+/// Resizes \p column to the width that the user chose, or to \p width if the user has not resized it. In a
+/// narrow table, \p width is the upper limit.
 void ColumnLayout::setWidth(Column column, int width, bool isNarrow)
 {
     const int userWidth = m_userWidths[column];

@@ -36,10 +36,11 @@ public:
     void reset();
     void updateFontMetrics();
     void updateWidths();
-    /// Widens the day, time and value columns to fit the rows from \p firstRow up to, but excluding, \p
-    /// endRow.
+    /// Widens the day, time and value columns to fit the rows from \p firstRow up to, but excluding,
+    /// \p endRow.
     ///
-    /// The columns do not shrink until reset(), so they stay steady during scrolling.
+    /// The measured widths are kept until reset() or updateFontMetrics(), so the columns stay steady during
+    /// scrolling.
     void fitToRows(int firstRow, int endRow);
 
 private:

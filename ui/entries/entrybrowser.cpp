@@ -159,8 +159,8 @@ void EntryBrowser::updateTrendCategory()
 bool EntryBrowser::revealAddedEntry(const ClientEntryId &id)
 {
     const auto key = m_model ? m_model->visibleKey(id) : std::nullopt;
+    // Without a filter, a missing key means a read error, which is reported separately.
     if (!key)
-        // Without a filter, this is a read error, which is reported separately.
         return m_filterBar->filter() == EntryFilter();
     m_chartSelection.reset();
     m_savedSelection.reset();

@@ -58,8 +58,8 @@ public:
     std::optional<Entry> selectedEntry() const;
     /// Returns the selected entries, newest first, for an action on all of them.
     ///
-    /// Returns an empty list if the selected range turns out to contain entries that were added unnoticed,
-    /// because the user may not have meant to select them.
+    /// Finishes counting the rows first. Returns an empty list if that changes the number of selected rows,
+    /// because the selection then differs from the one that the user saw.
     QList<Entry> selectedEntries();
     /// Returns the conflict of the selected entry, if it has one.
     std::optional<EntryConflict> conflict() const;
@@ -68,7 +68,7 @@ public:
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
-    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< Answer with setDetails().
+    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< See setDetails().
     void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
 
 protected:

@@ -26,7 +26,8 @@ public:
     void setCounts(const EntryCounts &counts);
     /// Shows or hides the sync state chips, which apply only with an account. Hiding them selects All.
     void setSyncFiltersVisible(bool visible);
-    /// Sets the categories to offer. The selected category stays. Ignored while the popup is open.
+    /// Sets the categories to offer and keeps the selected category. The call has no effect while the popup
+    /// is open, unless \p categories is empty.
     void setCategories(const QStringList &categories);
     /// Checks the chip for \p sync.
     void setSyncFilter(EntryFilter::Sync sync);

@@ -28,7 +28,7 @@ class ImportDialog final : public QDialog
 public:
     ImportDialog(const QString &path, const QStringList &categories, QWidget *parent = nullptr);
 
-    /// Imports \p text instead of a file.
+    /// Uses \p text as the data to import. The path passed to the constructor must be empty.
     void setText(const QString &text);
     /// Shows the result of importRequested().
     void setReport(const ImportReport &report);

@@ -121,8 +121,8 @@ void DialogController::askAboutLocalEntries(const Account &account, qint64 count
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
     box->setInformativeText(tr("Local entries stay on this device and are not synced. You can also move them "
                                "later from the Account menu."));
-    // The box can open while the user is typing. The buttons have no mnemonics, and the default button then
-    // postpones the decision.
+    // Unless the user requested it, the box can open while the user is typing. The buttons therefore have no
+    // mnemonics, and in that case the default button postpones the decision.
     auto *moveButton = box->addButton(tr("Move to Account"), QMessageBox::AcceptRole);
     auto *keepButton = box->addButton(tr("Keep Separate"), QMessageBox::DestructiveRole);
     auto *laterButton = box->addButton(tr("Decide Later"), QMessageBox::RejectRole);

@@ -49,8 +49,8 @@ public:
     /// Asks whether to trust \p certificate. If the user agrees while the sign-in dialog is open, the sign-in
     /// is retried.
     void askAboutCertificate(const ServerCertificate &certificate);
-    /// Asks whether to move \p count local entries to \p account. Moving is the default button only if \p
-    /// isUserInitiated is true.
+    /// Asks whether to move \p count local entries to \p account. Moving is the default button only if
+    /// \p isUserInitiated is true.
     void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated);
     void showInformation(const QString &title, const QString &text);
     /// Closes all dialogs except the sign-in dialog, without emitting their requests.

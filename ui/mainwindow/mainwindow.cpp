@@ -55,7 +55,7 @@ constexpr QLatin1StringView columnsKey("columns");
 constexpr QLatin1StringView keepRunningKey("keeps-running");
 constexpr QLatin1StringView notificationsKey("notifies");
 
-/// Unless the user decides otherwise, the Sync Details panel is shown from this window width, in pixels.
+/// The minimum window width, in pixels, at which the Sync Details panel is shown by default.
 constexpr int minWidthForDetails = 900;
 
 /// Moves and shrinks \p window to fit its screen, which may have changed since the geometry was saved.

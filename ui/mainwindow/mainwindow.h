@@ -74,8 +74,8 @@ public:
     void setLastAccount(const Account &account);
     /// Asks whether to move \p count local entries to the account that has just signed in.
     void askAboutLocalEntries(qint64 count);
-    /// Warns about unsynced entries of a previous account with the same name that no longer exists on the
-    /// server.
+    /// Warns that this device has unsynced entries of a deleted account whose username the current account
+    /// reuses.
     void showOrphanedAccountWarning(const UnsyncedAccountSummary &summary);
     /// Returns the window layout and desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
@@ -133,8 +133,8 @@ Q_SIGNALS:
     void languageSelected(const QString &language); ///< Takes effect after a restart.
     void uiStateChanged();                          ///< The result of saveUiState() should be stored.
     void closed();                                  ///< The application should exit.
-    void notificationChanged(daybook::Notification notification,
-                             const QString &text); ///< See NotificationPolicy.
+    /// Forwards NotificationPolicy::notificationChanged().
+    void notificationChanged(daybook::Notification notification, const QString &text);
     void trustRequested(const daybook::ServerCertificate &certificate);
     void syncNowRequested();
     void workOfflineRequested(bool offline);

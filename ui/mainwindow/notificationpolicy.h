@@ -27,8 +27,8 @@ public:
     void setEnabled(bool enabled);
 
 Q_SIGNALS:
-    void notificationChanged(daybook::Notification notification,
-                             const QString &text); ///< Empty \p text withdraws it.
+    /// Shows \p notification with \p text, or withdraws it if \p text is empty.
+    void notificationChanged(daybook::Notification notification, const QString &text);
 
 private:
     void withdrawAll();

@@ -69,7 +69,8 @@ FaultEditor::FaultEditor(QWidget *parent)
     m_commandLine->setToolTip(tr("The equivalent command-line option"));
     populateComboBoxes();
     setupUi();
-    // With Retry-After, 409 means "in progress" instead of "key reused".
+    // Default to no Retry-After for 409: with that header, the status means "in progress" instead of "key
+    // reused".
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         m_retryAfter->setValue(m_kind->currentData() == QStringLiteral("status=409") ? noRetryAfter
                                                                                      : defaultRetryAfter);

@@ -183,8 +183,8 @@ void NetworkLabDialog::Private::setupActiveFaultsView()
     activeFaults->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     activeFaults->header()->resizeSection(1, activeFaults->fontMetrics().averageCharWidth() * 30);
     new PlaceholderLabel(tr("No active faults"), activeFaults);
-    for (const Qt::Key enter :
-         {Qt::Key_Return, Qt::Key_Enter}) // Enter would trigger the dialog's default button.
+    // Consume Enter, which would otherwise trigger the dialog's default button.
+    for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter})
         addWidgetShortcut(enter, activeFaults, [] {});
     connect(activeFaults, &QTreeWidget::itemSelectionChanged, q,
             [this] { removeButton->setEnabled(!activeFaults->selectedItems().isEmpty()); });

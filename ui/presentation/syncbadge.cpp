@@ -96,7 +96,8 @@ SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fall
     return {description.reason, description.advice, viewState.nextAttemptAt, false};
 }
 
-/// Database errors are retried automatically. An account mismatch needs a new sign-in.
+/// Describes why the sync service is paused: a database error, which is retried automatically, or an account
+/// mismatch, which requires a new sign-in.
 SyncBlocker pauseBlocker(const ViewState &viewState)
 {
     const bool isAccountMismatch = viewState.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
@@ -161,7 +162,7 @@ QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blo
 
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
-    if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty()) // Quarantined.
+    if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty()) // The change is quarantined.
         return {SyncBadge::tr(badgeRow(status.state).description),
                 SyncBadge::tr("Install the latest version of Daybook.")};
 

@@ -9,8 +9,8 @@ namespace daybook {
 /// Formats \p duration in one unit, rounded down: "40 s", "5 min", "3 h" or "2 d". Negative durations count
 /// as zero.
 QString durationText(Milliseconds duration);
-/// Formats \p instant as a local time such as "14:05". Includes the date if it differs from the date of \p
-/// now.
+/// Formats \p instant as a local time such as "14:05". Includes the date if it differs from the date of
+/// \p now.
 QString timeText(Instant instant, Instant now);
 
 /// Like timeText(), but includes seconds: "14:05:02".

@@ -24,7 +24,9 @@ void updateChildItems(QTreeWidgetItem *parent, const QStringList &keys)
         auto *item = new QTreeWidgetItem;
         item->setData(0, treeItemKeyRole, keys[row]);
         parent->insertChild(row, item);
-        const int column = item->treeWidget()->columnCount() - 1; // This column is not sized to its contents.
+        // Set the row height on the last column, where the zero width of the hint has no effect because that
+        // column is not sized to its contents.
+        const int column = item->treeWidget()->columnCount() - 1;
         item->setSizeHint(column, {0, item->treeWidget()->fontMetrics().lineSpacing() * 3 / 2});
     }
     while (parent->childCount() > keys.size())

@@ -22,6 +22,7 @@ class AuthClient final : public QObject
     Q_OBJECT
 
 public:
+    /// The account and the tokens of a new session.
     struct SignInResult
     {
         Account account; ///< has no local id yet

@@ -18,9 +18,9 @@ struct KeychainResult
 
 using KeychainCallback = std::function<void(const KeychainResult &)>;
 
-// Asynchronous keychain access from any thread that has an event loop. The callback runs on the thread of \p
-// context, unless \p context has been destroyed. QtKeychain has one job queue per process, which is not
-// thread-safe, so the jobs run on the main thread. Its event loop must be running.
+// Asynchronous keychain access from any thread that has an event loop. The callback runs on the thread of
+// \p context, unless \p context has been destroyed. QtKeychain has one job queue per process, which is not
+// thread-safe, so the jobs run on the main thread. The main event loop must be running.
 void readFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback);
 void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
                      const KeychainCallback &callback);

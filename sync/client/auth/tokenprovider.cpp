@@ -167,7 +167,8 @@ void TokenProvider::handleRefreshReply(const TokenPair &used, const TransportRep
         fail(TokenResultKind::Unavailable, error, response.retryAfter);
 }
 
-/// Uses \p tokens only if they can be stored, because their first use invalidates the stored tokens.
+/// Stores \p tokens and uses them only if that succeeds, because their first use invalidates the previous
+/// tokens.
 void TokenProvider::storeTokens(const TokenPair &tokens)
 {
     failpoint(Failpoint::TokensRefreshed);
@@ -190,7 +191,8 @@ void TokenProvider::handleRefreshRejected(const TokenPair &used)
     }));
 }
 
-/// An older token may have expired without being used, for example while the system was suspended.
+/// Returns true if the access token is too new to have expired. An older token may have expired without being
+/// used, for example while the system was suspended.
 bool TokenProvider::isRecentlyRefreshed() const
 {
     return m_refreshedAt && std::chrono::abs(m_clock.now() - *m_refreshedAt) < recentRefreshPeriod;

@@ -27,6 +27,7 @@ class TokenStore
 {
 public:
     virtual ~TokenStore() = default;
+    /// Calls \p callback with the stored tokens, or with no value if there are none.
     virtual void load(std::function<void(Result<std::optional<TokenPair>>)> callback) = 0;
     virtual void store(const TokenPair &tokens, std::function<void(Result<void>)> callback) = 0;
     virtual void clear(std::function<void(Result<void>)> callback) = 0;

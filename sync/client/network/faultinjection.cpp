@@ -169,8 +169,8 @@ QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &requ
 
 /// Returns true and consumes one hit if \p active triggers for \p request.
 ///
-/// If-Match is corrupted only once per entry. The client responds to a 412 with a new operation, so
-/// corrupting that again would loop forever.
+/// If-Match is corrupted only once per entry. The client responds to a 412 with a new operation, and
+/// corrupting every such operation would loop forever.
 bool FaultInjectingTransport::tryTrigger(ActiveFault &active, const TransportRequest &request)
 {
     Fault &fault = active.fault;

@@ -77,8 +77,8 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
     m_timeoutTimer.start(request.timeout);
 }
 
-/// Ignores only \p errors, which are tied to this certificate. Qt may resend the request on a new connection
-/// that presents a different certificate.
+/// Ignores \p errors if the certificate is pinned. Other SSL errors still apply, because Qt may resend the
+/// request on a new connection that presents a different certificate.
 void HttpJob::handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors)
 {
     const QSslCertificate peerCertificate = m_reply->sslConfiguration().peerCertificate();

@@ -17,7 +17,7 @@ namespace daybook {
 /// The default timeout for a request, from connecting until the last byte of the response.
 inline constexpr Milliseconds requestTimeout = std::chrono::seconds(30);
 
-/// An HTTP request. The URL is absolute, and the headers include Authorization.
+/// An HTTP request. The URL is absolute, and the caller sets all headers, including any Authorization header.
 struct TransportRequest
 {
     QByteArray method; ///< GET, POST, PUT, DELETE

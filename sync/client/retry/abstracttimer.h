@@ -19,6 +19,7 @@ class AbstractTimer
 {
 public:
     virtual ~AbstractTimer() = default;
+    /// Sets the function to call on timeout.
     virtual void setCallback(std::function<void()> handler) = 0;
     /// Calls the callback from the event loop after \p delay. Replaces any pending timeout.
     virtual void start(Milliseconds delay) = 0;

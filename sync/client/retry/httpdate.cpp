@@ -59,7 +59,8 @@ std::optional<Instant> fromHttpDate(const QByteArray &text, Instant now)
 std::optional<Milliseconds> clockOffset(const TransportReply &reply, Instant sentAt, Instant receivedAt)
 {
     const auto date = fromHttpDate(reply.header("Date").value_or(QByteArray()), receivedAt);
-    if (!date || receivedAt < sentAt) // The local clock was set back during the request.
+    // receivedAt precedes sentAt if the local clock was set back during the request.
+    if (!date || receivedAt < sentAt)
         return std::nullopt;
     const Instant serverTime = *date + Milliseconds(500);
     return serverTime - (sentAt + (receivedAt - sentAt) / 2);

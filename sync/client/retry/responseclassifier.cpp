@@ -189,7 +189,7 @@ bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
     return status == 200 || (status == 201 && operation.type == OperationType::CreateEntry);
 }
 
-/// Compares like the server's fingerprint, which ignores the UTC offset.
+/// Returns true if the fields are equal apart from the UTC offset, which the server's fingerprint ignores.
 bool hasSameContent(EntryFields received, const EntryFields &expected)
 {
     received.recordedAt.utcOffset = expected.recordedAt.utcOffset;

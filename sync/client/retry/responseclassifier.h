@@ -39,8 +39,8 @@ struct ClassifiedResponse
 
 /// Classifies the \p reply to operationRequest().
 ///
-/// A success or rejection counts only if it is a complete response from a Daybook server that matches \p
-/// operation. If the operation was canceled, the reply is classified as a receipt.
+/// A success or rejection counts only if it is a complete response from a Daybook server that matches
+/// \p operation. If the operation was canceled, the reply is classified as a receipt.
 ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now);
 
 /// Classifies the \p reply to receiptRequest().

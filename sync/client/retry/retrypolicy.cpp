@@ -16,7 +16,8 @@ constexpr int retryAfterJitterDivisor = 10;
 /// Returns 1 s for step 1 and doubles with each further step, up to \p max.
 Milliseconds exponentialBackoff(int step, Milliseconds max)
 {
-    const int doublings = std::clamp(step - 1, 0, 20); // Exceeds every maximum without overflowing.
+    // 20 doublings exceed every maximum and do not overflow.
+    const int doublings = std::clamp(step - 1, 0, 20);
     return std::min(initialBackoff * (1 << doublings), max);
 }
 

@@ -98,7 +98,8 @@ private:
     int m_valueCount = 0;
 };
 
-/// Avoids QString::fromUtf8(), which drops a leading U+FEFF as a byte order mark.
+/// Empties the buffer and returns its text. Avoids QString::fromUtf8(), which drops a leading U+FEFF as a
+/// byte order mark.
 QString TreeBuilder::takeText()
 {
     using Flag = QStringDecoder::Flag;

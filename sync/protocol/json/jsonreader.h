@@ -39,6 +39,7 @@ struct JsonValue
     bool isNull() const { return std::holds_alternative<std::nullptr_t>(content); }
 };
 
+/// A name and its value in a JSON object.
 struct JsonMember
 {
     QString name;

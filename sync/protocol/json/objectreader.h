@@ -41,7 +41,7 @@ public:
     QStringList texts(QLatin1StringView name);
     /// Returns an array, or an empty array after recording an error.
     const JsonArray &array(QLatin1StringView name);
-    /// Returns an optional member of any type, or null if it is absent or null.
+    /// Returns an optional member of any type, or nullptr if it is absent or JSON null.
     const JsonValue *any(QLatin1StringView name);
     /// Returns true if the member is present and not null.
     bool has(QLatin1StringView name) const;

@@ -8,7 +8,7 @@ namespace daybook::server {
 
 /// Handles the account and session endpoints.
 ///
-/// Thread-safe. Call stop() before destroying the executor, and destroy the controller after it.
+/// Thread-safe. Call stop() before destroying the executor. The controller must outlive the executor.
 class AccountController
 {
 public:

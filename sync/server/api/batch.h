@@ -8,7 +8,7 @@ namespace daybook::server {
 /// The operations of one `POST /v1/batch` request.
 ///
 /// Each operation gets the same result as a standalone request, with one exception: after an operation fails,
-/// new operations on the same entry fail with 424.
+/// later operations on the same entry fail with 424, unless they have a stored response to replay.
 class Batch
 {
 public:
@@ -35,8 +35,8 @@ private:
     {
         QString operationId; ///< as sent by the client; null if missing
         ClientEntryId entryId;
-        std::variant<EntryOperation, ServerResponse>
-            operation; ///< the error response if the element is invalid
+        /// The parsed operation, or the error response if the element is invalid.
+        std::variant<EntryOperation, ServerResponse> operation;
     };
 
     static Element parseElement(const BatchElement &element);

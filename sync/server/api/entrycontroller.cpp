@@ -132,8 +132,8 @@ void EntryController::handleBatch(const ServerRequest &request, ResponseCallback
     submitWrite(request, m_authenticator.withAuth(request, AccountHeader::Required, execute), recordMetrics);
 }
 
-/// Serializes the writes of each session in memory. Otherwise they would occupy several writer threads while
-/// waiting for the account's row lock.
+/// Queues \p handler so that writes with the same access token run one at a time. With PostgreSQL, they would
+/// otherwise occupy several writer threads while waiting for the account's row lock.
 void EntryController::submitWrite(const ServerRequest &request, TransactionalHandler handler,
                                   ResponseCallback respond)
 {
@@ -162,8 +162,8 @@ void EntryController::handleWithdraw(const ServerRequest &request, ResponseCallb
     queryGate(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(respond));
 }
 
-/// Runs \p query as a write, behind all queued writes, so that an in-flight operation is not reported as
-/// unknown.
+/// Runs \p query as a write, after the queued writes with the same access token, so that an in-flight
+/// operation is not reported as unknown.
 void EntryController::queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
                                 ResponseCallback respond)
 {

@@ -36,12 +36,12 @@ private:
     void queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
                    ResponseCallback respond);
     /// Marks the operations \p ids as in flight, and returns a callback that unmarks them, wakes long polls
-    /// and calls \p respond. If all of them are already in flight, the request is a duplicate and times out
-    /// with \p inProgress.
+    /// and calls \p respond. If all of them are already in flight, the request is a duplicate: it gets the
+    /// response from \p inProgress unless it finishes within two seconds.
     ResponseCallback trackInFlight(const QByteArrayList &ids, const ServerRequest &request,
                                    const ResponseFactory &inProgress, ResponseCallback respond);
-    /// Returns a callback for \p respond that sends \p timeoutResponse instead if it is not called within two
-    /// seconds.
+    /// Returns a callback that forwards to \p respond. If the callback is not called within two seconds,
+    /// \p respond receives the result of \p timeoutResponse instead.
     ResponseCallback withTimeout(const ServerRequest &request, const ResponseFactory &timeoutResponse,
                                  ResponseCallback respond);
     IdempotencyGate gate(Transaction &transaction, const Actor &actor) const

@@ -32,7 +32,8 @@ QString levelName(QtMsgType type)
     return u"error"_s;
 }
 
-/// Uses a single write, so that lines from different threads do not interleave.
+/// Writes \p message to standard error in a single call, so that lines from different threads do not
+/// interleave.
 void writeJsonLogLine(QtMsgType type, const QMessageLogContext &context, const QString &message)
 {
     const QString category = QString::fromUtf8(context.category);

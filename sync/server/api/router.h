@@ -29,6 +29,7 @@ enum class Endpoint {
     ReadOpenApi,
 };
 
+/// The endpoint that a request addresses, and the parameter in its path.
 struct Route
 {
     Endpoint endpoint = Endpoint::Live;
@@ -43,6 +44,7 @@ std::variant<Route, ServerResponse> route(const ServerRequest &request);
 
 /// Returns the method and path as in openapi.json, such as `PUT /v1/entries/{clientEntryId}`.
 QByteArray name(Endpoint endpoint);
+/// Returns the name() of every endpoint.
 QByteArrayList allEndpoints();
 
 } // namespace daybook::server

@@ -110,7 +110,7 @@ ServerResponse AccountService::createAccount(const SignUpRequest &request)
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    // lost a race with another sign-up
+    // If nothing was inserted, a concurrent sign-up took the user name. Start again to compare the password.
     return added ? jsonResponse(201, encodeAccount(account)) : signUp(request);
 }
 
@@ -171,7 +171,8 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    return changed ? success : changePassword(actor, change); // lost a race with another change
+    // If nothing was updated, the password changed concurrently. Start again with the new hash.
+    return changed ? success : changePassword(actor, change);
 }
 
 Result<void> AccountService::changePassword(const QString &username, const QString &newPassword)

@@ -9,8 +9,8 @@ namespace daybook::server {
 
 /// Creates and removes accounts, verifies passwords and starts sessions.
 ///
-/// All functions block on the executor, so they must not be called from its threads. Checking a password
-/// takes one Argon2id run, whether or not the user name exists.
+/// All functions block on the executor, so they must not be called from its threads. A sign-in takes one
+/// Argon2id run, whether or not the user name exists.
 class AccountService
 {
 public:

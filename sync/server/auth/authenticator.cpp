@@ -21,8 +21,8 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Accou
         const Decoded<Actor> actor =
             SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).authenticate(request);
         if (const auto *problem = std::get_if<Problem>(&actor)) {
-            if (transaction
-                    .isPreviousCommitInDoubt()) // A 401 would wrongly imply that nothing was committed.
+            // If the previous attempt may have committed, a 401 would wrongly imply that it did not.
+            if (transaction.isPreviousCommitInDoubt())
                 transaction.requestRetry();
             return problemResponse(*problem);
         }
@@ -49,7 +49,8 @@ TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &re
 std::optional<ServerResponse> Authenticator::checkRateLimit(const Transaction &transaction,
                                                             const Actor &actor)
 {
-    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt()) // counted by the previous attempt
+    // If the previous commit is in doubt, that attempt has already counted the request.
+    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt())
         return std::nullopt;
     const std::chrono::seconds retryAfter =
         m_rateLimiter->tryAcquire(QByteArray::number(actor.id), m_clock.steady());

@@ -20,8 +20,8 @@ public:
     explicit PasswordWorker(const Clock &clock);
     Q_DISABLE_COPY_MOVE(PasswordWorker)
 
-    /// Queues \p check and passes its response to \p respond. A successful check resets the rate limit.
-    /// Responds with 429 if there were too many failed attempts or if the queue is full.
+    /// Queues \p check and passes its response to \p respond. A successful check or a server error resets the
+    /// rate limit. Responds with 429 if there were too many failed attempts or if the queue is full.
     void enqueue(const QString &username, const ServerRequest &request, Check check,
                  ResponseCallback respond);
     /// Stops the thread. Queued and later checks fail with 503.

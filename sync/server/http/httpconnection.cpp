@@ -251,7 +251,8 @@ void HttpConnection::linger()
     m_stream.async_shutdown([self = shared_from_this()](error_code) {
         self->m_deadlineExpired ? self->close() : self->discardInput();
     });
-    error_code ignored; // The TLS close_notify is already sent; do not wait for the peer's.
+    // async_shutdown() has already sent the TLS close_notify. Do not wait for the peer's reply.
+    error_code ignored;
     m_socket.shutdown(HttpStream::Socket::shutdown_send, ignored);
 }
 
@@ -271,7 +272,8 @@ void HttpConnection::close()
     m_largeResponseSlot.reset();
     error_code ignored;
     m_socket.close(ignored);
-    m_context->registry.remove(this); // The handler may keep this object alive.
+    // Unregister now, because a pending response callback may delay the destructor.
+    m_context->registry.remove(this);
 }
 
 void HttpConnection::startDeadline(std::chrono::milliseconds timeout)
@@ -310,8 +312,9 @@ void HttpConnection::handleDeadline()
         return;
     }
     m_socket.cancel(ignored);
-    awaitDeadline(
-        m_context->limits.lingerTimeout); // TLS may have started another read, which is not canceled.
+    // TLS may already have started another read, which cancel() misses. If so, the next expiry closes the
+    // socket.
+    awaitDeadline(m_context->limits.lingerTimeout);
 }
 
 /// If the deadline has expired, closes an idle connection or rejects an incomplete request with 408, and

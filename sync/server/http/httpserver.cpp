@@ -153,7 +153,8 @@ void HttpServer::Private::handleAccept(const error_code &error, tcp::socket sock
 void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoint &peer)
 {
     const std::string address = peer.address().to_string();
-    const bool isProxy = parseAddress(address) == trustedProxy; // Its requests identify the client.
+    // Behind the trusted proxy, the client address comes from the X-Forwarded-For header of each request.
+    const bool isProxy = parseAddress(address) == trustedProxy;
     const QString client = isProxy ? QString() : clientKey(address);
     if (!context->registry.canAccept(client))
         return context->tls ? void() : rejectConnection(std::move(socket));

@@ -11,7 +11,7 @@ struct ChangeCursor
 {
     QString epoch;
     QString accountHash;
-    QString operationHash; ///< of the operation that made this change
+    QString operationHash; ///< short hash of the ID of the operation that made the change
     qint64 number = 0;
 
     QString toString() const;

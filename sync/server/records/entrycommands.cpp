@@ -73,7 +73,8 @@ StoredEntry nextVersion(StoredEntry entry, const EntryOperation &operation, Inst
     return entry;
 }
 
-/// Also restores a deleted entry, if the request names the tombstone's version.
+/// Updates the entry. A deleted entry is restored; the caller has checked that If-Match names the tombstone's
+/// version.
 OperationResult updateEntry(EntryRepository &entries, const StoredEntry &existing,
                             const EntryOperation &operation, Instant now)
 {

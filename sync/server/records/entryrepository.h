@@ -11,7 +11,7 @@ struct StoredEntry
     EntryResource resource;
     bool deleted = false;
     QByteArray lastOperationId; ///< the operation that wrote this state
-    qint64 changeNumber = 0;    ///< of that write; 0 for a new entry
+    qint64 changeNumber = 0;    ///< position in the change feed; 0 for a new entry
 };
 
 /// Reads and writes the entries of one account.
@@ -30,8 +30,8 @@ public:
     std::optional<StoredEntry> find(const ClientEntryId &id) const;
     /// Returns up to \p limit entries whose change number is greater than \p number, in ascending order.
     std::vector<StoredEntry> changedAfter(qint64 number, int limit) const;
-    /// Inserts or replaces \p entry and queues its webhook events. Raises the version of \p entry to the
-    /// account's lowest version, which is higher after a restore.
+    /// Inserts or replaces \p entry and queues its webhook events. Raises the version of \p entry to at least
+    /// the account's `lowest_version`, which a restore increases so that no version is issued twice.
     void write(StoredEntry &entry);
 
 private:

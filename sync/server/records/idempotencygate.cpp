@@ -83,7 +83,8 @@ ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
             return replay(operation, *record);
         if (m_transaction.hasFailed())
             return {};
-    } // The record was purged between claim() and find(), so claim it again.
+        // The record was purged between claim() and find(), so claim it again.
+    }
     failpoint(Failpoint::ServerClaimed);
     // If-Match is validated only now, because a retry must be replayed even if its If-Match is invalid.
     const auto *problem = std::get_if<Problem>(&operation.expectedVersion);

@@ -12,6 +12,7 @@ namespace daybook::server {
 class IdempotencyGate
 {
 public:
+    /// The lifetimes of the two parts of an idempotency record.
     struct Retention
     {
         std::chrono::seconds response{};  ///< how long the stored response is replayed

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The webhooks that have waited longest are selected first.
+// Limits on one findDue() call. Webhooks beyond the limit are left for the next call, which selects the
+// longest-waiting webhooks first.
 constexpr int maxWebhooksPerScan = 32;
 constexpr int maxEventsPerBatch = 256;
 

@@ -32,6 +32,7 @@ struct DeliveryBatch
     std::vector<OutboxEvent> events{}; ///< in order for each entry
 };
 
+/// The number of undelivered events and the creation time of the oldest.
 struct OutboxStats
 {
     qint64 depth = 0;

@@ -34,7 +34,7 @@ void interruptibleSleep(std::chrono::steady_clock::duration duration, const std:
     condition.wait_for(lock, stopToken, duration, [] { return false; });
 }
 
-/// Returns nothing if no records follow \p after.
+/// Returns the last key of the batch that follows \p after, or nothing if no records follow.
 std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKey &after)
 {
     Rows rows = transaction.execute(
@@ -45,8 +45,8 @@ std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKe
     return rows.next() ? std::optional(RecordKey{rows.integer(0), rows.text(1)}) : std::nullopt;
 }
 
-/// Also stores the creation time of the newest purged record. The integrity check reports a missing record
-/// only if it is newer than that.
+/// Deletes the expired records in \p range and stores the creation time of the newest of them. The integrity
+/// check reports a missing record only if its entry was written after that time.
 void purgeExpiredRecords(Transaction &transaction, const RecordRange &range, qint64 now)
 {
     qint64 newestCreatedAt = 0;

@@ -8,6 +8,7 @@ namespace daybook::server {
 /// the schema is newer.
 Result<void> migrate(Database &database);
 
+/// The schema versions that openReadOnly() accepts.
 enum class RequiredSchema { Current, CurrentOrOlder };
 
 /// Opens the database at \p location read-only. Fails unless it has a server schema of the \p required

@@ -9,7 +9,8 @@
 namespace daybook::server {
 namespace {
 
-constexpr int sqliteBusyTimeoutMs = 1000; // for other processes, such as `account add` or `purge`
+/// How long to wait for a lock that another process holds, such as `account add` or `purge`.
+constexpr int sqliteBusyTimeoutMs = 1000;
 
 /// Primary result codes from sqlite3.h. The Qt driver reports them as strings.
 enum SqliteCode {

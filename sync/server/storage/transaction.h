@@ -56,6 +56,7 @@ public:
     /// statement may exist at a time.
     Rows execute(const char *sql, std::initializer_list<QVariant> values = {});
 
+    /// Returns whether other write transactions can run concurrently, which is true for PostgreSQL.
     bool isShared() const { return m_database.hasConcurrentWriters(); }
     /// Executes a locking SELECT and returns whether it found a row. Data that was read earlier may be stale.
     /// With a single writer, does nothing and returns true.

@@ -15,7 +15,7 @@ constexpr int postgresReaderCount = 4;
 const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
 /// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
-/// How often a task runs at most if it keeps failing with a retryable error.
+/// The maximum number of runs of a task that keeps failing with a retryable error.
 constexpr int maxAttempts = 4;
 /// After a connection attempt fails slowly, tasks without a connection fail immediately for this long. An
 /// attempt that is refused quickly does not trigger this, so that recovery is not delayed.
@@ -47,7 +47,8 @@ Database *ensureConnected(std::unique_ptr<Database> &database, const QString &lo
     return database.get();
 }
 
-/// Sets \p isCommitInDoubt if the COMMIT of a write failed but may have taken effect.
+/// Runs \p task in its own transaction. Sets \p isCommitInDoubt if the COMMIT of a write failed but may have
+/// taken effect.
 std::optional<Failure> runTransaction(Database &database, const TransactionExecutor::Task &task,
                                       Transaction &transaction, bool &isCommitInDoubt)
 {

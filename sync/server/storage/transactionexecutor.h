@@ -15,8 +15,9 @@ namespace daybook::server {
 
 /// Runs database tasks on a pool of reader and writer threads, each with its own connection.
 ///
-/// With SQLite, a single writer commits all queued tasks as one group. With PostgreSQL, several writers run
-/// each task in its own transaction. Thread-safe. The destructor finishes all queued tasks.
+/// With SQLite, a single writer commits the queued writes in groups, one transaction per group. With
+/// PostgreSQL, several writers run each task in its own transaction. Thread-safe. The destructor finishes all
+/// queued tasks.
 class TransactionExecutor
 {
 public:
@@ -30,6 +31,7 @@ public:
     /// Maps \p failure to an outcome. No failure means Committed.
     static Outcome toOutcome(std::optional<Failure> failure);
 
+    /// A function to run in a transaction, and the callback that receives the outcome.
     struct Task
     {
         /// May run more than once, after a deadlock or a lost connection. Only the results of the last run
@@ -73,7 +75,7 @@ private:
     void runReader();
     /// Runs each write in its own transaction, concurrently with other writer threads.
     void runWriter();
-    /// Runs all queued writes in one transaction, with a savepoint for each.
+    /// Runs the queued writes in groups. Each group is one transaction, with a savepoint for each write.
     void runGroupCommit();
     /// Returns nothing if a read task must be restarted as a write.
     std::optional<Outcome> runWithRetries(const Task &task, Access access,

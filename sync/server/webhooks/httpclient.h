@@ -19,17 +19,20 @@ namespace daybook::server {
 class HttpClient
 {
 public:
+    /// The settings that apply to all requests.
     struct Options
     {
         bool allowPrivate = false; ///< allows plain HTTP and loopback or private addresses
         std::chrono::milliseconds timeout = std::chrono::seconds(15); ///< for a whole request
     };
+    /// A POST request.
     struct Request
     {
         QByteArray url;
         QList<std::pair<QByteArray, QByteArray>> headers;
         QByteArray body;
     };
+    /// The result of a request. The response body is discarded.
     struct Response
     {
         int status = 0; ///< 0 if no response was received
@@ -46,6 +49,7 @@ public:
     void send(const Request &request, Callback callback);
     /// Performs pending I/O. Returns on activity, after wake() or after \p timeout.
     void processEvents(std::chrono::milliseconds timeout);
+    /// Makes processEvents() return early.
     void wake();
 
 private:

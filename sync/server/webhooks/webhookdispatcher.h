@@ -29,7 +29,7 @@ private:
     struct Delivery
     {
         DeliveryBatch batch;
-        SteadyTime sendDeadline; ///< a request started later could outlast the lease
+        SteadyTime sendDeadline; ///< no request starts after this, so all finish within the lease
         bool isFailing = false;  ///< the last request failed
         bool hasSent = false;
         int inFlight = 0;                  ///< requests awaiting a response

@@ -17,8 +17,8 @@ public:
     bool add(const QString &url, const QString &secret, const QString &username, Instant now);
     /// Returns one line of text per webhook. URLs are shown without credentials and query.
     QStringList list() const;
-    /// Marks the webhook as removed; a dispatcher later discards its pending events. Returns false if \p
-    /// number does not exist.
+    /// Marks the webhook \p number as removed; a dispatcher later discards its pending events. Returns false
+    /// if the webhook does not exist.
     bool remove(qint64 number);
 
 private:

@@ -20,6 +20,7 @@ struct DatabaseInfo
 
 constexpr int maxReportedAttempts = 20;
 
+/// Returns information about the database, with up to maxReportedAttempts attempts of \p account.
 Result<DatabaseInfo> readDatabaseInfo(Connection &connection, AccountId account);
 
 } // namespace daybook

@@ -82,6 +82,8 @@ struct RecoverySource
 
 /// The number of lost rows; empty if no intact index is left to count them.
 using LostRowCount = std::optional<qint64>;
+
+/// Copies the readable rows of \p table and returns the number of lost rows.
 Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &table, RecoverySource &source)
 {
     const QString name = QString::fromLatin1(table.name);
@@ -198,6 +200,8 @@ struct RecoveredDatabase
     std::unique_ptr<Connection> connection;
     LostRowCount lost;
 };
+
+/// Creates a database at \p path and copies all readable rows of the file \p damaged into it.
 Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, bool isSchemaIntact)
 {
     TRY_ASSIGN(auto created, createEmptyDatabase(path, 0));
@@ -257,9 +261,8 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
     const qint64 size = to.size();
     for (qint64 offset = 0; offset < from.size(); offset += databasePageSize) {
         QByteArray page = from.read(databasePageSize);
-        if (offset == 0)
-            page.replace(versionValidForOffset, 4,
-                         QByteArray(4, '\0')); // Makes SQLite ignore the header's page count.
+        if (offset == 0) // Make SQLite ignore the page count in the header.
+            page.replace(versionValidForOffset, 4, QByteArray(4, '\0'));
         if (offset == 0 || offset >= size || page.contains("CREATE ")) {
             to.seek(offset);
             to.write(page);
@@ -268,7 +271,8 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
     return to.flush() ? Result<void>() : diskFull;
 }
 
-/// Copies the rows directly, then from a copy with a rebuilt schema. If both fail, returns an empty database.
+/// Copies the rows from the \p damaged file. If that fails, tries a copy of the file with a rebuilt schema.
+/// If that also fails, returns an empty database.
 Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged)
 {
     auto copied = copyReadable(directory.filePath(QStringLiteral("first")), damaged, true);

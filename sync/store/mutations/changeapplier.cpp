@@ -28,8 +28,8 @@ Result<ScannedEntry> readScannedEntry(const Statement &row)
     return ScannedEntry{row.number(0), row.id<ClientEntryId>(1), row.flag(2)};
 }
 
-/// Returns true if \p server is an older state than \p previous. Versions from different epochs are not
-/// strictly comparable, but a change made after the backup has the higher version locally.
+/// Returns true if \p server, the state on a restored server, lacks a change that the server state of
+/// \p previous contains. This is assumed if the content differs although the version has not increased.
 bool hasServerLostChange(const ServerState &server, const std::optional<Entry> &previous)
 {
     return previous && previous->server && !previous->server->deleted &&
@@ -68,7 +68,8 @@ Result<bool> ChangeApplier::advanceCursor(Transaction &, const PullCheckpoint &e
                      cursor, m_context.account.id, expected.cursor, expected.deletionCount);
 }
 
-/// The cursor condition prevents a second increment if another process has already started the resync.
+/// The cursor condition prevents incrementing the epoch twice if another process has already started the
+/// resync.
 Result<void> ChangeApplier::beginFullResync(Transaction &, const PullCheckpoint &expected)
 {
     return execute(*m_context.connection,
@@ -135,7 +136,8 @@ Result<bool> ChangeApplier::applyEntry(Transaction &transaction, const RemoteEnt
     return true;
 }
 
-/// Updates the local state and the queue after the entry's server state has changed.
+/// Updates the local state and the queue after the entry's server state has changed. \p isLost is true if a
+/// restored server has lost the entry or a change to it.
 Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const ClientEntryId &id, bool isLost)
 {
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
@@ -150,14 +152,14 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Cli
     const Operation &last = operations.last();
     if (!last.cancelRequested)
         return {};
-    // The server has lost the state before the canceled operation, so send that state after the cancellation.
+    // The server has lost the state that preceded the canceled operation. Resend it after the cancellation.
     if (isLost && !entry->deleted && !entry->server)
         return m_context.queue.append(transaction,
                                       makeOperation(*entry, m_context.random, m_context.clock.now()));
     return m_context.revertLocalState(transaction, last, *entry, RevisionReason::ChangedRemotely);
 }
 
-/// Keeps an entry deleted if this device deleted it and a restore has brought it back.
+/// Keeps an entry deleted if this device deleted it and a server restore has brought it back.
 Result<void> ChangeApplier::enqueueLostDeletion(Transaction &transaction, const RemoteEntry &remote)
 {
     TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(remote.id));

@@ -9,8 +9,8 @@ namespace daybook {
 
 /// Applies pages of the server's change feed to the local tables. Use it only in the thread of its context.
 ///
-/// For an entry with unfinished operations, only the server state is updated. Only a tombstone deletes an
-/// entry; absence from the feed does not.
+/// A page never overwrites unsynced local changes. Only a tombstone deletes an entry; absence from the feed
+/// does not.
 class ChangeApplier
 {
 public:
@@ -25,6 +25,7 @@ public:
     /// Stores \p cursor. Returns false if the account's checkpoint is no longer \p expected.
     Result<bool> advanceCursor(Transaction &transaction, const PullCheckpoint &expected,
                                const QString &cursor);
+    /// Implements SyncStore::beginFullResync().
     Result<void> beginFullResync(Transaction &transaction, const PullCheckpoint &expected);
     /// Records that a response reported a deletion. This invalidates pages that were requested earlier,
     /// because they may still contain the entry.
@@ -47,7 +48,7 @@ private:
 
     StoreContext &m_context;
     Epoch m_scanEpoch;
-    qint64 m_scanPosition = std::numeric_limits<qint64>::min(); ///< of the last scanned entry
+    qint64 m_scanPosition = std::numeric_limits<qint64>::min(); ///< position of the last scanned entry
 };
 
 } // namespace daybook

@@ -25,7 +25,7 @@ struct Mutation
     bool isDeletion() const { return !fields; }
 };
 
-/// The unfinished operations of an entry in queue order.
+/// The unfinished operations of an entry in queue order. The first operation is called the head.
 struct PendingOperations
 {
     QList<Operation> operations;
@@ -41,10 +41,11 @@ struct PendingOperations
 /// Describes how a mutation changes the queued operations of its entry.
 struct CoalescingPlan
 {
+    /// Specifies the queued operations that the mutation replaces.
     enum class Supersedes {
         Nothing,       ///< the new operation is appended
         LastOperation, ///< the last operation is unsent and is coalesced with the mutation
-        AllOperations, ///< the first operation has failed, and the mutation replaces all
+        AllOperations, ///< the first operation has failed, so the mutation replaces all operations
     };
 
     Supersedes supersedes = Supersedes::Nothing;
@@ -97,7 +98,8 @@ bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerSt
 /// Decides how \p mutation is coalesced with the \p pending operations, without side effects. \p server is
 /// the last known server state. See "Coalescing" in queue.md.
 ///
-/// If the plan appends an operation behind a rejected head, the caller must cancel the head.
+/// If the plan appends an operation behind a rejected operation, the caller must cancel the rejected
+/// operation.
 CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerState> &server,
                         const PendingOperations &pending);
 

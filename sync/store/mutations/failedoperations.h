@@ -6,7 +6,7 @@ namespace daybook {
 
 /// Retries, discards or replaces operations that are rejected, backing off, in conflict or quarantined.
 ///
-/// The EntryStore functions of the same names document the behavior. Use it only in the thread of its
+/// The corresponding EntryStore functions document the behavior. Use this class only in the thread of its
 /// context.
 class FailedOperations
 {

@@ -181,7 +181,7 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &befo
 Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &operation)
 {
     Operation requeued = withState(operation, OperationState::Pending);
-    // A retry's error code is kept: it shows that a response is missing.
+    // Clear the error only after a rejection. In other states, the code may show that a response is missing.
     if (operation.state == OperationState::PermanentFailed) {
         requeued.lastErrorCode.clear();
         requeued.lastErrorDetail.clear();

@@ -22,6 +22,7 @@ public:
     /// The change to record for undo. It is empty if nothing changed, or if the entry was in conflict,
     /// because undo could then overwrite the server's side.
     using UndoableChange = std::optional<EntryChange>;
+    /// Inserts a new entry and queues its create. See Operation::mayExistOnServer for \p mayExistOnServer.
     Result<void> add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
                      bool mayExistOnServer = false);
     Result<UndoableChange> edit(Transaction &transaction, const EntryEdit &edit);

@@ -55,7 +55,8 @@ bool matchesPayload(const Acknowledgment &acknowledgment)
     return sent && *sent == server.fields;
 }
 
-/// Returns true if the server already has the state that \p operation requests.
+/// Returns true if the server already has the state that the create or deletion \p operation requests.
+/// Returns false for an update, which merge() handles.
 Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
 {
     if (operation.type == OperationType::DeleteEntry)
@@ -264,7 +265,8 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (isBaseLost)
         return {};
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(entry.id));
-    // A later operation has another base.
+    // If a later operation changes the merge base, combine all operations into one update with that base.
+    // noVersion makes the server report the conflict again.
     if (const auto base = mergeBase(operations); base != conflicting.base) {
         const Operation combined = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
                                                  noVersion, base, m_context.random, m_context.clock.now());

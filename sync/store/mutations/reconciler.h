@@ -15,7 +15,8 @@ class Reconciler
 public:
     explicit Reconciler(StoreContext &context) : m_context(context) {}
 
-    /// Marks operations as done, regardless of their current state. Each must belong to a different entry.
+    /// Marks operations as done, regardless of their current state. Each operation must belong to a different
+    /// entry.
     ///
     /// If an operation has been superseded, discarded or canceled, a compensating operation is queued, so
     /// that the server converges on the local state.

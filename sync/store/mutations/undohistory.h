@@ -28,8 +28,8 @@ public:
 
     /// Returns the changes to revert next, or an empty list if the stack is empty.
     QList<EntryChange> next(Direction direction) const;
-    /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The \p
-    /// remaining changes stay on the original stack.
+    /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The
+    /// \p remaining changes stay on the original stack.
     void markReverted(Direction direction, const QList<EntryChange> &inverse,
                       const QList<EntryChange> &remaining);
     /// Replaces the id of an entry that was restored under a new id.

@@ -127,7 +127,7 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryCha
     if (!cancelsLastOperation(mutation, entry.server, pending)) {
         if (pending.hasConflict())
             return acceptServerState(transaction, deletion, entry, pending, result);
-        // MutationWriter cancels a rejected head itself.
+        // If the first operation is rejected, MutationWriter::write() requests its cancellation.
         if (isDeletionInFlight(mutation, pending) && !pending.isRejected())
             TRY(m_writer.requestCancel(transaction, pending.operations.last()));
     }

@@ -27,6 +27,7 @@ class UndoWriter
 public:
     UndoWriter(StoreContext &context, MutationWriter &writer) : m_context(context), m_writer(writer) {}
 
+    /// Reverts each of the \p changes that can still be reverted, and skips the others.
     Result<UndoResult> revert(Transaction &transaction, const QList<EntryChange> &changes);
     /// Undoes the pending deletion of entry \p id. Fails with Stale if there is none.
     Result<UndoResult> undoDeletion(Transaction &transaction, const ClientEntryId &id);

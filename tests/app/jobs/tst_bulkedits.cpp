@@ -101,7 +101,7 @@ void TestBulkEdits::importAndWait(int count)
 
 void TestBulkEdits::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
-    window().activateWindow(); // No window manager does this in the test.
+    window().activateWindow(); // The test has no window manager to activate the window.
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     table().setFocus();
     QTest::keyClick(&table(), key, modifiers);

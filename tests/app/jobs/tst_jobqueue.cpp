@@ -79,7 +79,7 @@ private Q_SLOTS:
     {
         QSemaphore started;
         JobQueue queue;
-        queue.run(returning(1), logResult()); // Its result is already posted when it is abandoned.
+        queue.run(returning(1), logResult()); // This job posts its result before abandonAll().
         queue.run(untilCanceled(started), logResult(), logProgress());
         QVERIFY(started.tryAcquire(1, testTimeoutMs));
         queue.abandonAll();

@@ -263,8 +263,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expectedText");
         QTest::newRow("unknown name") << QByteArray("\nvolume = 11\n") << QStringLiteral("Line 2 ");
         QTest::newRow("no equals sign") << QByteArray("# x\n\nlisten\n") << QStringLiteral("Line 3 ");
-        QTest::newRow("twice") << QByteArray("registration=open\nregistration=closed\n")
-                               << QStringLiteral("Line 2 ");
+        QTest::newRow("duplicate name")
+            << QByteArray("registration=open\nregistration=closed\n") << QStringLiteral("Line 2 ");
         QTest::newRow("bad value") << QByteArray("registration=wide\n")
                                    << QStringLiteral("server.conf, registration");
         QTest::newRow("empty value") << QByteArray("registration=\n")

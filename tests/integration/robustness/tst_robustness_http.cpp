@@ -238,8 +238,8 @@ void TestRobustnessHttp::r07_ignoresSurplusResponse_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<bool>("twice");
-    QTest::newRow("twice") << QByteArray() << true;
-    QTest::newRow("100") << QByteArray("HTTP/1.1 100 Continue\r\n\r\n") << false;
+    QTest::newRow("duplicate response") << QByteArray() << true;
+    QTest::newRow("100 Continue") << QByteArray("HTTP/1.1 100 Continue\r\n\r\n") << false;
 }
 
 /// An extra response to one deletion must not acknowledge the next deletion on the same connection.

@@ -234,7 +234,7 @@ void TestRobustnessResponses::addRejectionRows()
     addRow("401", problemReply(401, "TOKEN_EXPIRED"),
            {AttemptResult::AuthenticationFailed, QStringLiteral("TOKEN_EXPIRED"), SyncState::Pending,
             ConnectionState::Online, 0ms, 0ms, false});
-    addRow("403 of another account", problemReply(403, "ACCOUNT_MISMATCH"),
+    addRow("403 account mismatch", problemReply(403, "ACCOUNT_MISMATCH"),
            {AttemptResult::Rejected, QStringLiteral("ACCOUNT_MISMATCH"), SyncState::Pending,
             ConnectionState::Paused, 0ms, 0ms, false});
     addRow("424", problemReply(424, "DEPENDENCY_FAILED"),
@@ -306,9 +306,10 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange_data()
                             << QString::fromLatin1(server);
     };
     const QString note = QStringLiteral("mine");
-    row("create, identical remote create", CreateEntry, "makes the same", 200, SyncState::Synced, "1 1000 0");
-    row("create, different remote create", CreateEntry, "makes", 409, SyncState::Conflict, "1 72000 0");
-    row("create, remote create and delete", CreateEntry, "makes and deletes", 410, SyncState::Conflict,
+    row("create, identical remote create", CreateEntry, "creates the same", 200, SyncState::Synced,
+        "1 1000 0");
+    row("create, different remote create", CreateEntry, "creates", 409, SyncState::Conflict, "1 72000 0");
+    row("create, remote create and delete", CreateEntry, "creates and deletes", 410, SyncState::Conflict,
         "2 0 1");
     row("edit, remote edit of another field", UpdateEntry, "edits", 412, SyncState::Synced, "3 72000 0",
         note);
@@ -327,9 +328,9 @@ void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const 
         m_system->server.send(server::makeRequest(step, m_seed.user));
     };
     server::Step create = daybook::server::create("made-" + entry, "72", entry);
-    if (action == "makes the same")
+    if (action == "creates the same")
         create.body = m_system->client.operation(id).payload;
-    if (action.startsWith("makes"))
+    if (action.startsWith("creates"))
         sendToServer(create);
     if (action == "edits")
         sendToServer(server::update("edited-" + entry, "\"1\"", "72", entry));

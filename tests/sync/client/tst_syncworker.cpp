@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->transport->requestCount(), size_t(20));
     }
 
-    ///
+    /// a lost response must not create a duplicate entry.
     void retriesLostResponseWithSameKeyAndBody_data()
     {
         QTest::addColumn<int>("lostIndex");
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->syncState(ids[lostIndex]), SyncState::Synced);
     }
 
-    ///
+    /// a permanent rejection affects only its own entry.
     void rejectedEntryDoesNotBlockQueue()
     {
         const auto ids = m_fixture->addEntries(10);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->timer->timeoutCount(), 0);
     }
 
-    /// R-07, including a portal that redirects.
+    /// neither the page nor the redirect of a captive portal counts as an acknowledgment.
     void captivePortalAcknowledgesNothing()
     {
         const auto ids = m_fixture->addEntries(8);

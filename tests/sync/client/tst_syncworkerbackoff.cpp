@@ -98,11 +98,11 @@ private Q_SLOTS:
             m_fixture->server.handleCreate(m_fixture->transport->lastRequest()));
         QCOMPARE(m_fixture->transport->inFlightCount(), size_t(6));
         m_fixture->transport->respondToLast(failedReply(Completion::NotConnected));
-        QCOMPARE(m_fixture->transport->inFlightCount(),
-                 size_t(5)); // Requests in flight continue, but none starts.
+        // Requests in flight continue, but no new request starts.
+        QCOMPARE(m_fixture->transport->inFlightCount(), size_t(5));
     }
 
-    ///
+    /// Retry-After delays all operations of the account.
     void retryAfterPausesWholeQueue_data()
     {
         QTest::addColumn<int>("status");

@@ -27,10 +27,10 @@ void TestText::validatesText_data()
         QTest::newRow(label) << text << isValid << cleaned;
     };
     row("empty", {}, true, {});
-    row("four", QStringLiteral("abcd"), true, QStringLiteral("abcd"));
-    row("five", QStringLiteral("abcde"), false, QStringLiteral("abcde"));
-    row("four emoji are eight units", emoji.repeated(4), true, emoji.repeated(4));
-    row("five emoji", emoji.repeated(5), false, emoji.repeated(5));
+    row("at the limit", QStringLiteral("abcd"), true, QStringLiteral("abcd"));
+    row("over the limit", QStringLiteral("abcde"), false, QStringLiteral("abcde"));
+    row("emoji at the limit", emoji.repeated(4), true, emoji.repeated(4));
+    row("emoji over the limit", emoji.repeated(5), false, emoji.repeated(5));
     row("line break and bell", QStringLiteral("a\n\a"), true, QStringLiteral("a\n\a"));
     row("right to left", QStringLiteral("\u05D0\u200F"), true, QStringLiteral("\u05D0\u200F"));
     row("NUL", QStringLiteral("a") + QChar(0) + QStringLiteral("b"), false, QStringLiteral("ab"));
@@ -40,7 +40,7 @@ void TestText::validatesText_data()
     row("supplementary noncharacter", QStringLiteral("\U0001FFFE"), true, QStringLiteral("\U0001FFFE"));
     row("lone high surrogate", QStringLiteral("a") + QChar(0xD83D), false, QStringLiteral("a"));
     row("lone low surrogate", QChar(0xDE00) + QStringLiteral("a"), false, QStringLiteral("a"));
-    row("high before plain", QString(QChar(0xD83D)) + QLatin1Char('x'), false, QStringLiteral("x"));
+    row("high surrogate before ASCII", QString(QChar(0xD83D)) + QLatin1Char('x'), false, QStringLiteral("x"));
 }
 
 void TestText::validatesText()

@@ -52,18 +52,16 @@ void TestFingerprint::matchesFixedVectors_data()
                             << QByteArray("fa14f1b158010b45317716ff119b289762d9b79504ebc17eb571e00866b4c4b3");
     QTest::newRow("delete") << OperationType::DeleteEntry << EntryFields()
                             << QByteArray("239210022bf38d93e989a27a8ca880246ac812de44a2f68f926a6076e857bda8");
-    QTest::newRow("lowest, not ASCII")
+    QTest::newRow("lowest value, non-ASCII text")
         << OperationType::CreateEntry
         << fields("-999999999999.999", "0001-01-01T00:00:00Z", u"Größe"_s, u"日本語\n😀"_s)
         << QByteArray("b72ca3c60d1012ee43877a46b18a2887c9eee7f50afcf3d70db25201b26679eb");
-    QTest::newRow("latest, a|bc") << OperationType::UpdateEntry
-                                  << fields("0.001", "9999-12-31T23:59:59.999Z", u"a"_s, u"bc"_s)
-                                  << QByteArray(
-                                         "c4962c4de3f431518459479bf667487bb532e415c52816365b76a219c564898b");
-    QTest::newRow("latest, ab|c") << OperationType::UpdateEntry
-                                  << fields("0.001", "9999-12-31T23:59:59.999Z", u"ab"_s, u"c"_s)
-                                  << QByteArray(
-                                         "d84df8d11b1083f07c2d034ff7df11b154e67cd0fa9c0ab026b09fd1f34e5308");
+    QTest::newRow("latest time, category a, note bc")
+        << OperationType::UpdateEntry << fields("0.001", "9999-12-31T23:59:59.999Z", u"a"_s, u"bc"_s)
+        << QByteArray("c4962c4de3f431518459479bf667487bb532e415c52816365b76a219c564898b");
+    QTest::newRow("latest time, category ab, note c")
+        << OperationType::UpdateEntry << fields("0.001", "9999-12-31T23:59:59.999Z", u"ab"_s, u"c"_s)
+        << QByteArray("d84df8d11b1083f07c2d034ff7df11b154e67cd0fa9c0ab026b09fd1f34e5308");
 }
 
 void TestFingerprint::matchesFixedVectors()
@@ -120,7 +118,7 @@ void TestFingerprint::dependsOnContent_data()
     QTest::newRow("value") << fields("120.001", time, {}, {});
     QTest::newRow("sign") << fields("-120", time, {}, {});
     QTest::newRow("millisecond") << fields("120", "2026-01-13T09:10:00.001+09:00", {}, {});
-    QTest::newRow("same wall clock elsewhere") << fields("120", "2026-01-13T09:10:00+08:00", {}, {});
+    QTest::newRow("same local time, other UTC offset") << fields("120", "2026-01-13T09:10:00+08:00", {}, {});
     QTest::newRow("category") << fields("120", time, u"a"_s, {});
     QTest::newRow("note") << fields("120", time, {}, u"a"_s);
     QTest::newRow("white space") << fields("120", time, u" "_s, {});

@@ -166,7 +166,7 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     otherSchema("1.5");
     otherSchema("-1");
     otherSchema("1e300");
-    QTest::newRow("other schema, other members")
+    QTest::newRow("newer schema with unknown members")
         << QByteArray(R"({"schemaVersion":2,"amount":1})") << ProblemCode::SchemaVersionUnsupported
         << QStringList(u"/schemaVersion"_s);
 
@@ -223,7 +223,7 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     row("unknown member", createBody(sampleMembers() + R"(,"colour":"red")"), {u"/colour"_s});
     row("unknown member, null", createBody(sampleMembers() + R"(,"colour":null)"), {u"/colour"_s});
     row("member in another case", createBody(sampleMembers() + R"(,"Note":"")"), {u"/Note"_s});
-    row("name to escape", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
+    row("name needs JSON Pointer escaping", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
     row("empty name", createBody(sampleMembers() + R"(,"":1)"), {u"/"_s});
     row("server-assigned version", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
 }
@@ -264,7 +264,8 @@ void TestMessages::encodesEntries()
     const QByteArray expected =
         R"({"entryId":"7","clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":3,)"
         R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00","category":"weight",)"
-        R"("note":"line\n\"two\" 😀","createdAt":"2026-01-13T00:10:01Z","updatedAt":"2026-01-13T00:10:02.007Z"})";
+        R"("note":"line\n\"two\" 😀","createdAt":"2026-01-13T00:10:01Z",)"
+        R"("updatedAt":"2026-01-13T00:10:02.007Z"})";
     QCOMPARE(encodeEntry(sampleEntry()), expected);
 }
 

@@ -51,11 +51,11 @@ void TestOperationQueue::transitionRequiresExpectedState_data()
 {
     QTest::addColumn<QString>("assignment");
     QTest::addColumn<bool>("succeeds");
-    QTest::newRow("nothing differs") << "" << true;
-    QTest::newRow("state") << "state = 2" << false;
-    QTest::newRow("attempt") << "attempt_count = 5" << false;
-    QTest::newRow("owner") << "lease_owner = 'other'" << false;
-    QTest::newRow("no owner") << "lease_owner = NULL" << false;
+    QTest::newRow("unchanged") << "" << true;
+    QTest::newRow("different state") << "state = 2" << false;
+    QTest::newRow("different attempt count") << "attempt_count = 5" << false;
+    QTest::newRow("different lease owner") << "lease_owner = 'other'" << false;
+    QTest::newRow("no lease owner") << "lease_owner = NULL" << false;
 }
 void TestOperationQueue::transitionRequiresExpectedState()
 {

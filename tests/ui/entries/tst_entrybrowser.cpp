@@ -156,7 +156,8 @@ private Q_SLOTS:
     {
         createWindow({960, 640});
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        m_fixture->select(0); // Any row of this filter is rejected, which shows the most text and buttons.
+        // The filter lists rejected entries, for which the panel shows the most text and buttons.
+        m_fixture->select(0);
         const auto *panel = window().findChild<SyncDetailsPanel *>();
         const auto *operations = panel->findChild<QStackedWidget *>();
         WAIT_VERIFY(operations->isVisible());

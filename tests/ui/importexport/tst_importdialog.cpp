@@ -86,7 +86,7 @@ private Q_SLOTS:
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
-        QVERIFY(!m_requests.last().format.decimalPoint); // Still detected from the file.
+        QVERIFY(!m_requests.last().format.decimalPoint); // The decimal point is still auto-detected.
         selectItem("noteColumnCombo", 0);
         QCOMPARE(m_requests.last().format.columnIndex(ColumnRole::Note), 0);
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);

@@ -194,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(keepSpy.size(), 1);
         m_fixture->action("moveLocalEntriesAction").trigger();
-        // Moving is the default when the user opened the box.
+        // If the user opened the message box, its default button moves the entries.
         QTest::keyClick(m_fixture->messageBox(), Qt::Key_Return);
         QCOMPARE(moveSpy.size(), 2);
     }

@@ -387,7 +387,8 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
     }
 
-    /// This happens when Retry Now removes the entry from the Needs Attention filter.
+    /// The details are cleared, for example, when Retry Now removes the entry from the Needs Attention
+    /// filter.
     void focusReturnsToTableWhenDetailsAreCleared()
     {
         m_fixture->select(4);

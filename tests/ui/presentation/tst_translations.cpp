@@ -130,7 +130,7 @@ private Q_SLOTS:
                      qPrintable(message.source));
     }
 
-    /// The source mnemonics are tested for uniqueness, so equal mnemonics are unique too.
+    /// Other tests check that the source mnemonics are unique. A translation that keeps them cannot clash.
     void mnemonicsMatchSource()
     {
         for (const Message &message : allMessages())

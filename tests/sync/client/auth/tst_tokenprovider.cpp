@@ -331,7 +331,8 @@ void TestTokenProvider::reportsTokenStoreFailure()
     fixture.rejectToken(*provider, oldPair.accessToken);
     fixture.storage->error = locked;
     fixture.transport.respondToLast(refreshReply(newPair));
-    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed); // Tokens that are not stored are not used.
+    // The provider must not use new tokens that it failed to store.
+    QCOMPARE(fixture.results.last().kind, Kind::StoreFailed);
 
     fixture.storage->error.reset();
     fixture.requestToken(*provider);

@@ -177,7 +177,7 @@ void TestResponseClassifier::addSuccessRows()
     const Headers replayed{{"Idempotent-Replayed", "true"}};
     addRow("201", create, entryReply(201, 1, "\"1\"", first), acknowledged(1));
     addRow("201 replayed", create, entryReply(201, 1, "\"1\"", replayed), acknowledged(1, false, true));
-    addRow("200 of an equal entry", create, entryReply(200, 4, "\"4\""), acknowledged(4));
+    addRow("200 for an existing identical entry", create, entryReply(200, 4, "\"4\""), acknowledged(4));
     addRow("200", update, entryReply(200, 4, "\"4\"", first), acknowledged(4));
     addRow("200 replayed", update, entryReply(200, 4, "\"4\"", replayed), acknowledged(4, false, true));
 

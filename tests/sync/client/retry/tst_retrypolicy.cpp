@@ -46,7 +46,7 @@ void TestRetryPolicy::operationBackoffDoublesUpToOneHour_data()
     for (int i = 0; i < seconds.size(); ++i)
         QTest::addRow("attempt %d", i + 1) << i + 1 << seconds[i] * 1000;
     QTest::newRow("no attempts") << 0 << qint64(1000);
-    QTest::newRow("a million") << 1'000'000 << qint64(3'600'000);
+    QTest::newRow("one million failures") << 1'000'000 << qint64(3'600'000);
 }
 
 void TestRetryPolicy::operationBackoffDoublesUpToOneHour()
@@ -66,7 +66,7 @@ void TestRetryPolicy::probeBackoffDoublesUpToFiveMinutes_data()
     const QList<qint64> seconds = {1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300};
     for (int i = 0; i < seconds.size(); ++i)
         QTest::addRow("step %d", i + 1) << i + 1 << seconds[i] * 1000;
-    QTest::newRow("a million") << 1'000'000 << qint64(300'000);
+    QTest::newRow("one million failures") << 1'000'000 << qint64(300'000);
 }
 
 void TestRetryPolicy::probeBackoffDoublesUpToFiveMinutes()

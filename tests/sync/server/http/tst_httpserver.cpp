@@ -68,9 +68,10 @@ private Q_SLOTS:
     void closesConnectionOnRequest_data()
     {
         QTest::addColumn<QByteArray>("sent");
-        QTest::newRow("close") << get("/", "Connection: close\r\n");
-        QTest::newRow("1.0") << QByteArray("GET / HTTP/1.0\r\n\r\n");
-        QTest::newRow("close, then another") << get("/", "Connection: close\r\n") + get("/2");
+        QTest::newRow("Connection: close") << get("/", "Connection: close\r\n");
+        QTest::newRow("HTTP/1.0") << QByteArray("GET / HTTP/1.0\r\n\r\n");
+        QTest::newRow("Connection: close, then another request")
+            << get("/", "Connection: close\r\n") + get("/2");
     }
 
     void closesConnectionOnRequest()
@@ -331,8 +332,8 @@ private Q_SLOTS:
     void ignoresEmptyLinesBetweenRequests_data()
     {
         QTest::addColumn<QByteArray>("between");
-        QTest::newRow("one") << QByteArray("\r\n");
-        QTest::newRow("many") << QByteArray("\r\n").repeated(3000);
+        QTest::newRow("one empty line") << QByteArray("\r\n");
+        QTest::newRow("many empty lines") << QByteArray("\r\n").repeated(3000);
         QTest::newRow("carriage return only") << QByteArray("\r");
     }
 

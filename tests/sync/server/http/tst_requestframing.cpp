@@ -160,18 +160,18 @@ private Q_SLOTS:
 
         const auto target = [](int bytes) { return get('/' + QByteArray(bytes - 1, 'a')); };
         QTest::newRow("longest target") << target(2048) << 200;
-        QTest::newRow("target one too long") << target(2049) << 414;
+        QTest::newRow("target one byte too long") << target(2049) << 414;
         const auto header = [](int bytes) {
             const auto rest = get("/", "X-A: \r\n").size();
             return get("/", "X-A: " + QByteArray(bytes - rest, 'a') + "\r\n");
         };
         QTest::newRow("longest header") << header(8192) << 200;
-        QTest::newRow("header one too long") << header(8193) << 431;
+        QTest::newRow("header one byte too long") << header(8193) << 431;
         const auto body = [](int bytes) {
             return post("Content-Length: " + QByteArray::number(bytes) + "\r\n", QByteArray(bytes, 'a'));
         };
         QTest::newRow("longest body") << body(65536) << 200;
-        QTest::newRow("body one too long") << body(65537) << 413;
+        QTest::newRow("body one byte too long") << body(65537) << 413;
         const auto chunked = [](int bytes) {
             return post("Transfer-Encoding: chunked\r\n", "8000\r\n" + QByteArray(0x8000, 'a') + "\r\n" +
                                                               QByteArray::number(bytes - 0x8000, 16) +
@@ -179,7 +179,7 @@ private Q_SLOTS:
                                                               "\r\n0\r\n\r\n");
         };
         QTest::newRow("longest chunked body") << chunked(65536) << 200;
-        QTest::newRow("chunked body one too long") << chunked(65537) << 413;
+        QTest::newRow("chunked body one byte too long") << chunked(65537) << 413;
     }
 
     void enforcesExactSizeLimits()

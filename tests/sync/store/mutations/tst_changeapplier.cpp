@@ -366,8 +366,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 waiting"));
     }
 
-    /// Discarding a failed change must not discard the acknowledged state beneath it that the server has
-    /// lost.
+    /// If the server has lost an entry, discarding a failed change must keep the last acknowledged state.
     void discardKeepsLostEntry_data()
     {
         QTest::addColumn<QString>("steps");
