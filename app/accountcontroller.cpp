@@ -58,7 +58,7 @@ void AccountController::connectSignIn()
 {
     connect(&m_window, &MainWindow::signInRequested, &m_sessions, &SessionController::signIn);
     connect(&m_window, &MainWindow::signUpRequested, &m_sessions, &SessionController::signUp);
-    connect(&m_window, &MainWindow::signInCancelled, &m_sessions, &SessionController::cancelSignIn);
+    connect(&m_window, &MainWindow::signInCanceled, &m_sessions, &SessionController::cancelSignIn);
     connect(&m_window, &MainWindow::trustRequested, &m_sessions, &SessionController::trust);
     connect(&m_window, &MainWindow::unsyncedAccountsRequested, this, [this] {
         if (const auto summary = profileSummary(m_paths)) {

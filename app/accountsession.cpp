@@ -19,7 +19,7 @@ ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
     case ServiceStatus::Connection::Online: return ViewState::Connection::Online;
     case ServiceStatus::Connection::NotReachable: return ViewState::Connection::Offline;
     case ServiceStatus::Connection::NotResponding: return ViewState::Connection::ServerNotResponding;
-    case ServiceStatus::Connection::SignInNeeded: return ViewState::Connection::SignInAgain;
+    case ServiceStatus::Connection::SignInNeeded: return ViewState::Connection::SignInNeeded;
     case ServiceStatus::Connection::Paused: return ViewState::Connection::Paused;
     case ServiceStatus::Connection::WorkingOffline: return ViewState::Connection::WorkingOffline;
     }
@@ -108,8 +108,8 @@ ViewState AccountSession::viewState() const
     if (const auto counts = m_store->entryCounts())
         state.entryCounts = *counts;
     if (state.entryCounts.needAttention > 0) {
-        if (const auto causes = m_store->attentionCauses())
-            state.causes = *causes;
+        if (const auto causes = m_store->failureGroups())
+            state.failureGroups = *causes;
     }
     if (const auto hasPulled = m_store->hasPulled())
         state.hasPulled = *hasPulled;

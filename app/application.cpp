@@ -103,10 +103,8 @@ void Application::connectDiagnostics()
         offerRecovery(error);
     });
     connect(&m_diagnostics, &Diagnostics::reportSaved, &dialog, &DiagnosticsDialog::showReportSaved);
-    connect(&m_diagnostics, &Diagnostics::failed, &dialog, [&dialog](const Error &error) {
-        const bool isWriteError = error.kind == ErrorKind::InvalidArgument;
-        dialog.showError(isWriteError ? errorText(error) : readErrorText(error));
-    });
+    connect(&m_diagnostics, &Diagnostics::failed, &dialog,
+            [&dialog](const Error &error) { dialog.showError(diagnosticsErrorText(error)); });
 }
 
 void Application::connectNotifier()

@@ -67,13 +67,13 @@ void EntryController::connectCommands()
     connect(&m_window, &MainWindow::resolveRequested, this, &EntryController::resolveConflict);
     connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
     connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
-    connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejected);
+    connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(&m_window, &MainWindow::undoDeletionRequested, this,
-            [this](const ClientEntryId &id) { check(store().undoDeletion(id)); });
+            [this](const ClientEntryId &id) { reportIfFailed(store().undoDeletion(id)); });
     connect(&m_window, &MainWindow::sendAsNewRequested, this,
-            [this](const ClientEntryId &id) { check(store().sendAsNew(id)); });
+            [this](const ClientEntryId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(&m_window, &MainWindow::discardRequested, this,
-            [this](const ClientEntryId &id) { check(store().discardChange(id)); });
+            [this](const ClientEntryId &id) { reportIfFailed(store().discardChange(id)); });
     connect(&m_window, &MainWindow::undoRequested, this,
             [this] { applyEdit(store().undoState().undoEntryCount, &EntryStore::undo); });
     connect(&m_window, &MainWindow::redoRequested, this,
@@ -92,7 +92,7 @@ void EntryController::connectBulkEdit()
                 Q_EMIT bulkEditStateChanged();
                 store().restoreUndoHistory(history);
                 reloadAfterJob();
-                check(result);
+                reportIfFailed(result);
             });
 }
 
@@ -126,7 +126,7 @@ void EntryController::addEntry(const EntryFields &fields)
 
 void EntryController::editEntry(const EntryEdit &edit)
 {
-    if (!check(store().editEntry(edit)))
+    if (!reportIfFailed(store().editEntry(edit)))
         return;
     m_window.entryEdited(edit.id);
     updateCategories();
@@ -134,7 +134,7 @@ void EntryController::editEntry(const EntryEdit &edit)
 
 void EntryController::resolveConflict(const ConflictResolution &resolution)
 {
-    if (!check(store().resolveConflict(resolution))) {
+    if (!reportIfFailed(store().resolveConflict(resolution))) {
         updateDetails(); // Another process may have changed the entry.
         return;
     }
@@ -154,16 +154,16 @@ void EntryController::retryEntry(const ClientEntryId &id)
     const bool isQueued =
         entry && isUnsynced(entry->sync.state) && entry->sync.state != SyncState::NeedsAttention;
     if (!isQueued)
-        check(store().retryChange(id));
+        reportIfFailed(store().retryChange(id));
     if (SyncService *service = m_session->service())
         service->syncNow();
 }
 
-void EntryController::retryRejected(const QString &errorCode)
+void EntryController::retryRejectedChanges(const QString &errorCode)
 {
     applyEdit(m_session->viewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
-                  TRY(target.retryRejected(errorCode));
+                  TRY(target.retryRejectedChanges(errorCode));
                   return {};
               });
 }
@@ -172,7 +172,7 @@ void EntryController::retryRejected(const QString &errorCode)
 void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit)
 {
     if (entryCount <= BulkEditJob::maxSynchronousEntries) {
-        check(edit(store()));
+        reportIfFailed(edit(store()));
         return;
     }
     m_bulkEdit.start(store(), edit);
@@ -188,7 +188,7 @@ void EntryController::startImport(const ImportRequest &request)
 
 void EntryController::finishImport(const ImportReport &report)
 {
-    if (!report.isWritten)
+    if (!report.isWriteRequested)
         return;
     UndoHistory history = std::exchange(m_historyBeforeImport, {});
     if (!report.changes.isEmpty())
@@ -227,7 +227,7 @@ void EntryController::updateDetails()
 }
 
 /// Returns true on success. Otherwise emits failed() and returns false.
-bool EntryController::check(const Result<void> &result)
+bool EntryController::reportIfFailed(const Result<void> &result)
 {
     if (!result)
         Q_EMIT failed(result.error());

@@ -50,7 +50,7 @@ private:
     void resolveConflict(const ConflictResolution &resolution);
     void deleteEntries(const QList<ClientEntryId> &ids);
     void retryEntry(const ClientEntryId &id);
-    void retryRejected(const QString &errorCode);
+    void retryRejectedChanges(const QString &errorCode);
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit);
     void startImport(const ImportRequest &request);
     void finishImport(const ImportReport &report);
@@ -59,7 +59,7 @@ private:
     void reloadAfterJob();
     void updateCategories();
     void updateDetails();
-    bool check(const Result<void> &result);
+    bool reportIfFailed(const Result<void> &result);
     EntryStore &store() const;
 
     MainWindow &m_window;

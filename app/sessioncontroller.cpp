@@ -58,16 +58,16 @@ Result<void> SessionController::reloadCurrent()
 }
 
 void SessionController::signIn(const QString &serverOrigin, const QString &username, const QString &password,
-                               bool fileAllowed)
+                               bool keepSessionInFile)
 {
-    m_fileAllowed = fileAllowed;
+    m_keepSessionInFile = keepSessionInFile;
     m_authClient.signIn(serverOrigin, username, password);
 }
 
 void SessionController::signUp(const QString &serverOrigin, const QString &username, const QString &password,
-                               const QString &displayName, bool fileAllowed)
+                               const QString &displayName, bool keepSessionInFile)
 {
-    m_fileAllowed = fileAllowed;
+    m_keepSessionInFile = keepSessionInFile;
     m_password = password;
     m_authClient.signUp(serverOrigin, username, password, displayName);
 }
@@ -80,16 +80,15 @@ void SessionController::cancelSignIn()
         m_credentials.release()->deleteLater(); // Drops a late keychain callback.
 }
 
-void SessionController::storeTokens(const AuthClient::SignInResult &outcome)
+void SessionController::storeTokens(const AuthClient::SignInResult &result)
 {
     // A sign-out that still waits for the keychain would remove the new tokens.
     for (const SignOutJob *job : findChildren<SignOutJob *>())
-        if (job->account().serverAccountId == outcome.account.serverAccountId)
+        if (job->account().serverAccountId == result.account.serverAccountId)
             delete job;
-    const CredentialScope scope = credentialScope(outcome.account, m_fileAllowed);
+    const CredentialScope scope = credentialScope(result.account, m_keepSessionInFile);
     m_credentials = std::make_unique<CredentialStore>(scope);
-    m_credentials->store(outcome.tokens, [this, scope,
-                                          account = outcome.account](const Result<void> &stored) {
+    m_credentials->store(result.tokens, [this, scope, account = result.account](const Result<void> &stored) {
         const auto current = stored ? setCurrentAccount(m_paths, account) : Result<Account>(stored.error());
         if (!current) {
             Q_EMIT signInFailed(current.error());
@@ -173,12 +172,12 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     return {};
 }
 
-CredentialScope SessionController::credentialScope(const Account &account, bool fileAllowed)
+CredentialScope SessionController::credentialScope(const Account &account, bool keepSessionInFile)
 {
     auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
     if (!cache)
         cache = std::make_shared<TokenMemory>();
-    return {m_paths.path(), account.serverOrigin, account.serverAccountId, fileAllowed, cache};
+    return {m_paths.path(), account.serverOrigin, account.serverAccountId, keepSessionInFile, cache};
 }
 
 } // namespace daybook

@@ -35,12 +35,12 @@ public:
 
     /// Starts signing in. On success, the previous account is signed out as by signOut().
     ///
-    /// If \p fileAllowed is true and no keychain is available, the tokens are stored in a file.
+    /// If \p keepSessionInFile is true and no keychain is available, the tokens are stored in a file.
     void signIn(const QString &serverOrigin, const QString &username, const QString &password,
-                bool fileAllowed);
+                bool keepSessionInFile);
     /// Starts creating an account, then signs in to it like signIn().
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
-                const QString &displayName, bool fileAllowed);
+                const QString &displayName, bool keepSessionInFile);
     /// Cancels a sign-in or sign-up, even if the tokens are already being written to the keychain.
     void cancelSignIn();
     /// Signs out without waiting for the network. Unsynced changes stay on this device.
@@ -62,12 +62,12 @@ Q_SIGNALS:
     void revocationFailed();   ///< The session of a signed-out account may remain valid on the server.
 
 private:
-    void storeTokens(const AuthClient::SignInResult &outcome);
+    void storeTokens(const AuthClient::SignInResult &result);
     void endSession(const Account &account);
     void finishInterruptedSignOuts();
     void saveWorkingOffline(bool offline);
     Result<void> openSession(const Account &account, const CredentialScope &credentials);
-    CredentialScope credentialScope(const Account &account, bool fileAllowed = false);
+    CredentialScope credentialScope(const Account &account, bool keepSessionInFile = false);
 
     ProfilePaths m_paths;
     Preferences &m_preferences;
@@ -80,7 +80,7 @@ private:
     std::map<std::pair<QString, QString>, std::shared_ptr<TokenMemory>> m_tokenCaches;
     std::unique_ptr<AccountSession> m_session;
     QString m_password; ///< Kept from sign-up until the sign-in that follows.
-    bool m_fileAllowed = false;
+    bool m_keepSessionInFile = false;
     bool m_workingOffline = false;
 };
 

@@ -67,10 +67,11 @@ Error expectedError(const QString &expectation, const QString &text)
 
 Result<QString> parseText(const QString &text) { return text; }
 
-Result<QString> parsePath(const QString &text)
+/// Rejects an empty value, such as an unset shell variable, which would be treated like a missing option.
+Result<QString> parseNonEmpty(const QString &text)
 {
     if (text.isEmpty())
-        return invalidArgument(u"the path is empty"_s);
+        return invalidArgument(u"the value is empty"_s);
     return text;
 }
 
@@ -359,7 +360,8 @@ void ArgumentParser::addAccountCommands()
                          "By default, unsynced changes are kept until the account signs in again.");
     command->add_flag("--sync-first", m_arguments.syncFirst, "Sign out only if all changes can be synced");
     addTimeoutOption(command);
-    addOption(command, "--export", "FILE", "Export unsynced changes, then discard them", m_arguments.path);
+    addOption(command, "--export", "FILE", "Export unsynced changes, then discard them", m_arguments.path,
+              parseNonEmpty);
     command->add_flag("--discard", m_arguments.discard, "Discard unsynced changes");
     command->add_flag("--yes", m_arguments.skipConfirmation, "Do not ask for confirmation");
     addAccountSelection(command);
@@ -376,7 +378,7 @@ void ArgumentParser::addFileCommands()
                    "The format of a CSV file is detected, and the options override it. ROLE is\n" +
                        joinChoices(columnRoleChoices).toStdString() + ". Column 0 means none.");
     CsvFormat &format = m_arguments.csvFormat;
-    addOption(command, "FILE", "", "The file, or - for standard input", m_arguments.path, parsePath)
+    addOption(command, "FILE", "", "The file, or - for standard input", m_arguments.path, parseNonEmpty)
         ->required();
     command->add_flag("--dry-run", m_arguments.dryRun, "Report the result without importing");
     command->add_flag("--add-known", m_arguments.addDuplicates, "Also add entries that already exist");
@@ -393,7 +395,7 @@ void ArgumentParser::addFileCommands()
                          {"entries.json", "- | gzip > entries.csv.gz"},
                          "The format is JSON if FILE ends in .json, or if FILE is - and --json is given.\n"
                          "Otherwise it is CSV.");
-    addOption(command, "FILE", "", "A new file, or - for standard output", m_arguments.path, parsePath)
+    addOption(command, "FILE", "", "A new file, or - for standard output", m_arguments.path, parseNonEmpty)
         ->required();
     addAccountSelection(command);
 }
@@ -423,7 +425,7 @@ CLI::App *ArgumentParser::addCommand(const char *name, CommandHandler handler, c
 
 void ArgumentParser::addCommonOptions(CLI::App *command)
 {
-    addOption(command, "--data", "DIR", "Use this data folder", m_arguments.dataFolder, parsePath);
+    addOption(command, "--data", "DIR", "Use this data folder", m_arguments.dataFolder, parseNonEmpty);
     command->add_flag("--json")->description("Print results and errors as JSON");
 }
 
@@ -451,7 +453,7 @@ void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired
     addOption(command, "--server", "URL", "The server address", m_arguments.account.serverOrigin,
               parseServerOrigin)
         ->required(isAccountRequired);
-    addOption(command, "--username", "NAME", "The user name", m_arguments.account.username)
+    addOption(command, "--username", "NAME", "The user name", m_arguments.account.username, parseNonEmpty)
         ->required(isAccountRequired);
     command->add_flag("--keep-session-in-file", m_arguments.keepSessionInFile,
                       "Use a private file if there is no keychain");
@@ -464,10 +466,12 @@ void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired
 void ArgumentParser::addAccountSelection(CLI::App *command)
 {
     AccountSelector &account = m_arguments.account;
-    addOption(command, "--username", "NAME", "Select an account by user name", account.username);
+    addOption(command, "--username", "NAME", "Select an account by user name", account.username,
+              parseNonEmpty);
     addOption(command, "--server", "URL", "Select an account by server", account.serverOrigin,
               parseServerOrigin);
-    addOption(command, "--account-id", "ID", "Select an account by the id from 'status'", account.accountId);
+    addOption(command, "--account-id", "ID", "Select an account by the id from 'status'", account.accountId,
+              parseNonEmpty);
 }
 
 /// Separates options from operands. CLI11 alone would reject a command's options before the command name,

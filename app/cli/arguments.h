@@ -27,22 +27,22 @@ struct Arguments
     QString path;                     ///< the file to import or export; "-" is standard input or output
     bool all = false;
 
-    // add, edit
+    // Options for: add, edit
     std::optional<Decimal> value;
     std::optional<OffsetDateTime> recordedAt;
     std::optional<QString> category;
     std::optional<QString> note;
 
-    // list, retry, resolve
+    // Options for: list, retry, resolve
     EntryFilter filter;
     std::optional<int> limit;
     KeptVersion keptVersion = KeptVersion::Remote;
 
-    // sync
+    // Options for: sync
     QList<Fault> faults;
     int timeoutSeconds = 60;
 
-    // sign-up, sign-in, sign-out, export
+    // Options for: sign-up, sign-in, sign-out, export
     AccountSelector account;
     QString displayName;
     QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
@@ -52,7 +52,7 @@ struct Arguments
     bool discard = false;
     bool skipConfirmation = false;
 
-    // import
+    // Options for: import
     CsvFormat csvFormat;
     bool dryRun = false;
     bool addDuplicates = false;

@@ -24,11 +24,11 @@ enum class AuthMode { SignUp, SignIn };
 /// Completes a missing server or user name in \p login from the most recent sign-in that matches it.
 ///
 /// The defaults grant no access. The server verifies the password, and its response identifies the account.
-Result<AccountSelector> withPreviousSignIn(const ProfilePaths &folder, AccountSelector login)
+Result<AccountSelector> withPreviousSignIn(const ProfilePaths &paths, AccountSelector login)
 {
     if (!login.serverOrigin.isEmpty() && !login.username.isEmpty())
         return login;
-    TRY_ASSIGN(const auto accounts, serverAccounts(folder));
+    TRY_ASSIGN(const auto accounts, serverAccounts(paths));
     for (const Account &account : accounts) {
         if (login.matches(account))
             return AccountSelector{account.username, account.serverOrigin, {}};
@@ -57,7 +57,7 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
 {
     Awaiter<Result<AuthClient::SignInResult>> awaiter;
     std::optional<ServerCertificate> untrustedCertificate;
-    TrustedCertificates certificates(context.folder.certificatesPath());
+    TrustedCertificates certificates(context.paths.certificatesPath());
     AuthClient client(certificates);
     const auto signIn = [&] { client.signIn(login.serverOrigin, login.username, password); };
     const auto start = [&] {
@@ -101,7 +101,7 @@ Result<void> storeSession(const CommandContext &context, const AuthClient::SignI
 SignOutJob::Outcome endSession(const CommandContext &context, const Account &account)
 {
     Awaiter<SignOutJob::Outcome> awaiter;
-    SignOutJob job(context.folder, account, context.credentialScope(account));
+    SignOutJob job(context.paths, account, context.credentialScope(account));
     QObject::connect(&job, &SignOutJob::finished, &job, awaiter.callback());
     job.start();
     return awaiter.wait();
@@ -130,13 +130,13 @@ Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, cons
         return console.printError(password.error(), ExitCode::SignInRequired);
     TRY_ASSIGN(const auto session, requestSession(context, mode, login, *password));
     TRY(storeSession(context, session));
-    TRY_ASSIGN(const Account account, setCurrentAccount(context.folder, session.account));
+    TRY_ASSIGN(const Account account, setCurrentAccount(context.paths, session.account));
     context.notifyDataChanged();
 
     // The user is now signed in, so the remaining steps must not fail the command.
-    const auto profile = profileSummary(context.folder);
+    const auto profile = profileSummary(context.paths);
     const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
-    if (const auto previousAccounts = accountsWithPendingSignOut(context.folder)) {
+    if (const auto previousAccounts = accountsWithPendingSignOut(context.paths)) {
         for (const Account &previous : *previousAccounts) {
             const SignOutJob::Outcome outcome = endSession(context, previous);
             if (!outcome.removal)
@@ -177,19 +177,19 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
                  u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
 }
 
-/// Signs \p account out and prints the result. If \p discards is true, also discards its unsynced changes,
-/// after exporting them if `--export` was given.
-Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool discards)
+/// Signs \p account out and prints the result. If \p shouldDiscard is true, also discards its unsynced
+/// changes, after exporting them if `--export` was given.
+Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool shouldDiscard)
 {
     const QString &exportPath = context.arguments.path;
     QList<Entry> unsynced;
-    if (discards) {
-        TRY_ASSIGN(unsynced, exportUnsynced(context.folder, account.id, exportPath, ExistingFile::Fail));
+    if (shouldDiscard) {
+        TRY_ASSIGN(unsynced, exportUnsynced(context.paths, account.id, exportPath, ExistingFile::Fail));
     }
     // Sign out first, so that no change is sent even if discarding it fails.
-    TRY(markSignedOut(context.folder, account.id));
-    const auto discarded = discards
-                               ? discardUnsynced(context.folder, account.id, unsynced, !exportPath.isEmpty())
+    TRY(markSignedOut(context.paths, account.id));
+    const auto discarded = shouldDiscard
+                               ? discardUnsynced(context.paths, account.id, unsynced, !exportPath.isEmpty())
                                : Result<void>();
     context.notifyDataChanged(); // Makes the desktop application stop syncing before the session ends.
     const SignOutJob::Outcome outcome = endSession(context, account);
@@ -197,7 +197,7 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
         warnIfNotRevoked(context.console, account, outcome);
     TRY(discarded);
     TRY(outcome.removal);
-    TRY(purgeSearchIndex(context.folder, [] { return true; }));
+    TRY(purgeSearchIndex(context.paths, [] { return true; }));
 
     TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
     QString text = u"Signed out %1. Kept %2 %3 on this computer.\n"_s.arg(
@@ -222,7 +222,7 @@ Result<ExitCode> runSignUp(const CommandContext &context)
 
 Result<ExitCode> runSignIn(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto login, withPreviousSignIn(context.folder, context.arguments.account));
+    TRY_ASSIGN(const auto login, withPreviousSignIn(context.paths, context.arguments.account));
     return authenticate(context, AuthMode::SignIn, login);
 }
 
@@ -232,32 +232,32 @@ Result<ExitCode> runSignOut(const CommandContext &context)
     if (arguments.path == "-"_L1) // Output to a pipe could be lost after the changes are discarded.
         return Error{ErrorKind::InvalidArgument,
                      u"The --export option requires a file, not standard output."_s};
-    TRY_ASSIGN(const Account account, selectAccount(context.folder, arguments.account));
+    TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     if (account.isLocalOnly())
         return notSignedInError();
-    const bool discards = arguments.discard || !arguments.path.isEmpty();
-    if (!account.signedIn && (!discards || arguments.syncFirst))
+    const bool shouldDiscard = arguments.discard || !arguments.path.isEmpty();
+    if (!account.signedIn && (!shouldDiscard || arguments.syncFirst))
         return Error{
             ErrorKind::InvalidArgument,
             u"The account %1 is already signed out. To remove its unsynced changes, use --export FILE or --discard."_s
                 .arg(account.username)};
-    if (discards && arguments.path.isEmpty() && !arguments.skipConfirmation)
+    if (shouldDiscard && arguments.path.isEmpty() && !arguments.skipConfirmation)
         TRY(confirmDiscard(context, account));
     if (arguments.syncFirst) {
-        if (const auto code = pushPendingChanges(context); !code || *code != ExitCode::Success) {
+        if (const auto code = syncBeforeSignOut(context); !code || *code != ExitCode::Success) {
             context.console.printWarning(
                 u"Not all changes are synced, so %1 stays signed in."_s.arg(account.username));
             return code;
         }
     }
-    return signOutAccount(context, account, discards);
+    return signOutAccount(context, account, shouldDiscard);
 }
 
 Result<ExitCode> runAdopt(const CommandContext &context)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.folder));
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
     context.console.showProgress(u"Moving entries..."_s);
-    TRY_ASSIGN(const qint64 count, adoptLocalEntries(context.folder, account.id, [] { return true; }));
+    TRY_ASSIGN(const qint64 count, moveLocalEntries(context.paths, account.id, [] { return true; }));
     context.notifyDataChanged();
     context.console.printResult({{u"adopted"_s, count}},
                                 u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count)));

@@ -7,21 +7,21 @@ namespace daybook {
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
 {
-    TRY_ASSIGN(const Account account, currentAccount(folder));
+    TRY_ASSIGN(const Account account, currentAccount(paths));
     return openStore(account.id);
 }
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account) const
 {
-    return EntryStore::open(folder.databasePath(), account, clock, random);
+    return EntryStore::open(paths.databasePath(), account, clock, random);
 }
 
 CredentialScope CommandContext::credentialScope(const Account &account) const
 {
-    return {folder.path(), account.serverOrigin, account.serverAccountId, arguments.keepSessionInFile};
+    return {paths.path(), account.serverOrigin, account.serverAccountId, arguments.keepSessionInFile};
 }
 
-void CommandContext::notifyDataChanged() const { notifyInstance(folder, InstanceMessage::DataChanged); }
+void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
 
 Error notSignedInError()
 {

@@ -11,7 +11,7 @@ namespace daybook {
 struct CommandContext
 {
     const Arguments &arguments;
-    const ProfilePaths &folder;
+    const ProfilePaths &paths;
     Console &console;
     Clock &clock;
     Random &random;
@@ -43,7 +43,7 @@ Result<ExitCode> runResolve(const CommandContext &context);
 // synccommands.cpp
 Result<ExitCode> runSync(const CommandContext &context);
 /// Syncs like runSync(), but prints no summary and succeeds even if the pull is incomplete.
-Result<ExitCode> pushPendingChanges(const CommandContext &context);
+Result<ExitCode> syncBeforeSignOut(const CommandContext &context);
 Result<ExitCode> runStatus(const CommandContext &context);
 
 // authcommands.cpp

@@ -19,7 +19,7 @@ namespace {
 Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
     return checkIntegrity(*connection);
 }
 
@@ -62,7 +62,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
 {
     context.console.showProgress(u"Recovering the database..."_s);
     TRY_ASSIGN(const auto recovery,
-               recoverDatabase(context.folder.databasePath(), context.clock, context.random));
+               recoverDatabase(context.paths.databasePath(), context.clock, context.random));
     // Print the location of the corrupt file even if the following check fails.
     if (!context.console.isJson())
         context.console.print(
@@ -82,7 +82,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
 
 Result<ExitCode> runMetrics(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
     TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
     const Instant now = context.clock.now();
     TRY_ASSIGN(const QueueMetrics metrics, queueMetrics(*connection, account.id, now));
@@ -94,7 +94,7 @@ Result<ExitCode> runMetrics(const CommandContext &context)
 Result<ExitCode> runReport(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, Connection::open(context.folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
     TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
     TRY_ASSIGN(const QString report,
                supportReport(*connection, account.id, std::nullopt, context.clock.now()));

@@ -80,7 +80,7 @@ void warnIfSignedOut(const CommandContext &context, const Account &account)
 {
     if (!account.isLocalOnly())
         return;
-    if (const auto accounts = serverAccounts(context.folder); accounts && !accounts->isEmpty())
+    if (const auto accounts = serverAccounts(context.paths); accounts && !accounts->isEmpty())
         context.console.printWarning(u"You are signed out, so this entry is saved on this computer only. "
                                      "To sync it, run 'daybook-cli sign-in' and then 'daybook-cli adopt'."_s);
 }
@@ -88,12 +88,12 @@ void warnIfSignedOut(const CommandContext &context, const Account &account)
 Result<ExitCode> retryAllRejected(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const auto groups, store->attentionCauses());
+    TRY_ASSIGN(const auto groups, store->failureGroups());
     qint64 total = 0;
     for (const FailureGroup &group : groups) {
         if (const auto &cause = context.arguments.filter.errorCode; cause && *cause != group.errorCode)
             continue;
-        TRY_ASSIGN(const qint64 count, store->retryRejected(group.errorCode));
+        TRY_ASSIGN(const qint64 count, store->retryRejectedChanges(group.errorCode));
         total += count;
     }
     context.notifyDataChanged();

@@ -116,10 +116,10 @@ void printImportReport(Console &console, const ImportReport &report, bool isDryR
 
 Result<ExitCode> runImport(const CommandContext &context)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.folder));
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
     TRY_ASSIGN(const ImportRequest request, makeImportRequest(context.arguments));
     const ImportReport report = importFile(
-        context.folder, account.id, request, [&context](const ImportReport &partial, double fraction) {
+        context.paths, account.id, request, [&context](const ImportReport &partial, double fraction) {
             const bool hasRows = partial.importedCount() + partial.duplicates + partial.invalid > 0;
             context.console.showProgress(
                 (hasRows ? u"Importing: %1%"_s : u"Reading: %1%"_s).arg(qRound(fraction * 100)));
@@ -138,25 +138,25 @@ Result<ExitCode> runExport(const CommandContext &context)
 {
     const Arguments &arguments = context.arguments;
     Console &console = context.console;
-    TRY_ASSIGN(const Account account, selectAccount(context.folder, arguments.account));
+    TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     const auto showProgress = [&console](qint64 count) {
         console.showProgress(u"Exporting: %1"_s.arg(formatEntryCount(count)));
         return true;
     };
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
-        TRY(streamEntries(context.folder, account.id, console.isJson(),
+        TRY(streamEntries(context.paths, account.id, console.isJson(),
                           [&console](const QByteArray &chunk) { console.writeData(chunk); }));
         return ExitCode::Success;
     }
 
     TRY_ASSIGN(const qint64 count,
-               exportEntries(context.folder, account.id, arguments.path, ExistingFile::Fail, showProgress));
+               exportEntries(context.paths, account.id, arguments.path, ExistingFile::Fail, showProgress));
     QString text = u"Exported %1.\n"_s.arg(formatEntryCount(count));
     if (!account.isLocalOnly() && !account.signedIn)
         text += u"To discard the unsynced changes of %1, run: %2\n"_s.arg(
             toSingleLine(account.username),
-            cliCommandLine(context.folder, u"sign-out --discard"_s, arguments.account));
+            cliCommandLine(context.paths, u"sign-out --discard"_s, arguments.account));
     console.printResult({{u"exported"_s, count}}, text);
     return ExitCode::Success;
 }

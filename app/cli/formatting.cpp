@@ -146,7 +146,7 @@ QJsonObject toJson(const QueueSummary &summary)
         {u"quarantined"_s, summary.quarantined},
         {u"oldestWaitingAt"_s, toJsonOrNull(summary.oldestQueuedAt)},
         {u"nextAttemptAt"_s, toJsonOrNull(summary.nextAttemptAt)},
-        {u"blockedUntil"_s, toJsonOrNull(summary.blockedUntil)},
+        {u"blockedUntil"_s, toJsonOrNull(summary.throttledUntil)},
         {u"lastConfirmedAt"_s, toJsonOrNull(summary.lastAcknowledgedAt)},
     };
 }
@@ -191,7 +191,7 @@ QJsonObject toJson(const QueueMetrics &metrics)
         {u"replays"_s, metrics.replays},
         {u"leaseRecoveries"_s, metrics.leaseRecoveries},
         {u"databaseBytes"_s, metrics.databaseBytes},
-        {u"oldestWaitingAt"_s, toJsonOrNull(metrics.oldestWaitingAt)},
+        {u"oldestWaitingAt"_s, toJsonOrNull(metrics.oldestQueuedAt)},
     };
 }
 

@@ -21,7 +21,7 @@ void purgeAfterCommand(const CommandContext &context, ExitCode code)
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
     if (!changesEntries || !hasCompleted)
         return;
-    if (const auto purged = purgeExpiredData(context.folder.databasePath(), [] { return true; }); !purged)
+    if (const auto purged = purgeExpiredData(context.paths.databasePath(), [] { return true; }); !purged)
         context.console.printWarning(
             QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
 }
@@ -37,10 +37,10 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     if (arguments.handler == nullptr)
         return ExitCode::Success;
 
-    const ProfilePaths folder(arguments.dataFolder);
+    const ProfilePaths paths(arguments.dataFolder);
     SystemClock clock;
     SystemRandom random;
-    const CommandContext context{arguments, folder, console, clock, random};
+    const CommandContext context{arguments, paths, console, clock, random};
     TRY_ASSIGN(const ExitCode code, arguments.handler(context));
     purgeAfterCommand(context, code);
     return code;

@@ -25,7 +25,7 @@ struct SyncRun
 /// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
 Result<SyncRun> syncOnce(const CommandContext &context)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.folder));
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
     if (account.isLocalOnly() || !account.signedIn)
         return notSignedInError();
     TRY_ASSIGN(const auto store, context.openStore(account.id));
@@ -35,13 +35,13 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     std::optional<ServiceStatus> finalStatus;
     QEventLoop loop;
     SyncService service(
-        {context.folder.databasePath(),
+        {context.paths.databasePath(),
          account.id,
          [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
          context.arguments.faults,
          storeRetryInterval,
          {},
-         TrustedCertificates(context.folder.certificatesPath())});
+         TrustedCertificates(context.paths.certificatesPath())});
     const auto stop = [&] {
         if (!finalStatus) // Stopping aborts the requests in flight, which changes the status.
             finalStatus = service.status();
@@ -140,7 +140,7 @@ QString describeQueue(const QueueSummary &queue)
     };
     addTime(u"oldest pending change"_s, queue.oldestQueuedAt);
     addTime(u"next attempt"_s, queue.nextAttemptAt);
-    addTime(u"deferred by the server until"_s, queue.blockedUntil);
+    addTime(u"deferred by the server until"_s, queue.throttledUntil);
     addTime(u"last acknowledgment"_s, queue.lastAcknowledgedAt);
     return text;
 }
@@ -185,7 +185,7 @@ Result<ExitCode> runSync(const CommandContext &context)
                  status.lastErrorCode};
 }
 
-Result<ExitCode> pushPendingChanges(const CommandContext &context)
+Result<ExitCode> syncBeforeSignOut(const CommandContext &context)
 {
     TRY_ASSIGN(const SyncRun run, syncOnce(context));
     return checkQueue(context.console, run);
@@ -195,7 +195,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const QueueSummary queue, store->queueSummary());
-    TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.folder));
+    TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
 

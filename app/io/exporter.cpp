@@ -163,10 +163,10 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
     return writeFile(path, existing, [&] { return chunks.isEmpty() ? QByteArray() : chunks.takeFirst(); });
 }
 
-Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
+Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
 {
-    TRY_ASSIGN(const auto cursor, EntryCursor::open(folder.databasePath(), account));
+    TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
     ExportFormatter formatter(isJsonPath(path), false);
     QByteArray header = formatter.header();
     QByteArray footer = formatter.footer();
@@ -182,10 +182,10 @@ Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, cons
     return count;
 }
 
-Result<void> streamEntries(const ProfilePaths &folder, AccountId account, bool isJson,
+Result<void> streamEntries(const ProfilePaths &paths, AccountId account, bool isJson,
                            const std::function<void(const QByteArray &)> &write)
 {
-    TRY_ASSIGN(const auto cursor, EntryCursor::open(folder.databasePath(), account));
+    TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
     ExportFormatter formatter(isJson, false);
     write(formatter.header());
     for (;;) {

@@ -32,12 +32,12 @@ Result<void> writeEntries(const QString &path, const QList<Entry> &entries, Exis
 /// Calls \p shouldContinue after each batch with the number of entries so far. If it returns false, the
 /// export fails with Stale and writes no file.
 /// \returns the number of exported entries.
-Result<qint64> exportEntries(const ProfilePaths &folder, AccountId account, const QString &path,
+Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const QString &path,
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);
 
 /// Produces the same content as exportEntries(), but passes it to \p write in chunks.
 /// The format is JSON if \p isJson is true, and otherwise CSV.
-Result<void> streamEntries(const ProfilePaths &folder, AccountId account, bool isJson,
+Result<void> streamEntries(const ProfilePaths &paths, AccountId account, bool isJson,
                            const std::function<void(const QByteArray &)> &write);
 
 } // namespace daybook

@@ -71,7 +71,7 @@ public:
         m_buffer.setData(request.pastedText);
         m_file.setFileName(request.path);
         m_report.format = request.format;
-        m_report.isWritten = request.writeEntries;
+        m_report.isWriteRequested = request.writeEntries;
     }
 
     ImportReport run()
@@ -141,7 +141,7 @@ private:
             EncodingDetector detector;
             if (!forEachChunk([&detector](const QByteArray &chunk) { detector.add(chunk); }))
                 return false;
-            format.encoding = detector.encoding();
+            format.encoding = detector.finish();
         }
         if (!format.separator && TextDecoder(*format.encoding).isValid()) {
             m_source.seek(0);
@@ -257,16 +257,16 @@ private:
 
 } // namespace
 
-ImportReport importFile(const ProfilePaths &folder, AccountId account, const ImportRequest &request,
+ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
                         const ImportProgress &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
     const auto writer =
-        ImportWriter::open(folder.databasePath(), account, request.skipDuplicates, clock, random);
+        ImportWriter::open(paths.databasePath(), account, request.skipDuplicates, clock, random);
     if (!writer) {
         ImportReport report;
-        report.isWritten = request.writeEntries;
+        report.isWriteRequested = request.writeEntries;
         report.error = writer.error();
         return report;
     }

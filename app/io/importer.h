@@ -16,7 +16,7 @@ using ImportProgress = std::function<bool(const ImportReport &, double)>;
 ///
 /// Entries are added in small transactions, so that other writers are not blocked. An interrupted import
 /// keeps the entries that were added, and importing the file again adds the rest.
-ImportReport importFile(const ProfilePaths &folder, AccountId account, const ImportRequest &request,
+ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
                         const ImportProgress &shouldContinue);
 
 } // namespace daybook

@@ -61,7 +61,7 @@ void AccountTransferJob::finishExport()
         return;
     cancelMove();
     cancelPurges();
-    m_queue.flush();
+    m_queue.waitAndFinishAll();
 }
 
 void AccountTransferJob::discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported)
@@ -85,7 +85,7 @@ void AccountTransferJob::moveLocalEntries(AccountId account)
     m_moveTarget = account;
     m_move = m_queue.run(
         [paths = m_paths, account](JobPromise &promise) {
-            return adoptLocalEntries(paths, account, [&promise] {
+            return daybook::moveLocalEntries(paths, account, [&promise] {
                 promise.addResult(JobProgress{});
                 return !promise.isCanceled();
             });

@@ -38,7 +38,7 @@ public:
     /// \p account must be signed out, so that none of the changes is sent in the meantime.
     void discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported);
 
-    /// Moves all local entries into \p account. See adoptLocalEntries().
+    /// Moves all local entries into \p account. See daybook::moveLocalEntries().
     ///
     /// Cancels a move into another account. Emits entriesMoved(), and failed() on error.
     void moveLocalEntries(AccountId account);
@@ -51,8 +51,8 @@ public:
     void purgeExpiredData();
 
 Q_SIGNALS:
-    /// Emitted when exportUnsynced() succeeds. \p isWritten is false if no export path was given.
-    void exported(daybook::AccountId account, const QList<daybook::Entry> &unsynced, bool isWritten);
+    /// Emitted when exportUnsynced() succeeds. \p isExported is false if no export path was given.
+    void exported(daybook::AccountId account, const QList<daybook::Entry> &unsynced, bool isExported);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();
     void failed(const daybook::Error &error);

@@ -70,8 +70,8 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optiona
         queue.add(capitalized(operationStateText(state)), metrics.operations.value(state),
                   metricNameWithLabel("offline_queue_depth", "state", name(state)));
     queue.add(DiagnosticRows::tr("Age of oldest pending operation"),
-              metrics.oldestWaitingAt ? durationText(now - *metrics.oldestWaitingAt)
-                                      : DiagnosticRows::tr("None"),
+              metrics.oldestQueuedAt ? durationText(now - *metrics.oldestQueuedAt)
+                                     : DiagnosticRows::tr("None"),
               QStringLiteral("offline_queue_oldest_age_seconds"));
 
     RowGroup attempts(DiagnosticRows::tr("Attempts"), rows);

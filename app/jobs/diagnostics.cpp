@@ -31,7 +31,8 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
     result.isClean = report.isClean();
     result.summary = verdict + u'\n' + totals;
     for (const Violation &violation : report.violations)
-        result.violations += Diagnostics::tr("Rule %1: %2").arg(violation.invariant).arg(violation.detail);
+        result.violations +=
+            Diagnostics::tr("Invariant %1: %2").arg(violation.invariant).arg(violation.detail);
     return result;
 }
 
@@ -40,9 +41,8 @@ Result<void> writeReportFile(const QString &path, const QString &text)
     QSaveFile file(path);
     if (file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) >= 0 && file.commit())
         return {};
-    return Error{ErrorKind::InvalidArgument,
-                 Diagnostics::tr("Could not save the report to “%1”: %2. Choose another location.")
-                     .arg(QDir::toNativeSeparators(path), file.errorString())};
+    return Error{ErrorKind::InvalidArgument, Diagnostics::tr("cannot save the report to “%1”: %2")
+                                                 .arg(QDir::toNativeSeparators(path), file.errorString())};
 }
 
 } // namespace
@@ -81,7 +81,7 @@ void Diagnostics::verify()
                 return;
             }
             Q_EMIT verified(toVerificationResult(*report));
-            if (report->violationCounts[0] > 0) // Rule 0 covers damage to the file itself.
+            if (report->violationCounts[0] > 0) // Invariant 0 covers damage to the file itself.
                 Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
         });
 }

@@ -29,7 +29,7 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
             if (!isPreview)
                 Q_EMIT entriesChanged();
             ImportReport notStarted;
-            notStarted.isWritten = true;
+            notStarted.isWriteRequested = true;
             Q_EMIT imported(report ? *report : notStarted);
         },
         [this, throttle = ReloadThrottle()](const JobProgress &progress) mutable {

@@ -24,7 +24,7 @@ void JobQueue::abandonAll()
 
 void JobQueue::waitForDone() { m_pool.waitForDone(); }
 
-void JobQueue::flush()
+void JobQueue::waitAndFinishAll()
 {
     waitForDone();
     while (isBusy() && m_jobs.front().watcher->future().isFinished())

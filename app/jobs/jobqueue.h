@@ -79,7 +79,7 @@ public:
     /// Blocks until all jobs have returned. Does not call their handlers.
     void waitForDone();
     /// Blocks until all jobs have returned, then calls their finished handlers.
-    void flush();
+    void waitAndFinishAll();
 
 private:
     struct Job

@@ -29,10 +29,10 @@ bool isPrivateDirectory(const QString &path)
 }
 #endif
 
-/// Returns the socket path for \p folder, or an empty string if no private directory is available.
-QString instanceSocketPath(const ProfilePaths &folder)
+/// Returns the socket path for \p paths, or an empty string if no private directory is available.
+QString instanceSocketPath(const ProfilePaths &paths)
 {
-    const QString name = QLatin1Char('/') + folder.socketName();
+    const QString name = QLatin1Char('/') + paths.socketName();
 #ifdef Q_OS_UNIX
     const auto isValidLocation = [&name](const QString &directory) {
         return QDir::isAbsolutePath(directory) &&
@@ -68,9 +68,9 @@ SingleInstance::SingleInstance(QObject *parent) : QObject(parent)
     connect(&m_server, &QLocalServer::newConnection, this, &SingleInstance::acceptConnections);
 }
 
-bool SingleInstance::listen(const ProfilePaths &folder)
+bool SingleInstance::listen(const ProfilePaths &paths)
 {
-    const QString path = instanceSocketPath(folder);
+    const QString path = instanceSocketPath(paths);
     if (path.isEmpty()) {
         qCWarning(lcApp, "cannot detect other instances: set XDG_RUNTIME_DIR to a private directory");
         return true;
@@ -110,9 +110,9 @@ void SingleInstance::acceptConnections()
     }
 }
 
-bool notifyInstance(const ProfilePaths &folder, InstanceMessage message)
+bool notifyInstance(const ProfilePaths &paths, InstanceMessage message)
 {
-    const QString path = instanceSocketPath(folder);
+    const QString path = instanceSocketPath(paths);
     if (path.isEmpty())
         return false;
     QLocalSocket socket;

@@ -26,9 +26,9 @@ class SingleInstance final : public QObject
 public:
     explicit SingleInstance(QObject *parent = nullptr);
 
-    /// Acquires the instance lock for \p folder and listens until close(). Returns false only if another
+    /// Acquires the instance lock for \p paths and listens until close(). Returns false only if another
     /// instance holds the lock. Replaces the lock and socket of a crashed instance.
-    bool listen(const ProfilePaths &folder);
+    bool listen(const ProfilePaths &paths);
     void close();
 
 Q_SIGNALS:
@@ -42,9 +42,9 @@ private:
     QLocalServer m_server;
 };
 
-/// Sends \p message to the instance that runs on \p folder. Returns false if none is running.
+/// Sends \p message to the instance that runs on \p paths. Returns false if none is running.
 ///
 /// Blocks for up to 500 ms each to connect and to write.
-bool notifyInstance(const ProfilePaths &folder, InstanceMessage message);
+bool notifyInstance(const ProfilePaths &paths, InstanceMessage message);
 
 } // namespace daybook

@@ -21,30 +21,30 @@ constexpr unsigned long batchPauseMs = 10;
 
 } // namespace
 
-Result<Account> currentAccount(const ProfilePaths &folder)
+Result<Account> currentAccount(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     return AccountRepository(*connection).current();
 }
 
-Result<QList<Account>> serverAccounts(const ProfilePaths &folder)
+Result<QList<Account>> serverAccounts(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     return AccountRepository(*connection).serverAccounts();
 }
 
-Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account)
+Result<Account> setCurrentAccount(const ProfilePaths &paths, const Account &account)
 {
     failpoint(Failpoint::SessionStored);
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     return runInTransaction(*connection, [&](Transaction &transaction) {
         return AccountRepository(*connection).signIn(transaction, account);
     });
 }
 
-Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id)
+Result<Account> markSignedOut(const ProfilePaths &paths, AccountId id)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     AccountRepository accounts(*connection);
     const auto signedOut = runInTransaction(
         *connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
@@ -53,63 +53,63 @@ Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id)
     return accounts.current();
 }
 
-Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id)
+Result<void> clearPendingRevocation(const ProfilePaths &paths, AccountId id)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     return runInTransaction(*connection, [&](Transaction &transaction) {
         return AccountRepository(*connection).clearPendingRevocation(transaction, id);
     });
 }
 
-Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder)
+Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     return AccountRepository(*connection).pendingRevocations();
 }
 
-Result<ProfileSummary> profileSummary(const ProfilePaths &folder)
+Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
     const AccountRepository accounts(*connection);
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
     TRY_ASSIGN(auto unsyncedAccounts, accounts.unsyncedSummaries());
     for (UnsyncedAccountSummary &summary : unsyncedAccounts)
-        summary.exportCommand = cliCommandLine(folder, QStringLiteral("export entries.csv"),
+        summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"),
                                                selectorFor(summary.account, knownAccounts));
-    TRY_ASSIGN(const auto localEntryCount, accounts.localEntryCount());
+    TRY_ASSIGN(const auto localEntryCount, accounts.transferableEntryCount());
     TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
     return ProfileSummary{unsyncedAccounts, localEntryCount, lastAccount};
 }
 
-Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, const QString &exportPath,
+Result<QList<Entry>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                     ExistingFile existing)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), id, clock, random));
     TRY_ASSIGN(const auto unsynced, erase->unsyncedEntries());
     if (!exportPath.isEmpty())
         TRY(writeEntries(exportPath, unsynced, existing));
     return unsynced;
 }
 
-Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QList<Entry> &unsynced,
+Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Entry> &unsynced,
                              bool isExported)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), id, clock, random));
     const auto policy = isExported ? SecureErase::InFlightPolicy::Keep : SecureErase::InFlightPolicy::Cancel;
     TRY(erase->discard(unsynced, policy));
     return {};
 }
 
-Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue)
+Result<void> purgeSearchIndex(const ProfilePaths &paths, const std::function<bool()> &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto current, currentAccount(folder));
-    TRY_ASSIGN(const auto erase, SecureErase::open(folder.databasePath(), current.id, clock, random));
+    TRY_ASSIGN(const auto current, currentAccount(paths));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), current.id, clock, random));
     while (shouldContinue()) {
         TRY_ASSIGN(const bool hasPurged, erase->purgeSearchIndex());
         if (!hasPurged)
@@ -119,12 +119,12 @@ Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bo
     return {};
 }
 
-Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
-                                 const std::function<bool()> &shouldContinue)
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
+                                const std::function<bool()> &shouldContinue)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto transfer, AccountTransfer::open(folder.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(paths.databasePath(), id, clock, random));
     for (qint64 adopted = 0;;) {
         TRY_ASSIGN(const auto batchSize, transfer->transferBatch());
         adopted += batchSize;

@@ -17,47 +17,47 @@ enum class ExistingFile;
 // thread and sees changes made by other processes.
 
 /// Returns the signed-in account, or the local-only account if no user is signed in.
-Result<Account> currentAccount(const ProfilePaths &folder);
+Result<Account> currentAccount(const ProfilePaths &paths);
 /// Returns the accounts that have ever signed in, most recent first.
-Result<QList<Account>> serverAccounts(const ProfilePaths &folder);
+Result<QList<Account>> serverAccounts(const ProfilePaths &paths);
 /// Marks \p account as signed in and makes it the current account. Returns the account with its local id.
-Result<Account> setCurrentAccount(const ProfilePaths &folder, const Account &account);
+Result<Account> setCurrentAccount(const ProfilePaths &paths, const Account &account);
 /// Marks account \p id as signed out and returns the new current account.
 ///
 /// The entries and the queue of the account are kept, but are no longer synced. The caller must end the
 /// session with SignOutJob.
-Result<Account> markSignedOut(const ProfilePaths &folder, AccountId id);
+Result<Account> markSignedOut(const ProfilePaths &paths, AccountId id);
 /// Records that the tokens of the signed-out account \p id have been removed.
-Result<void> markSessionEnded(const ProfilePaths &folder, AccountId id);
+Result<void> clearPendingRevocation(const ProfilePaths &paths, AccountId id);
 /// Returns the signed-out accounts whose tokens have not been removed yet.
-Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &folder);
+Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &paths);
 
 /// Describes the data in a folder that does not belong to the current account.
 struct ProfileSummary
 {
     QList<UnsyncedAccountSummary> unsyncedAccounts; ///< signed-out accounts that have unsynced changes
-    qint64 localEntryCount = 0;                     ///< number of entries that adoptLocalEntries() can move
+    qint64 localEntryCount = 0;                     ///< number of entries that moveLocalEntries() can move
     Account lastAccount;                            ///< the account that signed in most recently
 };
-Result<ProfileSummary> profileSummary(const ProfilePaths &folder);
+Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
 
 /// Returns the unsynced entries of account \p id after writing them to \p exportPath. Writes no file if the
 /// path is empty.
-Result<QList<Entry>> exportUnsynced(const ProfilePaths &folder, AccountId id, const QString &exportPath,
+Result<QList<Entry>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                     ExistingFile existing);
 /// Discards the changes to the entries in \p unsynced.
 ///
 /// If \p isExported is true, operations that may have reached the server stay queued until the account signs
 /// in again.
-Result<void> discardUnsynced(const ProfilePaths &folder, AccountId id, const QList<Entry> &unsynced,
+Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Entry> &unsynced,
                              bool isExported);
 /// Removes the text of discarded entries from the search index, in batches, while \p shouldContinue returns
 /// true. Also completes a purge that an earlier process left unfinished.
-Result<void> purgeSearchIndex(const ProfilePaths &folder, const std::function<bool()> &shouldContinue);
+Result<void> purgeSearchIndex(const ProfilePaths &paths, const std::function<bool()> &shouldContinue);
 /// Moves the entries of the local-only account, and of any deleted account that account \p id replaces, into
 /// account \p id. Works in batches until \p shouldContinue returns false.
 /// \returns the number of moved entries.
-Result<qint64> adoptLocalEntries(const ProfilePaths &folder, AccountId id,
-                                 const std::function<bool()> &shouldContinue);
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
+                                const std::function<bool()> &shouldContinue);
 
 } // namespace daybook

@@ -64,11 +64,11 @@ AccountSelector selectorFor(const Account &account, const QList<Account> &knownA
     return {account.username, {}, account.serverAccountId};
 }
 
-Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector &selector)
+Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &selector)
 {
     if (selector.isEmpty())
-        return currentAccount(folder);
-    TRY_ASSIGN(const auto knownAccounts, serverAccounts(folder));
+        return currentAccount(paths);
+    TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
     QList<Account> matchingAccounts;
     for (const Account &account : knownAccounts)
         if (selector.matches(account))
@@ -84,11 +84,11 @@ Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector 
                                                   .arg(describeAccounts(matchingAccounts, knownAccounts))};
 }
 
-QString cliCommandLine(const ProfilePaths &folder, const QString &command, const AccountSelector &selector)
+QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector)
 {
     QString text = QStringLiteral("daybook-cli ");
-    if (folder.path() != ProfilePaths({}).path())
-        text += QStringLiteral("--data %1 ").arg(shellQuoted(folder.path()));
+    if (paths.path() != ProfilePaths({}).path())
+        text += QStringLiteral("--data %1 ").arg(shellQuoted(paths.path()));
     return text + command + QLatin1Char(' ') + selector.toOptions();
 }
 

@@ -28,9 +28,9 @@ AccountSelector selectorFor(const Account &account, const QList<Account> &knownA
 /// Returns the account that matches \p selector, or the current account if \p selector is empty.
 ///
 /// Fails unless exactly one account matches. The error lists the candidates.
-Result<Account> selectAccount(const ProfilePaths &folder, const AccountSelector &selector);
+Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &selector);
 
 /// Returns a shell command that runs the `daybook-cli` \p command for this folder and account.
-QString cliCommandLine(const ProfilePaths &folder, const QString &command, const AccountSelector &selector);
+QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector);
 
 } // namespace daybook

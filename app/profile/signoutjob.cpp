@@ -4,12 +4,12 @@
 
 namespace daybook {
 
-SignOutJob::SignOutJob(ProfilePaths folder, Account account, const CredentialScope &scope, QObject *parent)
+SignOutJob::SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope, QObject *parent)
     : QObject(parent),
-      m_folder(std::move(folder)),
+      m_paths(std::move(paths)),
       m_account(std::move(account)),
       m_credentials(scope),
-      m_authClient(TrustedCertificates(m_folder.certificatesPath()))
+      m_authClient(TrustedCertificates(m_paths.certificatesPath()))
 {
     connect(&m_authClient, &AuthClient::signedOut, this, [this] {
         m_outcome.isRevoked = true;
@@ -28,7 +28,7 @@ void SignOutJob::start()
 void SignOutJob::removeAndRevoke(const std::optional<TokenPair> &tokens)
 {
     m_credentials.clear([this, tokens](const Result<void> &cleared) {
-        m_outcome.removal = cleared ? markSessionEnded(m_folder, m_account.id) : cleared;
+        m_outcome.removal = cleared ? clearPendingRevocation(m_paths, m_account.id) : cleared;
         m_outcome.hadTokens = tokens.has_value();
         if (tokens)
             m_authClient.signOut(m_account.serverOrigin, *tokens);

@@ -28,7 +28,7 @@ public:
         bool isRevoked = false; ///< True if the server confirmed that the tokens are no longer valid.
     };
 
-    SignOutJob(ProfilePaths folder, Account account, const CredentialScope &scope, QObject *parent = nullptr);
+    SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope, QObject *parent = nullptr);
 
     void start();
     const Account &account() const { return m_account; }
@@ -39,7 +39,7 @@ Q_SIGNALS:
 private:
     void removeAndRevoke(const std::optional<TokenPair> &tokens);
 
-    ProfilePaths m_folder;
+    ProfilePaths m_paths;
     Account m_account;
     CredentialStore m_credentials;
     AuthClient m_authClient;

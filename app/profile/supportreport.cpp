@@ -90,14 +90,14 @@ QString formatIntegrityReport(const IntegrityReport &report)
 
 } // namespace
 
-QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> clockDifference, Instant now)
+QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset, Instant now)
 {
     PrometheusWriter writer;
     writer.family("offline_queue_depth", "gauge", "Operations by state.");
     for (const OperationState state : allOperationStates)
         writer.sample("state", QString(name(state)), metrics.operations.value(state));
     writer.family("offline_queue_oldest_age_seconds", "gauge", "Age of the oldest pending operation.");
-    const Instant oldest = std::min(metrics.oldestWaitingAt.value_or(now), now);
+    const Instant oldest = std::min(metrics.oldestQueuedAt.value_or(now), now);
     writer.sample(formatSeconds(now - oldest));
     writer.family("offline_attempts_total", "counter", "Attempts by result.");
     for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it)
@@ -112,15 +112,15 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
     writer.sample(metrics.leaseRecoveries);
     writer.family("offline_database_bytes", "gauge", "Size of the local database, including all accounts.");
     writer.sample(metrics.databaseBytes);
-    if (clockDifference) {
+    if (clockOffset) {
         writer.family("offline_clock_difference_seconds", "gauge", "Server time minus local time.");
-        writer.sample(formatSeconds(*clockDifference));
+        writer.sample(formatSeconds(*clockOffset));
     }
     return writer.text();
 }
 
 Result<QString> supportReport(Connection &connection, AccountId account,
-                              std::optional<Milliseconds> clockDifference, Instant now)
+                              std::optional<Milliseconds> clockOffset, Instant now)
 {
     TRY_ASSIGN(const auto info, readDatabaseInfo(connection, account));
     TRY_ASSIGN(const auto metrics, queueMetrics(connection, account, now));
@@ -128,8 +128,7 @@ Result<QString> supportReport(Connection &connection, AccountId account,
     QString text =
         QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
     text += formatSystemInfo(info, now);
-    text +=
-        QStringLiteral("\nMetrics of the current account\n") + prometheusText(metrics, clockDifference, now);
+    text += QStringLiteral("\nMetrics of the current account\n") + prometheusText(metrics, clockOffset, now);
     text += QStringLiteral("\nRecent attempts, newest first\n");
     for (const Attempt &attempt : info.lastAttempts)
         text += formatReportAttempt(attempt);

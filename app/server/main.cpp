@@ -177,7 +177,7 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::ListWebhooks)
-        return report((*service)->webhooks());
+        return report((*service)->webhookSummaries());
     if (options.command == ServerOptions::Command::RemoveWebhook)
         return report((*service)->removeWebhook(options.webhook.toLongLong()), "webhook removed");
     const auto secret = (*service)->addWebhook(options.webhook, options.username);

@@ -126,16 +126,16 @@ void CsvSniffer::addCell(Column &column, const QString &cell) const
 /// cells are sufficient, because some rows may be invalid.
 bool CsvSniffer::Column::matchesRole(ColumnRole role) const
 {
-    const auto isMajority = [this](qint64 count) { return count > 0 && count * 2 >= nonEmptyCount; };
+    const auto isAtLeastHalf = [this](qint64 count) { return count > 0 && count * 2 >= nonEmptyCount; };
     const bool isNumber =
-        isMajority(*std::max_element(numbers.parsedCount.begin(), numbers.parsedCount.end()));
-    const bool isDate = isMajority(*std::max_element(dates.parsedCount.begin(), dates.parsedCount.end()));
+        isAtLeastHalf(*std::max_element(numbers.parsedCount.begin(), numbers.parsedCount.end()));
+    const bool isDate = isAtLeastHalf(*std::max_element(dates.parsedCount.begin(), dates.parsedCount.end()));
     switch (role) {
     case ColumnRole::Value: return isNumber && !isDate;
     case ColumnRole::Time: return isDate;
-    case ColumnRole::TimeOfDay: return isMajority(timeOfDayCount);
+    case ColumnRole::TimeOfDay: return isAtLeastHalf(timeOfDayCount);
     case ColumnRole::Category: return nonEmptyCount > 0 && !isNumber && !isDate && !hasLongText;
-    case ColumnRole::Note: return nonEmptyCount > 0 && !isNumber && !isDate && !isMajority(timeOfDayCount);
+    case ColumnRole::Note: return nonEmptyCount > 0 && !isNumber && !isDate && !isAtLeastHalf(timeOfDayCount);
     case ColumnRole::Change: break;
     }
     return false;

@@ -5,10 +5,10 @@
 namespace daybook {
 
 /// Scores alternative formats for a column by the number of cells that each format can parse.
-template<typename Reading, size_t count>
+template<typename Value, size_t count>
 struct FormatCandidates
 {
-    using ParseResults = std::array<std::optional<Reading>, count>;
+    using ParseResults = std::array<std::optional<Value>, count>;
 
     /// Records the \p results of parsing \p cell with each format.
     void add(const QString &cell, const ParseResults &results)

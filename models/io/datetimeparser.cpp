@@ -143,7 +143,8 @@ Result<OffsetDateTime> ParsedDateTime::toOffsetDateTime(DateOrder order,
         const QDateTime wallClock(*day, m_timeOfDay, utcZone);
         result = {fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - *m_offset, *m_offset};
     } else {
-        // A local QDateTime would silently move a time that the change to daylight saving time skips.
+        // Some local times do not exist when daylight saving time starts. A local QDateTime would silently
+        // shift them.
         const QList<OffsetDateTime> candidates =
             resolveLocalTime(isMidnight() ? day->startOfDay() : QDateTime(*day, m_timeOfDay, utcZone));
         if (candidates.isEmpty())

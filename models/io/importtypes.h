@@ -18,7 +18,7 @@ struct ImportRequest
 /// The result of an import or a dry run.
 struct ImportReport
 {
-    bool isWritten = false; ///< false for a dry run
+    bool isWriteRequested = false; ///< false for a dry run
     bool isCsv = true;
     CsvFormat format;        ///< the detected format; no rows are parsed if it is incomplete
     QStringList columns;     ///< the column names in the file

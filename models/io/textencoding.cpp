@@ -55,7 +55,7 @@ void EncodingDetector::endRun()
     m_nonAsciiRun.clear();
 }
 
-TextEncoding EncodingDetector::encoding()
+TextEncoding EncodingDetector::finish()
 {
     qsizetype zeros[2] = {0, 0}; // Zero bytes at even and odd offsets.
     for (qsizetype i = 0; i < m_prefix.size(); ++i)

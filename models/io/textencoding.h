@@ -17,7 +17,7 @@ class EncodingDetector
 {
 public:
     void add(QByteArrayView bytes);
-    TextEncoding encoding();
+    TextEncoding finish();
 
 private:
     void endRun();

@@ -97,11 +97,11 @@ EntryPageCache::Gap EntryPageCache::gapAt(int row) const
     const Anchor bottom = above == m_pages.end() ? Anchor() : above->bottom();
 
     Gap gap;
-    gap.first = std::max(bottom.rows, row / pageSize * pageSize);
+    gap.first = std::max(bottom.rowCount, row / pageSize * pageSize);
     gap.length = std::min(below == m_pages.end() ? m_size : below->first, gap.first + pageSize) - gap.first;
     gap.above = bottom;
     for (const Anchor &anchor : m_anchors) {
-        if (anchor.rows <= gap.first && anchor.rows > gap.above.rows)
+        if (anchor.rowCount <= gap.first && anchor.rowCount > gap.above.rowCount)
             gap.above = anchor;
     }
     return gap;
@@ -197,8 +197,8 @@ void EntryPageCache::shift(int row, int delta, const std::function<int(const Anc
             page.first += delta;
     }
     for (Anchor &anchor : m_anchors)
-        anchor.rows += anchorDelta(anchor);
-    m_countProgress.rows += anchorDelta(m_countProgress);
+        anchor.rowCount += anchorDelta(anchor);
+    m_countProgress.rowCount += anchorDelta(m_countProgress);
     m_size += delta;
 }
 
@@ -232,7 +232,7 @@ void EntryPageCache::insert(int row, const QList<Entry> &entries)
 
 void EntryPageCache::insertUncached(const Anchor &anchor, int count)
 {
-    shift(anchor.rows, count,
+    shift(anchor.rowCount, count,
           [&](const Anchor &other) { return other.last && isBelow(*other.last, anchor) ? count : 0; });
 }
 
@@ -249,7 +249,7 @@ void EntryPageCache::remove(int row, int count)
         page.first = page.first <= row ? page.first : std::max(row, page.first - count);
     }
     const auto moveUp = [row, count](Anchor &anchor) {
-        anchor.rows -= std::clamp(anchor.rows - row, 0, count);
+        anchor.rowCount -= std::clamp(anchor.rowCount - row, 0, count);
     };
     std::for_each(m_anchors.begin(), m_anchors.end(), moveUp);
     moveUp(m_countProgress);

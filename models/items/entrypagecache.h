@@ -19,11 +19,11 @@ public:
     static constexpr int pageSize = 128; ///< Rows per read. Insertions can grow a page to twice this size.
     static constexpr int maxPages = 32;
 
-    /// A known position in the list: \c rows rows sort at or before the key \c last. It remains valid if the
-    /// entry with that key is deleted.
+    /// A known position in the list: \c rowCount rows sort at or before the key \c last. It remains valid if
+    /// the entry with that key is deleted.
     struct Anchor
     {
-        int rows = 0;
+        int rowCount = 0;
         std::optional<EntryKey> last; ///< Empty at the top of the list.
     };
 

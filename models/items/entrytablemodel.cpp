@@ -92,7 +92,7 @@ const Entry *EntryTableModel::loadRow(int row) const
         return nullptr;
     const EntryPageCache::Gap gap = m_cache.gapAt(row);
     const auto entries =
-        m_source.entriesAfter(m_filter, gap.above.last, gap.length, gap.first - gap.above.rows);
+        m_source.entriesAfter(m_filter, gap.above.last, gap.length, gap.first - gap.above.rowCount);
     if (entries && m_cache.fill(gap, *entries))
         return m_cache.find(row);
     m_isStale = true;
@@ -339,14 +339,14 @@ std::optional<int> EntryTableModel::rowForKey(const EntryKey &key)
         return row;
     const EntryPageCache::Anchor above = m_cache.anchorAbove(keyBefore(key));
     const std::optional<EntryPageCache::Anchor> below = m_cache.anchorBelow(above);
-    if (!below || below->rows > m_cache.size())
+    if (!below || below->rowCount > m_cache.size())
         return {};
     const auto chunk = m_source.countRange(m_filter, above.last, 2 * RowCounter::chunkSize, key);
     if (!chunk)
         reportError(chunk.error());
     if (!chunk || chunk->last != key)
         return {};
-    return std::min(above.rows + static_cast<int>(chunk->count) - 1, below->rows);
+    return std::min(above.rowCount + static_cast<int>(chunk->count) - 1, below->rowCount);
 }
 
 void EntryTableModel::appendRows(int count)
@@ -364,22 +364,22 @@ void EntryTableModel::appendRows(int count)
 void EntryTableModel::handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount,
                                           int actualCount)
 {
-    if (cachedCount > 0 && m_cache.contains(from.rows) &&
+    if (cachedCount > 0 && m_cache.contains(from.rowCount) &&
         std::abs(actualCount - cachedCount) <= maxReconciledRows) {
         reconcileCachedRows(from, cachedCount, actualCount);
         return;
     }
     if (cachedCount > 0) {
-        beginRemoveRows({}, from.rows, from.rows + cachedCount - 1);
-        m_cache.remove(from.rows, cachedCount);
+        beginRemoveRows({}, from.rowCount, from.rowCount + cachedCount - 1);
+        m_cache.remove(from.rowCount, cachedCount);
         endRemoveRows();
     }
     if (actualCount > 0) {
-        beginInsertRows({}, from.rows, from.rows + actualCount - 1);
+        beginInsertRows({}, from.rowCount, from.rowCount + actualCount - 1);
         m_cache.insertUncached(from, actualCount);
         endInsertRows();
     }
-    emitDayStartChanged(from.rows + actualCount);
+    emitDayStartChanged(from.rowCount + actualCount);
 }
 
 void EntryTableModel::reconcileCachedRows(const EntryPageCache::Anchor &from, int cachedCount,
@@ -391,7 +391,7 @@ void EntryTableModel::reconcileCachedRows(const EntryPageCache::Anchor &from, in
         return;
     }
     QSet<ClientEntryId> ids;
-    for (int row = from.rows; row < from.rows + cachedCount; ++row)
+    for (int row = from.rowCount; row < from.rowCount + cachedCount; ++row)
         ids.insert(m_cache.at(row).id);
     for (const Entry &entry : *entries)
         ids.insert(entry.id);

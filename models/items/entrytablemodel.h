@@ -36,7 +36,7 @@ public:
     /// Returns the entry in \p row and loads its page if necessary. Returns nothing if loading fails.
     std::optional<Entry> entry(int row) const;
     /// Returns the number of cached entries.
-    int loadedRows() const { return m_cache.cachedCount(); }
+    int cachedRowCount() const { return m_cache.cachedCount(); }
 
     /// Returns the sort key of the entry, or nothing if it does not exist or the filter hides it.
     std::optional<EntryKey> visibleKey(const ClientEntryId &id) const;

@@ -87,11 +87,11 @@ bool RowCounter::countChunk()
 void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPageCache::Anchor &to,
                              const EntryRange &chunk)
 {
-    const int cachedCount = to.rows - from.rows;
+    const int cachedCount = to.rowCount - from.rowCount;
     const int actualCount = static_cast<int>(chunk.count);
     if (actualCount == 2 * chunkSize) {
         // The query hit its limit before the next anchor, so the exact size of the range is unknown.
-        const EntryPageCache::Anchor reached{from.rows + actualCount, chunk.last};
+        const EntryPageCache::Anchor reached{from.rowCount + actualCount, chunk.last};
         Q_EMIT countMismatch(from, cachedCount, std::max(cachedCount, actualCount));
         m_cache.addAnchor(reached);
         m_cache.setCountProgress(reached);
@@ -108,13 +108,13 @@ void RowCounter::verifyChunk(const EntryPageCache::Anchor &from, const EntryPage
 /// list, because a view iterates over all of its rows on each insertion.
 void RowCounter::appendChunk(const EntryPageCache::Anchor &from, const EntryRange &chunk)
 {
-    const EntryPageCache::Anchor reached{from.rows + static_cast<int>(chunk.count),
+    const EntryPageCache::Anchor reached{from.rowCount + static_cast<int>(chunk.count),
                                          chunk.last ? chunk.last : from.last};
     m_cache.setCountProgress(reached);
     if (chunk.last)
         m_cache.addAnchor(reached);
     const bool isEnd = chunk.count < chunkSize;
-    if (isEnd || reached.rows - m_cache.size() >= m_cache.size() / 4)
+    if (isEnd || reached.rowCount - m_cache.size() >= m_cache.size() / 4)
         emitRowsFound();
     if (isEnd)
         finishPass();
@@ -122,7 +122,7 @@ void RowCounter::appendChunk(const EntryPageCache::Anchor &from, const EntryRang
 
 void RowCounter::emitRowsFound()
 {
-    if (const int count = m_cache.countProgress().rows - m_cache.size(); count > 0)
+    if (const int count = m_cache.countProgress().rowCount - m_cache.size(); count > 0)
         Q_EMIT rowsFound(count);
 }
 

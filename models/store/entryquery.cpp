@@ -204,7 +204,7 @@ Result<EntryCounts> EntryQuery::counts() const
         m_account);
 }
 
-Result<QList<FailureGroup>> EntryQuery::attentionCauses() const
+Result<QList<FailureGroup>> EntryQuery::failureGroups() const
 {
     return selectAll(
         m_connection,

@@ -27,7 +27,7 @@ public:
     /// Returns the number of entries that are not synced, that need attention and that are in conflict.
     Result<EntryCounts> counts() const;
     /// Returns the error codes of the entries that need attention, most frequent first.
-    Result<QList<FailureGroup>> attentionCauses() const;
+    Result<QList<FailureGroup>> failureGroups() const;
     /// Returns up to \p limit categories, ordered by their newest entry that is not later than \p now.
     ///
     /// The cost does not depend on the number of entries. If there are very many categories, the result has

@@ -155,14 +155,14 @@ Result<void> EntryStore::sendAsNew(const ClientEntryId &id)
     return save(id, [&](Transaction &transaction) { return d->failedOperations.sendAsNew(transaction, id); });
 }
 
-Result<qint64> EntryStore::retryRejected(const QString &errorCode)
+Result<qint64> EntryStore::retryRejectedChanges(const QString &errorCode)
 {
     using Ids = QList<ClientEntryId>;
-    TRY_ASSIGN(const auto rejected, d->context->entries.rejectedWith(errorCode));
+    TRY_ASSIGN(const auto rejected, d->context->entries.needingAttentionFor(errorCode));
     const auto retryBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
         Ids retried;
         for (const ClientEntryId &id : batch) {
-            TRY_ASSIGN(const auto wasRetried, d->failedOperations.retryRejected(transaction, id, errorCode));
+            TRY_ASSIGN(const auto wasRetried, d->failedOperations.retryIfErrorIs(transaction, id, errorCode));
             if (wasRetried)
                 retried.append(id);
         }
@@ -317,7 +317,7 @@ Result<EntryDetails> EntryStore::details(const ClientEntryId &id) const { return
 
 Result<QList<Revision>> EntryStore::revisions(const ClientEntryId &id) const
 {
-    return d->context->history.revisionsOf(id, std::numeric_limits<int>::max());
+    return d->context->revisions.revisionsOf(id, std::numeric_limits<int>::max());
 }
 
 Result<QList<ClientEntryId>> EntryStore::idsInRange(const ClientEntryId &first, const ClientEntryId &last,
@@ -342,7 +342,7 @@ Result<bool> EntryStore::hasPulled() const
         [](const Statement &row) -> Result<bool> { return row.flag(0); }, account().id);
 }
 
-Result<QList<FailureGroup>> EntryStore::attentionCauses() const { return d->query.attentionCauses(); }
+Result<QList<FailureGroup>> EntryStore::failureGroups() const { return d->query.failureGroups(); }
 
 Result<QueueSummary> EntryStore::queueSummary() const
 {

@@ -83,7 +83,7 @@ public:
     /// number.
     ///
     /// Works in batches, so some entries may have been retried when an error is returned.
-    Result<qint64> retryRejected(const QString &errorCode);
+    Result<qint64> retryRejectedChanges(const QString &errorCode);
 
     /// Reverts the last mutation made through this object.
     ///
@@ -134,8 +134,8 @@ public:
     Result<QList<ClientEntryId>> idsInRange(const ClientEntryId &first, const ClientEntryId &last,
                                             int limit) const;
     Result<EntryCounts> entryCounts() const;
-    Result<bool> hasPulled() const;                      ///< true once a page of changes has been applied
-    Result<QList<FailureGroup>> attentionCauses() const; ///< most frequent first
+    Result<bool> hasPulled() const;                    ///< true once a page of changes has been applied
+    Result<QList<FailureGroup>> failureGroups() const; ///< most frequent first
     Result<QueueSummary> queueSummary() const;
     Result<qint64> awaitingResponseCount() const; ///< operations sent without a response so far
     Result<QueueMetrics> metrics() const;         ///< scans all operations and attempts

@@ -10,12 +10,12 @@ namespace {
 
 constexpr int cancelCheckInterval = 4096;
 
-/// Returns a query for \p columns that uses the category index. \p order is appended to `ORDER BY position`.
-QString selectTrendSql(const char *columns, const char *order)
+/// Returns a query for \p columns that uses the category index. \p suffix is appended to `ORDER BY position`.
+QString selectTrendSql(const char *columns, const char *suffix)
 {
     return QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
                           "AND position BETWEEN ? AND ? ORDER BY position %2")
-        .arg(QLatin1StringView(columns), QLatin1StringView(order));
+        .arg(QLatin1StringView(columns), QLatin1StringView(suffix));
 }
 
 /// Returns the lowest `entries.position` for the instant \p at.
@@ -28,10 +28,10 @@ Result<Instant> readInstant(const Statement &row) { return row.instant(0); }
 Result<Trend> readTrend(Connection &connection, AccountId account, const TrendRange &range,
                         const std::function<bool()> &shouldContinue)
 {
-    using Position = std::numeric_limits<qint64>;
+    using PositionLimits = std::numeric_limits<qint64>;
     const QVariantList parameters{toColumn(account), toColumn(range.category),
-                                  range.from ? positionOf(*range.from) : Position::min(),
-                                  range.until ? positionOf(*range.until) - 1 : Position::max()};
+                                  range.from ? positionOf(*range.from) : PositionLimits::min(),
+                                  range.until ? positionOf(*range.until) - 1 : PositionLimits::max()};
     TRY_ASSIGN(const auto first,
                selectFirst(connection, selectTrendSql("recorded_at", "LIMIT 1"), readInstant, parameters));
     TRY_ASSIGN(const auto last, selectFirst(connection, selectTrendSql("recorded_at", "DESC LIMIT 1"),

@@ -26,10 +26,10 @@ bool SyncStateMachine::handleEvent(SyncEvent event)
 void SyncStateMachine::restoreBackoff(const BackoffState &stored, Instant now)
 {
     m_backoffState = stored;
-    if (!stored.isBlocked(now))
+    if (!stored.isThrottled(now))
         clearThrottle();
     else if (handleEvent(SyncEvent::Throttled) || m_phase == SyncPhase::Throttled)
-        m_backoff = *stored.block;
+        m_backoff = *stored.throttle;
 }
 
 std::optional<Instant> SyncStateMachine::nextRunAt(Instant now) const
@@ -93,7 +93,7 @@ void SyncStateMachine::handleUnreachable(Instant now)
     m_backoff = {now, probeBackoff(m_backoffState.probeStep, m_random)};
 }
 
-void SyncStateMachine::resetBackoff()
+void SyncStateMachine::endUnreachableBackoff()
 {
     if (m_phase != SyncPhase::Unreachable)
         return;
@@ -110,8 +110,8 @@ void SyncStateMachine::handleThrottled(Milliseconds duration, const QString &rea
              (!m_backoff.hasExpired(now) && requested.endsAt() <= m_backoff.endsAt()))
         return;
     m_backoff = requested;
-    m_backoffState.block = requested;
-    m_backoffState.blockedReason = reason;
+    m_backoffState.throttle = requested;
+    m_backoffState.throttleReason = reason;
 }
 
 bool SyncStateMachine::handleStoreFailure(Instant now)
@@ -140,8 +140,8 @@ void SyncStateMachine::handleTimeout(Instant now)
 
 void SyncStateMachine::clearThrottle()
 {
-    m_backoffState.block.reset();
-    m_backoffState.blockedReason.clear();
+    m_backoffState.throttle.reset();
+    m_backoffState.throttleReason.clear();
 }
 
 } // namespace daybook

@@ -39,7 +39,7 @@ public:
     /// Starts the backoff before the next probe. Concurrent failures increase the backoff only once.
     void handleUnreachable(Instant now);
     /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
-    void resetBackoff();
+    void endUnreachableBackoff();
     /// Pauses the account for at least \p duration. \p reason is the error code of the response.
     void handleThrottled(Milliseconds duration, const QString &reason, Instant now);
     /// Enters the StoreFailed phase and returns true if the phase changed.

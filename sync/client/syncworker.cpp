@@ -193,7 +193,7 @@ void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
         if (!m_outageDetector.isPushFailing()) {
             m_connectionMonitor.recordResponse(outcome.response, outcome.reply, outcome.sentAt, now(),
                                                ConnectionMonitor::Direction::Pull);
-            m_stateMachine.resetBackoff();
+            m_stateMachine.endUnreachableBackoff();
         }
         emitChanges(outcome.changed);
         return run();
@@ -338,7 +338,7 @@ void SyncWorker::handleStoreError(const Error &error)
     m_mayHaveOrphanedLeases = true;
     if (!m_stateMachine.handleStoreFailure(now()))
         return;
-    qCWarning(lcSync) << "local database error:" << error.detail;
+    qCWarning(lcSync) << "local storage error:" << error.detail;
     Q_EMIT storeFailed(error);
 }
 

@@ -51,7 +51,7 @@ struct QueueSummary
     std::optional<Instant> oldestQueuedAt; ///< creation time of the oldest queued operation
     std::optional<Instant>
         nextAttemptAt; ///< earliest backoff expiry; empty if an operation is ready or none is queued
-    std::optional<Instant> blockedUntil;       ///< set while the server throttles the account
+    std::optional<Instant> throttledUntil;     ///< set while the server throttles the account
     std::optional<Instant> lastAcknowledgedAt; ///< latest acknowledgment that has not been purged
 
     /// Returns the number of operations that will be sent without user action.

@@ -22,11 +22,11 @@ struct BackoffPeriod
 /// The persistent backoff state of an account.
 struct BackoffState
 {
-    std::optional<BackoffPeriod> block; ///< imposed by the server on the whole account
-    QString blockedReason;              ///< a protocol code, or empty
-    int probeStep = 0;                  ///< number of consecutive probes that could not reach the server
+    std::optional<BackoffPeriod> throttle; ///< imposed by the server on the whole account
+    QString throttleReason;                ///< a protocol code, or empty
+    int probeStep = 0;                     ///< number of consecutive probes that could not reach the server
 
-    bool isBlocked(Instant now) const { return block && !block->hasExpired(now); }
+    bool isThrottled(Instant now) const { return throttle && !throttle->hasExpired(now); }
 
     bool operator==(const BackoffState &) const = default;
 };

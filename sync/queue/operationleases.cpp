@@ -70,7 +70,7 @@ Result<bool> OperationLeases::isPaused(Instant now) const
     const AccountRepository accounts(*m_context.connection);
     TRY_ASSIGN(const auto account, accounts.byId(m_context.account.id));
     TRY_ASSIGN(const auto backoff, accounts.backoffState(m_context.account.id));
-    return !account.signedIn || backoff.isBlocked(now);
+    return !account.signedIn || backoff.isThrottled(now);
 }
 
 Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
@@ -90,7 +90,7 @@ Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
         if (!owners.isEmpty())
             next = std::min(next, now + ownerCheckInterval);
     }
-    return std::optional(backoff.isBlocked(now) ? std::max(next, backoff.block->endsAt()) : next);
+    return std::optional(backoff.isThrottled(now) ? std::max(next, backoff.throttle->endsAt()) : next);
 }
 
 /// Makes operations with an expired lease pending again. The outcome of their last attempt is unknown.

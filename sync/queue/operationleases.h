@@ -11,7 +11,7 @@ namespace daybook {
 
 /// Grants leases on operations, reclaims expired leases and records the outcomes of attempts.
 ///
-/// Use it only in the thread of its context.
+/// Use it only in the thread that owns its StoreContext.
 class OperationLeases
 {
 public:

@@ -205,8 +205,8 @@ Result<void> OperationQueue::markDone(Transaction &, const QList<Operation> &ope
                    sequenceNumbers(operations));
 }
 
-Result<void> OperationQueue::closeAll(Transaction &, const ClientEntryId &id, OperationState state,
-                                      const OperationId &successor, Instant now)
+Result<void> OperationQueue::finishAll(Transaction &, const ClientEntryId &id, OperationState state,
+                                       const OperationId &successor, Instant now)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, "

@@ -48,8 +48,8 @@ public:
     Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
     /// Moves each unfinished operation of the entry to \p state if canTransition() allows it. \p state must
     /// be Superseded or Discarded. \p successor may be a null id.
-    Result<void> closeAll(Transaction &, const ClientEntryId &id, OperationState state,
-                          const OperationId &successor, Instant now);
+    Result<void> finishAll(Transaction &, const ClientEntryId &id, OperationState state,
+                           const OperationId &successor, Instant now);
     /// Supersedes an unsent operation. Returns false if it has been leased.
     Result<bool> supersedeUnsent(Transaction &, const OperationId &id, const OperationId &successor,
                                  Instant now);

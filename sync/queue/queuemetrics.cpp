@@ -64,7 +64,7 @@ Result<QueueSummary> readSummary(const Statement &row)
     for (int column = 6; column <= 9; ++column)
         summary.oldestQueuedAt = earlier(summary.oldestQueuedAt, row.optionalInstant(column));
     summary.lastAcknowledgedAt = row.optionalInstant(10);
-    summary.blockedUntil = row.optionalInstant(11);
+    summary.throttledUntil = row.optionalInstant(11);
     return summary;
 }
 

@@ -20,7 +20,7 @@ struct QueueMetrics
     qint64 replays = 0;                      ///< attempts that received a stored response
     qint64 leaseRecoveries = 0;              ///< attempts whose lease expired
     qint64 databaseBytes = 0;                ///< size of the database and its WAL, for all accounts
-    std::optional<Instant> oldestWaitingAt;
+    std::optional<Instant> oldestQueuedAt;
 };
 
 /// Counts the unfinished operations by state. The cost does not depend on the number of finished operations.

@@ -103,14 +103,14 @@ Result<bool> Retention::purgeHistory(int rows)
     if (!m_historyPosition)
         return false;
     const Instant expiry = m_context.clock.now() - deletedEntryRetention;
-    TRY_ASSIGN(const auto ids, m_context.history.expiredEntries(expiry, *m_historyPosition, rows));
+    TRY_ASSIGN(const auto ids, m_context.revisions.expiredEntries(expiry, *m_historyPosition, rows));
     if (ids.isEmpty()) {
         m_historyPosition.reset();
         return false;
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
         for (const ClientEntryId &id : ids) {
-            TRY_ASSIGN(const auto purged, m_context.history.purgeIfExpired(transaction, id, expiry));
+            TRY_ASSIGN(const auto purged, m_context.revisions.purgeIfExpired(transaction, id, expiry));
             m_historyPosition = id;
             rows -= purged;
             if (rows <= 0)

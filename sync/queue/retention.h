@@ -17,14 +17,15 @@ constexpr Milliseconds deletedEntryRetention = std::chrono::days(30);
 /// A pass runs from the oldest operation to the newest in short transactions. It skips entries that have an
 /// unfinished operation. It then purges the expired revisions of deleted entries and shrinks the file.
 ///
-/// Use it only in the thread of its context.
+/// Use it only in the thread that owns its StoreContext.
 class Retention
 {
 public:
     explicit Retention(StoreContext &context) : m_context(context) {}
 
-    /// Performs one step of a pass, which covers about \p rows operations and attempts.
-    /// \returns false at the end of the pass; the next call starts a new pass. Progress is not persisted.
+    /// Examines about \p rows operations and attempts, and purges the expired ones. Repeated calls form a
+    /// pass over the whole queue. \returns false at the end of the pass; the next call starts a new pass.
+    /// Progress is not persisted.
     Result<bool> step(int rows);
 
 private:

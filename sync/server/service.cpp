@@ -223,7 +223,7 @@ Result<void> Service::removeAccount(const QString &username) { return d->account
 
 Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
 
-Result<QStringList> Service::check() { return checkIntegrity(d->executor->location()); }
+Result<QStringList> Service::checkIntegrity() { return server::checkIntegrity(d->executor->location()); }
 
 Result<void> Service::beginEpoch()
 {
@@ -248,7 +248,7 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
                  : Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
 }
 
-Result<QStringList> Service::webhooks()
+Result<QStringList> Service::webhookSummaries()
 {
     QStringList lines;
     TRY(toResult(d->executor->readBlocking(

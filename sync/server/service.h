@@ -49,8 +49,8 @@ public:
 
     /// Runs the retention job now and blocks until it finishes. The job also runs periodically.
     Result<void> purge();
-    /// Runs checkIntegrity() on the database of this service.
-    Result<QStringList> check();
+    /// Runs server::checkIntegrity() on the database of this service.
+    Result<QStringList> checkIntegrity();
     /// Records that the database was restored from a backup. Expires all cursors and raises the lowest
     /// version of every account.
     Result<void> beginEpoch();
@@ -59,8 +59,8 @@ public:
     /// secret.
     Result<QString> addWebhook(const QString &url, const QString &username);
     /// Returns one line of text per webhook.
-    Result<QStringList> webhooks();
-    /// Removes the webhook with the \p number that webhooks() shows.
+    Result<QStringList> webhookSummaries();
+    /// Removes the webhook with the \p number that webhookSummaries() shows.
     Result<void> removeWebhook(qint64 number);
     /// Starts delivering webhook events. Delivery continues until the service is destroyed.
     void startWebhookDelivery();

@@ -80,7 +80,7 @@ Result<void> inBatches(Connection &connection, const QList<Item> &items, const W
 {
     for (qsizetype offset = 0; offset < items.size(); offset += entriesPerTransaction) {
         if (shouldContinue && !shouldContinue())
-            return Error{ErrorKind::Stale, QStringLiteral("the operation was canceled")};
+            return Error{ErrorKind::Stale, QStringLiteral("the task was canceled")};
         const QList<Item> batch = items.mid(offset, entriesPerTransaction);
         TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
                        return work(transaction, batch);

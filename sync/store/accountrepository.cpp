@@ -25,10 +25,10 @@ constexpr QLatin1StringView replacedAccountKeyPrefix("replaced_");
 
 Result<BackoffState> readBackoffState(const Statement &row)
 {
-    const auto block = row.isNull(0)
-                           ? std::nullopt
-                           : std::optional(BackoffPeriod{row.instant(0), row.instant(1) - row.instant(0)});
-    return BackoffState{block, row.text(2), static_cast<int>(row.number(3))};
+    const auto throttle = row.isNull(0)
+                              ? std::nullopt
+                              : std::optional(BackoffPeriod{row.instant(0), row.instant(1) - row.instant(0)});
+    return BackoffState{throttle, row.text(2), static_cast<int>(row.number(3))};
 }
 
 Error accountNotFoundError()
@@ -172,7 +172,7 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
         replacedAccountKeyPrefix);
 }
 
-Result<qint64> AccountRepository::localEntryCount() const
+Result<qint64> AccountRepository::transferableEntryCount() const
 {
     TRY_ASSIGN(const auto target, current());
     TRY_ASSIGN(const auto accounts, transferSources(target.id));
@@ -204,8 +204,8 @@ Result<void> AccountRepository::setBackoffState(Transaction &, AccountId id, con
         m_connection,
         QStringLiteral("UPDATE accounts SET blocked_at = ?, blocked_until = ?, blocked_reason = ?, "
                        "probe_step = ? WHERE account_id = ?"),
-        state.block ? std::optional(state.block->startedAt) : std::nullopt,
-        state.block ? std::optional(state.block->endsAt()) : std::nullopt, state.blockedReason,
+        state.throttle ? std::optional(state.throttle->startedAt) : std::nullopt,
+        state.throttle ? std::optional(state.throttle->endsAt()) : std::nullopt, state.throttleReason,
         state.probeStep, id);
 }
 

@@ -54,7 +54,7 @@ public:
     /// with the same username. Such an account no longer exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
     /// Returns the number of entries that can be transferred to the current account.
-    Result<qint64> localEntryCount() const;
+    Result<qint64> transferableEntryCount() const;
 
     Result<BackoffState> backoffState(AccountId id) const;
     Result<void> setBackoffState(Transaction &transaction, AccountId id, const BackoffState &state);

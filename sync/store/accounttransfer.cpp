@@ -89,8 +89,8 @@ Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId 
             return {};
         // A conflict has only one local side, and the account's pending change takes precedence.
         if (existing.sync.state != SyncState::Synced)
-            return m_context->history.append(transaction, {id, entry.fields, false, {}, {}},
-                                             RevisionReason::Merged, m_context->clock.now());
+            return m_context->revisions.append(transaction, {id, entry.fields, false, {}, {}},
+                                               RevisionReason::Merged, m_context->clock.now());
         // The server responds to the create below with a conflict.
         TRY(m_context->updateLocalState(transaction, existing, entry.fields, RevisionReason::Edited));
     }

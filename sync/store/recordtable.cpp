@@ -102,7 +102,7 @@ Result<std::optional<Entry>> RecordTable::find(const ClientEntryId &id) const
         readEntry, m_account, id);
 }
 
-Result<QList<ClientEntryId>> RecordTable::rejectedWith(const QString &errorCode) const
+Result<QList<ClientEntryId>> RecordTable::needingAttentionFor(const QString &errorCode) const
 {
     return selectAll(m_connection,
                      QStringLiteral("SELECT local_id FROM entries WHERE account_id = ? AND sync_error = ? "

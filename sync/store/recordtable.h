@@ -23,7 +23,7 @@ public:
     /// Returns the entry, even if its deletion is pending, or an empty value if it does not exist.
     Result<std::optional<Entry>> find(const ClientEntryId &id) const;
     /// Returns the entries that need attention because of \p errorCode.
-    Result<QList<ClientEntryId>> rejectedWith(const QString &errorCode) const;
+    Result<QList<ClientEntryId>> needingAttentionFor(const QString &errorCode) const;
 
     Result<void> insert(Transaction &, const Entry &entry);
     /// Inserts a synced entry with the state \p server. Returns false if the id already exists.

@@ -36,7 +36,7 @@ StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Account ow
       entries(*connection, account.id),
       queue(*connection, account.id),
       attempts(*connection, account.id),
-      history(*connection, account.id)
+      revisions(*connection, account.id)
 {
 }
 
@@ -85,7 +85,7 @@ Result<void> StoreContext::updateLocalState(Transaction &transaction, const Entr
                                             const std::optional<EntryFields> &fields, RevisionReason reason)
 {
     if (!entry.deleted && fields != entry.fields)
-        TRY(history.append(transaction, entry, reason, clock.now()));
+        TRY(revisions.append(transaction, entry, reason, clock.now()));
     return entries.updateLocalState(transaction, entry.id, fields.value_or(entry.fields), !fields);
 }
 
@@ -93,7 +93,7 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Cli
                                              const Operation *successor)
 {
     const OperationId successorId = successor == nullptr ? OperationId() : successor->id;
-    TRY(queue.closeAll(transaction, id, OperationState::Superseded, successorId, clock.now()));
+    TRY(queue.finishAll(transaction, id, OperationState::Superseded, successorId, clock.now()));
     failpoint(Failpoint::OperationsSuperseded);
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
@@ -110,8 +110,8 @@ Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
         TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation.id));
         details.operations.append({operation, operationAttempts});
     }
-    TRY_ASSIGN(const auto revisions, history.revisionsOf(id, maxRevisionsInDetails));
-    details.revisions = revisions;
+    TRY_ASSIGN(const auto entryRevisions, revisions.revisionsOf(id, maxRevisionsInDetails));
+    details.revisions = entryRevisions;
     return details;
 }
 

@@ -58,7 +58,7 @@ struct StoreContext
     RecordTable entries;
     OperationQueue queue;
     AttemptLog attempts;
-    RevisionLog history;
+    RevisionLog revisions;
 
 private:
     StoreContext(std::unique_ptr<Connection> sqlConnection, Account owner, Clock &clock, Random &random);

@@ -43,7 +43,8 @@ struct SyncStore::Private
         return activeTransaction ? work(*activeTransaction) : runInTransaction(*context->connection, work);
     }
 
-    /// Writes the outcome of an attempt. The failpoint is reached only after a real commit.
+    /// Writes the outcome of an attempt. Inside inTransaction(), nothing is committed yet, so the failpoint
+    /// is skipped.
     template<typename Work>
     Result<ChangedEntries> writeOutcome(const Work &work)
     {
@@ -174,7 +175,7 @@ Result<ChangedEntries> SyncStore::Private::finishAttempt(const Lease &lease, con
         const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
                                operation->lastErrorCode == clientcode::unexpectedReply;
         if (isBlocked)
-            TRY(FailedOperations(*context).cancelIfSuperseded(transaction, lease.operation.entryId));
+            TRY(FailedOperations(*context).cancelIfHasSuccessor(transaction, lease.operation.entryId));
         return ChangedEntries{lease.operation.entryId};
     });
 }

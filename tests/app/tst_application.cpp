@@ -196,8 +196,8 @@ void TestApplication::movesLocalEntriesInBackground()
     QVERIFY(messageBox && messageBox->text().contains(QLocale().toString(count)));
     const auto entries = [this] { return store().countRange({}, {}, 2 * count).value().count; };
     {
-        const auto other = Connection::open(paths().databasePath());
-        const auto writeLock = Transaction::begin(**other);
+        const auto otherConnection = Connection::open(paths().databasePath());
+        const auto writeLock = Transaction::begin(**otherConnection);
         driver().clickMessageBoxButton(QMessageBox::AcceptRole); // Must not block on the write lock.
         QCOMPARE(entries(), 0);
     }
@@ -223,11 +223,11 @@ void TestApplication::laterMoveSupersedesEarlierMove()
     const Account ana = current();
     signIn(QStringLiteral("bob"));
     AccountTransferJob job(paths());
-    QSignalSpy moved(&job, &AccountTransferJob::entriesMoved);
+    QSignalSpy movedSpy(&job, &AccountTransferJob::entriesMoved);
     job.moveLocalEntries(ana.id);
     job.moveLocalEntries(current().id);
     QTRY_COMPARE_WITH_TIMEOUT(profileSummary(paths()).value().localEntryCount, 0, syncTimeoutMs);
-    WAIT_VERIFY(moved.size() >= 2);
+    WAIT_VERIFY(movedSpy.size() >= 2);
 }
 
 void TestApplication::promptsAgainForNewLocalEntries()
@@ -241,7 +241,7 @@ void TestApplication::promptsAgainForNewLocalEntries()
     driver().signOut();
     signIn(QStringLiteral("ana"));
     QVERIFY(!messageBox());
-    driver().adoptLocalEntries();
+    driver().moveLocalEntries();
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
     WAIT_VERIFY(!driver().action("moveLocalEntriesAction").isVisible());
@@ -271,8 +271,8 @@ void TestApplication::showsSignOutErrorInDialog()
     QVERIFY(dialog);
     auto *submit = childNamed<QPushButton>(*dialog, "signOutButton");
     {
-        const auto other = Connection::open(paths().databasePath());
-        const auto writeLock = Transaction::begin(**other);
+        const auto otherConnection = Connection::open(paths().databasePath());
+        const auto writeLock = Transaction::begin(**otherConnection);
         submit->click();
         QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText({ErrorKind::StoreBusy, {}}));
     }
@@ -308,7 +308,7 @@ void TestApplication::pendingSignOutIgnoresNewAccount()
     // Another process switches accounts before the export is reported.
     QVERIFY(setCurrentAccount(paths(), bob));
     QVERIFY(m_application->sessions().reloadCurrent());
-    driver().adoptLocalEntries(); // Queued behind the export.
+    driver().moveLocalEntries(); // Queued behind the export.
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
     QCoreApplication::processEvents();
     QCOMPARE(current().username, QStringLiteral("bob"));
@@ -368,8 +368,8 @@ void TestApplication::importsInBackground()
     WAIT_VERIFY(!dialog->isImporting());
     QVERIFY(summary->text() != preview && summary->text().contains(QLocale().toString(count)));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
-    const auto imported = store().entriesAfter({}, {}, count);
-    for (const Entry &entry : *imported) {
+    const auto importedEntries = store().entriesAfter({}, {}, count);
+    for (const Entry &entry : *importedEntries) {
         const auto details = store().details(entry.id);
         for (const OperationDetails &operation : details->operations)
             for (const Attempt &attempt : operation.attempts)

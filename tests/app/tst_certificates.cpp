@@ -76,24 +76,25 @@ void TestCertificates::sendsNothingUntilCertificateIsTrusted()
 {
     QFETCH(QString, address);
     QFETCH(QProcessEnvironment, environment);
-    const TrustedCertificates trusted(m_folder.filePath(QString::fromLatin1(QTest::currentDataTag())));
+    const TrustedCertificates trustedCertificates(
+        m_folder.filePath(QString::fromLatin1(QTest::currentDataTag())));
     const server::EchoServer server(options(server::SelfSignedCertificate(address, environment)));
-    TransportReply reply = sendRequest(server.url(), trusted);
+    TransportReply reply = sendRequest(server.url(), trustedCertificates);
     QCOMPARE(reply.completion, TransportReply::Completion::NotConnected);
     QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->fingerprint.size() == 32 &&
             !reply.untrustedCertificate->hasChanged);
     QVERIFY(server.receivedRequests().isEmpty());
 
-    QVERIFY(trusted.trust(*reply.untrustedCertificate));
-    reply = sendRequest(server.url(), trusted);
+    QVERIFY(trustedCertificates.trust(*reply.untrustedCertificate));
+    reply = sendRequest(server.url(), trustedCertificates);
     QCOMPARE(reply.completion, TransportReply::Completion::Complete);
     QCOMPARE(server.receivedRequests().size(), 1);
 
     const server::EchoServer otherServer(options(server::SelfSignedCertificate()));
-    ServerCertificate previous = *sendRequest(otherServer.url(), trusted).untrustedCertificate;
+    ServerCertificate previous = *sendRequest(otherServer.url(), trustedCertificates).untrustedCertificate;
     previous.fingerprint = QByteArray(32, 'a'); // Simulates a previously trusted certificate.
-    QVERIFY(trusted.trust(previous));
-    reply = sendRequest(otherServer.url(), trusted);
+    QVERIFY(trustedCertificates.trust(previous));
+    reply = sendRequest(otherServer.url(), trustedCertificates);
     QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->hasChanged);
     QVERIFY(otherServer.receivedRequests().isEmpty());
 }
@@ -114,7 +115,7 @@ void TestCertificates::windowPromptsOncePerCertificate()
     const WindowDriver driver(application);
     const auto trust = [&driver] { driver.clickMessageBoxButton(QMessageBox::AcceptRole); };
     const auto addTestEntry = [&driver] { driver.addEntry(QStringLiteral("0")); };
-    const auto unsynced = [&application] {
+    const auto unsyncedCount = [&application] {
         return application.sessions().session()->store().queueSummary()->unfinished();
     };
 
@@ -124,7 +125,7 @@ void TestCertificates::windowPromptsOncePerCertificate()
     trust();
     WAIT_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
     addTestEntry();
-    WAIT_COMPARE(unsynced(), 0);
+    WAIT_COMPARE(unsyncedCount(), 0);
 
     // Restart the server with a different certificate.
     server.kill();
@@ -150,12 +151,12 @@ void TestCertificates::windowPromptsOncePerCertificate()
         WAIT_VERIFY(!idleSpy.isEmpty());
     }
     QVERIFY(!messageBox());
-    QCOMPARE(unsynced(), 11);
+    QCOMPARE(unsyncedCount(), 11);
 
     driver.trigger("certificateAction");
     QVERIFY(messageBox() && messageBox()->text() != unknownCertificateText);
     trust();
-    QTRY_COMPARE_WITH_TIMEOUT(unsynced(), 0, 30'000);
+    QTRY_COMPARE_WITH_TIMEOUT(unsyncedCount(), 0, 30'000);
     WAIT_VERIFY(!driver.showsText(untrustedStatus));
     QVERIFY(!driver.action("certificateAction").isVisible());
     const auto store = Connection::open(folder.databasePath());
@@ -175,14 +176,15 @@ void TestCertificates::cliRequiresMatchingFingerprint()
                            server.url().toString(),   QStringLiteral("--username"),
                            QStringLiteral("ana"),     QStringLiteral("--keep-session-in-file"),
                            QStringLiteral("--trust"), QStringLiteral("AB:CD")};
-    const ProcessResult rejected = installation.runCli(command, "correct horse battery\n");
-    QCOMPARE(rejected.exitCode, 1);
-    const QByteArray fingerprint = rejected.errorOutput.mid(rejected.errorOutput.indexOf("--trust ") + 8);
+    const ProcessResult rejectedResult = installation.runCli(command, "correct horse battery\n");
+    QCOMPARE(rejectedResult.exitCode, 1);
+    const QByteArray fingerprint =
+        rejectedResult.errorOutput.mid(rejectedResult.errorOutput.indexOf("--trust ") + 8);
     command.last() = QString::fromLatin1(fingerprint.left(32 * 3 - 1));
-    const ProcessResult trusted = installation.runCli(command, "correct horse battery\n");
-    QVERIFY2(trusted.exitCode == 0, trusted.description());
-    const ProcessResult synced = installation.runCli({QStringLiteral("sync")});
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult trustedResult = installation.runCli(command, "correct horse battery\n");
+    QVERIFY2(trustedResult.exitCode == 0, trustedResult.description());
+    const ProcessResult syncResult = installation.runCli({QStringLiteral("sync")});
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
 }
 
 DAYBOOK_TEST(TestCertificates)

@@ -82,7 +82,7 @@ public:
     bool showsSessionExpired()
     {
         const ViewState state = m_application.sessions().session()->viewState();
-        return state.connection == ViewState::Connection::SignInAgain &&
+        return state.connection == ViewState::Connection::SignInNeeded &&
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 

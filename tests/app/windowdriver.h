@@ -178,7 +178,7 @@ public:
     }
 
     /// Starts moving the entries that have no account into the current account.
-    void adoptLocalEntries() const
+    void moveLocalEntries() const
     {
         trigger("moveLocalEntriesAction");
         clickMessageBoxButton(QMessageBox::AcceptRole);

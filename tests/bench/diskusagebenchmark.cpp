@@ -23,8 +23,9 @@ constexpr std::chrono::hours pastRetention(8 * 24);
 /// Checkpoints the WAL and returns the size of the database file in bytes.
 Result<double> checkpointedSize(Connection &connection, const QString &path)
 {
-    const auto written = execute(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
-    return written ? Result<double>(static_cast<double>(QFileInfo(path).size())) : written.error();
+    const auto checkpointResult = execute(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
+    return checkpointResult ? Result<double>(static_cast<double>(QFileInfo(path).size()))
+                            : checkpointResult.error();
 }
 
 /// Rewrites all pending operations as if the server had acknowledged them.
@@ -78,13 +79,13 @@ Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     const auto count = static_cast<double>(scale.operations.first());
     TRY(fillQueue(*connection, account.id, scale.operations.first()));
-    const auto queued = checkpointedSize(*connection, path);
+    const auto queuedSize = checkpointedSize(*connection, path);
     TRY(acknowledgeAll(*connection, account.id, path));
-    const auto synced = checkpointedSize(*connection, path);
+    const auto syncedSize = checkpointedSize(*connection, path);
     TRY(purgeExpiredOperations(account.id, path));
-    const auto retained = checkpointedSize(*connection, path);
+    const auto sizeAfterPurge = checkpointedSize(*connection, path);
     const auto entriesOnly = entriesOnlySize(*connection, folder.filePath(QStringLiteral("baseline.sqlite")));
-    for (const auto *bytes : {&queued, &synced, &retained, &entriesOnly})
+    for (const auto *bytes : {&queuedSize, &syncedSize, &sizeAfterPurge, &entriesOnly})
         if (!*bytes)
             return bytes->error();
     const auto row = [&](const QString &description, double bytes, double baseline, double goal) {
@@ -98,11 +99,11 @@ Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale
     };
     const QString prefix = QStringLiteral("bytes per entry, %L1 ").arg(scale.operations.first());
     return QList<ReportRow>{
-        row(prefix + QStringLiteral("pending entries vs. a fixed budget"), *queued, queuedBytesGoal, 1),
-        row(prefix + QStringLiteral("synced entries vs. entries alone"), *synced, *entriesOnly / count,
-            *synced / *entriesOnly),
-        row(QStringLiteral("the same after purging finished operations"), *retained, *entriesOnly / count,
-            retainedGoal),
+        row(prefix + QStringLiteral("pending entries vs. a fixed budget"), *queuedSize, queuedBytesGoal, 1),
+        row(prefix + QStringLiteral("synced entries vs. entries alone"), *syncedSize, *entriesOnly / count,
+            *syncedSize / *entriesOnly),
+        row(QStringLiteral("the same after purging finished operations"), *sizeAfterPurge,
+            *entriesOnly / count, retainedGoal),
     };
 }
 

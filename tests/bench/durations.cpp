@@ -14,9 +14,9 @@ double Durations::percentile(double percent) const
         return 0;
     const auto size = static_cast<double>(m_values.size());
     const double rank = std::clamp(std::ceil(percent / 100 * size), 1.0, size);
-    std::vector<double> sorted = m_values;
-    const auto nth = sorted.begin() + static_cast<std::ptrdiff_t>(rank) - 1;
-    std::nth_element(sorted.begin(), nth, sorted.end());
+    std::vector<double> sortedValues = m_values;
+    const auto nth = sortedValues.begin() + static_cast<std::ptrdiff_t>(rank) - 1;
+    std::nth_element(sortedValues.begin(), nth, sortedValues.end());
     return *nth;
 }
 

@@ -90,9 +90,9 @@ Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
     LoadResult load;
     QElapsedTimer timer;
     timer.start();
-    qsizetype sent = 0;
+    qsizetype sentCount = 0;
     for (LoadConnection &client : clients)
-        if (sent < requests.size() && !client.send(requests[sent++]))
+        if (sentCount < requests.size() && !client.send(requests[sentCount++]))
             return noResponse;
     while (load.requests.count() < requests.size()) {
         if (::poll(sockets.data(), sockets.size(), pollTimeoutMs) <= 0)
@@ -104,7 +104,7 @@ Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
             if (!elapsed)
                 continue;
             load.requests.add(*elapsed);
-            if (sent < requests.size() && !clients[i].send(requests[sent++]))
+            if (sentCount < requests.size() && !clients[i].send(requests[sentCount++]))
                 return noResponse;
         }
     }

@@ -56,11 +56,11 @@ Result<double> timeSaveDuringPurge(const QString &path)
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     SystemClock clock;
     SystemRandom random;
-    const auto filled =
+    const auto fillResult =
         fillOperations(*connection, account.id, maxFinishedOperations + 3'000, OperationState::Done);
     const auto store = EntryStore::open(path, account.id, clock, random);
-    if (!filled || !store)
-        return filled ? store.error() : filled.error();
+    if (!fillResult || !store)
+        return fillResult ? store.error() : fillResult.error();
     auto purgeResult = std::async(std::launch::async, [&]() -> Result<bool> {
         SystemRandom threadRandom;
         TRY_ASSIGN(const auto syncStore,
@@ -96,18 +96,18 @@ Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale 
     }
 
     SystemFixture device;
-    const Installation other(device.path(QStringLiteral("other")));
-    if (!device.isReady() || !device.signInOn(other))
+    const Installation otherInstallation(device.path(QStringLiteral("other")));
+    if (!device.isReady() || !device.signInOn(otherInstallation))
         return Error{ErrorKind::Internal, QStringLiteral("cannot set up the devices")};
     const auto app = device.client.startApp();
     QElapsedTimer timer;
     Durations arrivals;
     for (int i = 0; i < 3; ++i) {
-        const ProcessResult added =
-            other.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")});
-        other.runCli({QStringLiteral("sync")});
+        const ProcessResult addResult =
+            otherInstallation.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")});
+        otherInstallation.runCli({QStringLiteral("sync")});
         timer.start();
-        if (!waitForSyncState(device, stringField(added.json(), "clientEntryId"), "synced"))
+        if (!waitForSyncState(device, stringField(addResult.json(), "clientEntryId"), "synced"))
             return Error{ErrorKind::Internal, QStringLiteral("the app does not receive the entry")};
         arrivals.add(elapsedMs(timer));
     }

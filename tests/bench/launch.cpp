@@ -37,7 +37,7 @@ int main(int argc, char **argv)
     rusage usage{};
     if (child < 0 || wait4(child, &status, 0, &usage) != child)
         return 1;
-    const std::chrono::duration<double, std::milli> elapsed = std::chrono::steady_clock::now() - start;
-    std::printf("%.3f %ld\n", elapsed.count(), usage.ru_maxrss * 1024L);
+    const std::chrono::duration<double, std::milli> elapsedTime = std::chrono::steady_clock::now() - start;
+    std::printf("%.3f %ld\n", elapsedTime.count(), usage.ru_maxrss * 1024L);
     return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
 }

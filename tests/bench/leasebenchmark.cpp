@@ -32,17 +32,17 @@ Result<void> timeLease(SyncStore &syncStore, Durations &durations)
 {
     QElapsedTimer timer;
     timer.start();
-    const auto leased = syncStore.lease(1, AttemptTrigger::Scheduled);
+    const auto leaseResult = syncStore.lease(1, AttemptTrigger::Scheduled);
     durations.add(elapsedMs(timer));
-    if (!leased)
-        return leased.error();
-    if (leased->leases.size() != 1)
+    if (!leaseResult)
+        return leaseResult.error();
+    if (leaseResult->leases.size() != 1)
         return Error{ErrorKind::Internal, QStringLiteral("no operation is ready")};
     AttemptOutcome outcome;
     outcome.result = AttemptResult::NotReachable;
     outcome.countsTowardBackoff = false;
-    const auto recorded = syncStore.recordImmediateRetry(leased->leases.first(), outcome);
-    return recorded ? Result<void>() : recorded.error();
+    const auto recordResult = syncStore.recordImmediateRetry(leaseResult->leases.first(), outcome);
+    return recordResult ? Result<void>() : recordResult.error();
 }
 
 /// Times leases alternately on a queue with \p count extra operations and on a queue with none.
@@ -57,11 +57,11 @@ Result<ReportRow> compareLeaseTimes(const QDir &folder, const Scale &scale, qint
     Durations emptyLeases;
     {
         const auto syncStore = createQueue(path, count, state, clock, random);
-        const auto empty = createQueue(emptyPath, 0, state, clock, random);
-        if (!syncStore || !empty)
-            return syncStore ? empty.error() : syncStore.error();
+        const auto emptyStore = createQueue(emptyPath, 0, state, clock, random);
+        if (!syncStore || !emptyStore)
+            return syncStore ? emptyStore.error() : syncStore.error();
         for (int number = 0; number < scale.leases; ++number) {
-            TRY(timeLease(**empty, emptyLeases));
+            TRY(timeLease(**emptyStore, emptyLeases));
             TRY(timeLease(**syncStore, leases));
         }
     }

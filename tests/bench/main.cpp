@@ -60,10 +60,10 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
     for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;
-        const auto measured = benchmark(QDir(temporary.path()), scale);
-        if (!measured)
-            return fail(measured.error().detail);
-        rows += *measured;
+        const auto measuredRows = benchmark(QDir(temporary.path()), scale);
+        if (!measuredRows)
+            return fail(measuredRows.error().detail);
+        rows += *measuredRows;
     }
     print(json ? QString::fromUtf8(toJson(rows)) : toTable(rows));
     return EXIT_SUCCESS;
@@ -100,7 +100,7 @@ int main(int argc, char **argv)
         return result;
     };
     const auto json = option("json", "Print the report as JSON.");
-    const auto quick = option("quick", "Use smaller data sets.");
+    const auto quickOption = option("quick", "Use smaller data sets.");
     const auto only = option("only", "Run only this benchmark.", "P1");
     const auto parent = option("folder", "Create the temporary databases in this folder.", "DIR");
     const auto data = option("data", "The data folder for a command.", "DIR");
@@ -113,7 +113,7 @@ int main(int argc, char **argv)
     const QStringList commands = parser.positionalArguments();
     if (commands.isEmpty())
         return runBenchmarks(parser.isSet(parent) ? parser.value(parent) : QDir::tempPath(),
-                             parser.isSet(quick) ? Scale::quick() : Scale(), parser.value(only),
+                             parser.isSet(quickOption) ? Scale::quick() : Scale(), parser.value(only),
                              parser.isSet(json));
     const QString command = commands.first();
     if (commands.size() > 1 || !parser.isSet(data))

@@ -81,21 +81,21 @@ Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale)
     TRY(fillServer(path, entries));
     if (!server.start())
         return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
-    Durations pulled;
+    Durations pullDurations;
     Durations rows;
     for (int round = 0; round < pullRounds; ++round) {
         for (const bool isBaseline : {true, false}) {
             const QString deviceFolder = folder.filePath(QStringLiteral("computer"));
             TRY_ASSIGN(const auto result,
                        isBaseline ? timePullBaseline(deviceFolder, entries) : timePull(deviceFolder, server));
-            (isBaseline ? rows : pulled).add(result);
+            (isBaseline ? rows : pullDurations).add(result);
             QDir(deviceFolder).removeRecursively();
         }
     }
     return QList<ReportRow>{{QStringLiteral("P10"),
                              QStringLiteral("pull %L1 entries to a new device vs. C API writes").arg(entries),
-                             QStringLiteral("ms"), pulled.median(), pulled.percentile(99), rows.median(),
-                             pullGoal}};
+                             QStringLiteral("ms"), pullDurations.median(), pullDurations.percentile(99),
+                             rows.median(), pullGoal}};
 }
 
 } // namespace daybook

@@ -195,9 +195,9 @@ Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
     const qint64 operations = scale.pushedOperations;
     const qint64 backlogSize = scale.operations.first();
     PushFixture backlog(folder.filePath(QStringLiteral("drain-backlog")));
-    PushFixture synced(folder.filePath(QStringLiteral("drain-synced")));
+    PushFixture syncedFixture(folder.filePath(QStringLiteral("drain-synced")));
     TRY(backlog.fill(0, backlogSize + (pushRounds + 1) * operations));
-    TRY(synced.fill(backlogSize, 0));
+    TRY(syncedFixture.fill(backlogSize, 0));
     Durations rows;
     PushMeasurements fromEmpty;
     PushMeasurements fromBacklog;
@@ -205,8 +205,8 @@ Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
     for (int round = 0; round < pushRounds; ++round) {
         TRY(compareFromEmpty(folder, operations, fromEmpty, rows));
         TRY(backlog.push(operations, fromBacklog));
-        TRY(synced.enqueue(operations));
-        TRY(synced.push(operations, ontoSynced));
+        TRY(syncedFixture.enqueue(operations));
+        TRY(syncedFixture.push(operations, ontoSynced));
     }
     PushMeasurements withSaves;
     Durations saves;

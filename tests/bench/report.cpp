@@ -63,14 +63,14 @@ QString toTable(const QList<ReportRow> &rows)
             widths.at(column) = std::max(widths.at(column), line.at(column).size());
     QString text;
     for (const Line &line : lines) {
-        QString joined;
+        QString lineText;
         for (size_t column = 0; column < line.size(); ++column) {
             const auto width = static_cast<int>(widths.at(column));
             const bool isText = column < 2 || column + 1 == line.size();
-            joined += isText ? line.at(column).leftJustified(width) : line.at(column).rightJustified(width);
-            joined += QLatin1String("  ");
+            lineText += isText ? line.at(column).leftJustified(width) : line.at(column).rightJustified(width);
+            lineText += QLatin1String("  ");
         }
-        text += joined.trimmed() + QLatin1Char('\n');
+        text += lineText.trimmed() + QLatin1Char('\n');
     }
     return text;
 }

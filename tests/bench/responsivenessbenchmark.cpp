@@ -53,12 +53,12 @@ QList<ReportRow> stallRows(const QString &description, const Stalls &stalls)
 Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
 {
     TRY(fillEntries(ProfilePaths(folder).databasePath(), entries));
-    const auto searched = measureStalls({QStringLiteral("search"), folder});
-    const auto scrolled = measureStalls({QStringLiteral("scroll"), folder});
-    if (!searched || !scrolled)
-        return searched ? scrolled.error() : searched.error();
-    return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), *searched) +
-           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), *scrolled);
+    const auto searchStalls = measureStalls({QStringLiteral("search"), folder});
+    const auto scrollStalls = measureStalls({QStringLiteral("scroll"), folder});
+    if (!searchStalls || !scrollStalls)
+        return searchStalls ? scrollStalls.error() : searchStalls.error();
+    return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), *searchStalls) +
+           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), *scrollStalls);
 }
 
 /// Measures stalls while a device with \p queued new entries syncs with a server that has \p serverEntries
@@ -92,10 +92,10 @@ Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
     if (!file.open(QIODevice::WriteOnly))
         return Error{ErrorKind::Internal, file.errorString()};
     file.write("Date;Amount;Kind;Text\r\n");
-    const QDateTime newest(QDate(2026, 1, 13), QTime(9, 10), utcZone);
+    const QDateTime newestTime(QDate(2026, 1, 13), QTime(9, 10), utcZone);
     for (qint64 i = 0; i < rowCount; ++i)
         file.write(QStringLiteral("%1;%2,%3;category %4;number %5 of many\r\n")
-                       .arg(newest.addSecs(-600 * i).toString(QStringLiteral("dd.MM.yyyy HH:mm")))
+                       .arg(newestTime.addSecs(-600 * i).toString(QStringLiteral("dd.MM.yyyy HH:mm")))
                        .arg(i)
                        .arg(i % 100, 2, 10, QLatin1Char('0'))
                        .arg(i % 20)
@@ -124,20 +124,23 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
     QDir(longList).removeRecursively();
     if (!listRows)
         return listRows;
-    const auto drained = measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations),
-                                     queue, scale.drainedOperations, 0);
+    const auto pushMeasurement =
+        measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations), queue,
+                    scale.drainedOperations, 0);
     QDir(queue).removeRecursively();
-    if (!drained)
-        return drained;
-    const auto pulled =
+    if (!pushMeasurement)
+        return pushMeasurement;
+    const auto pullMeasurement =
         measureSync(QStringLiteral("pull %L1 entries to a new device").arg(scale.pulledEntries), device, 0,
                     scale.pulledEntries);
     QDir(device).removeRecursively();
-    if (!pulled)
-        return pulled;
-    const auto imported = measureImport(importFolder, scale.importedRows);
+    if (!pullMeasurement)
+        return pullMeasurement;
+    const auto importMeasurement = measureImport(importFolder, scale.importedRows);
     QDir(importFolder).removeRecursively();
-    return imported ? Result<QList<ReportRow>>(*listRows + *drained + *pulled + *imported) : imported;
+    return importMeasurement ? Result<QList<ReportRow>>(*listRows + *pushMeasurement + *pullMeasurement +
+                                                        *importMeasurement)
+                             : importMeasurement;
 }
 
 } // namespace daybook

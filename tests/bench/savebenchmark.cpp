@@ -33,9 +33,9 @@ Result<void> saveTimed(CApiStore &store, const EntryFields &fields, const Operat
 {
     QElapsedTimer timer;
     timer.start();
-    const auto added = store.addEntry(fields, operation);
+    const auto addResult = store.addEntry(fields, operation);
     durations.add(elapsedMs(timer));
-    return added;
+    return addResult;
 }
 
 } // namespace
@@ -48,12 +48,12 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
     const QString path = folder.filePath(QStringLiteral("saves.sqlite"));
     TRY_ASSIGN(const auto account, createBenchmarkStore(path));
     const auto store = EntryStore::open(path, account.id, clock, random);
-    const auto indexed = createBaselineStore(folder.filePath(QStringLiteral("saves-same.sqlite")),
-                                             CApiStore::SearchIndex::Enabled);
-    const auto unindexed = createBaselineStore(folder.filePath(QStringLiteral("saves-bare.sqlite")),
-                                               CApiStore::SearchIndex::Disabled);
-    if (!store || !indexed || !unindexed)
-        return !store ? store.error() : !indexed ? indexed.error() : unindexed.error();
+    const auto indexedStore = createBaselineStore(folder.filePath(QStringLiteral("saves-same.sqlite")),
+                                                  CApiStore::SearchIndex::Enabled);
+    const auto unindexedStore = createBaselineStore(folder.filePath(QStringLiteral("saves-bare.sqlite")),
+                                                    CApiStore::SearchIndex::Disabled);
+    if (!store || !indexedStore || !unindexedStore)
+        return !store ? store.error() : !indexedStore ? indexedStore.error() : unindexedStore.error();
 
     Durations saves;
     Durations indexedSaves;
@@ -63,8 +63,8 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
         const EntryFields fields = sampleFields(number, clock.now());
         const Operation operation = makeOperation(OperationType::CreateEntry, ClientEntryId::random(random),
                                                   &fields, std::nullopt, std::nullopt, random, clock.now());
-        TRY(saveTimed(**indexed, fields, operation, indexedSaves));
-        TRY(saveTimed(**unindexed, fields, operation, unindexedSaves));
+        TRY(saveTimed(**indexedStore, fields, operation, indexedSaves));
+        TRY(saveTimed(**unindexedStore, fields, operation, unindexedSaves));
         timer.start();
         TRY((*store)->addEntry(fields));
         saves.add(elapsedMs(timer));

@@ -180,13 +180,13 @@ Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
         const auto load = generateLoad({static_cast<quint16>(server.url().port())}, connections,
                                        requestsFor(samples, {*headers}));
         const auto echoLoad = loadWithoutStorage(samples);
-        const auto written = writeInBatches(*rows, samples);
-        if (!load || !echoLoad || !written)
-            return !load ? load.error() : !echoLoad ? echoLoad.error() : written.error();
+        const auto writeTime = writeInBatches(*rows, samples);
+        if (!load || !echoLoad || !writeTime)
+            return !load ? load.error() : !echoLoad ? echoLoad.error() : writeTime.error();
         loads.add(load->milliseconds);
         latencies = load->requests;
         withoutStorage.add(echoLoad->milliseconds);
-        baselineWrites.add(*written);
+        baselineWrites.add(*writeTime);
         memoryAfterLastRound = residentMegabytes(server.processId());
         if (round == 0)
             memoryAfterFirstRound = memoryAfterLastRound;
@@ -257,8 +257,8 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
     PostgresqlServer postgresql;
     const QString database = postgresql.createDatabase();
     ServerProcess server(database);
-    ServerProcess other(database);
-    if (!server.addAccount(sampleUsername, samplePassword) || !server.start() || !other.start())
+    ServerProcess otherServer(database);
+    if (!server.addAccount(sampleUsername, samplePassword) || !server.start() || !otherServer.start())
         return serverStartError;
     TRY_ASSIGN(const auto headers, signIn(server.url()));
     const auto send = [](const ServerProcess &target, const QList<QByteArray> &requests, int parallel = 1) {
@@ -272,7 +272,7 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
         server::RawClient reader(server.url());
         reader.send(longPoll);
         reader.waitForInput(300); // lets the server register the long poll
-        TRY(send(other, {write}));
+        TRY(send(otherServer, {write}));
         QElapsedTimer timer;
         timer.start();
         const auto page = decodeChangePage(reader.receive().body);
@@ -288,8 +288,8 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
     TRY(send(server, QList<QByteArray>(1000, writes.first()), 16));
     const auto amongPolls = send(server, {server::get("/v1/changes", headers)});
     for (int i = 0; i < 100; ++i)
-        idleClients.emplace_back(other.url()).send("GET / HT");
-    const auto amongStalled = send(other, QList<QByteArray>(200, server::get("/livez")));
+        idleClients.emplace_back(otherServer.url()).send("GET / HT");
+    const auto amongStalled = send(otherServer, QList<QByteArray>(200, server::get("/livez")));
     if (!amongPolls || !amongStalled)
         return amongPolls ? amongStalled.error() : amongPolls.error();
     return QList<ReportRow>{

@@ -30,11 +30,11 @@ Result<Durations> insertInBatches(Connection &connection, AccountId account, qin
     TRY(executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288")));
     Durations durations;
     for (qint64 first = 1; first <= count; first += fillBatchSize) {
-        const qint64 last = std::min(first + fillBatchSize - 1, count);
+        const qint64 lastInBatch = std::min(first + fillBatchSize - 1, count);
         QElapsedTimer timer;
         timer.start();
         TRY_ASSIGN(auto transaction, Transaction::begin(connection));
-        TRY(executeUpdate(connection, sql, account, first, last, extraValues...));
+        TRY(executeUpdate(connection, sql, account, first, lastInBatch, extraValues...));
         TRY(transaction.commit());
         durations.add(elapsedMs(timer));
     }
@@ -117,8 +117,8 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
 Result<void> fillEntries(const QString &databasePath, qint64 count)
 {
     return fillStore(databasePath, [count](Connection &connection, AccountId account) -> Result<void> {
-        const auto filled = fillEntries(connection, account, count);
-        return filled ? Result<void>() : filled.error();
+        const auto fillResult = fillEntries(connection, account, count);
+        return fillResult ? Result<void>() : fillResult.error();
     });
 }
 

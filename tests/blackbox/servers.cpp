@@ -62,10 +62,10 @@ int main(int argc, char **argv)
                      options + QStringList{QStringLiteral("--registration"), QStringLiteral("open")});
 
     QTcpServer proxy;
-    std::size_t next = 0;
+    std::size_t nextServerIndex = 0;
     QObject::connect(&proxy, &QTcpServer::newConnection, &proxy, [&] {
         while (QTcpSocket *client = proxy.nextPendingConnection())
-            connectTo(servers[next++ % servers.size()]->url(), client);
+            connectTo(servers[nextServerIndex++ % servers.size()]->url(), client);
     });
     proxy.listen(QHostAddress::LocalHost);
     const TerminationSignals signals;

@@ -18,8 +18,8 @@ QByteArray fingerprintOf(const EntryRequest &request)
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray body(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
-    const Decoded<EntryRequest> decoded = decodeCreateEntry(body);
-    const auto *request = std::get_if<EntryRequest>(&decoded);
+    const Decoded<EntryRequest> decodedRequest = decodeCreateEntry(body);
+    const auto *request = std::get_if<EntryRequest>(&decodedRequest);
     if (request == nullptr)
         return 0;
     const Decoded<EntryRequest> roundTrip =

@@ -137,8 +137,8 @@ void TestAccountLifecycle::r16_accountIsScopedToServer()
     QVERIFY(otherServer.addAccount(ana, QString::fromLatin1(anaPassword)) && otherServer.start());
     QVERIFY(succeeded(run("sign-out")));
     QVERIFY(succeeded(signIn(m_system->client, otherServer, ana, anaPassword)));
-    const ProcessResult synced = m_system->sync({QStringLiteral("--json")});
-    QVERIFY(succeeded(synced));
+    const ProcessResult syncResult = m_system->sync({QStringLiteral("--json")});
+    QVERIFY(succeeded(syncResult));
     QVERIFY(
         run("list", {QStringLiteral("--json")}).json().value(QLatin1String("entries")).toArray().isEmpty());
     QCOMPARE(run("status", {QStringLiteral("--json")}).json().value(QLatin1String("kept")).toArray().size(),
@@ -186,11 +186,11 @@ void TestAccountLifecycle::r19_secretsAreNotLoggedOrStored()
     // Logging was enabled.
     QVERIFY2(output.contains("\"daybook.server\"") && output.contains("daybook.sync:"), output);
 
-    QByteArray stored; // The database contains notes, but no passwords or tokens.
+    QByteArray databaseBytes; // The database contains notes, but no passwords or tokens.
     for (const char *suffix : {"", "-wal"})
-        stored += fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
-                               QLatin1String(suffix));
-    QVERIFY(stored.contains("unspeakable-note"));
+        databaseBytes += fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
+                                      QLatin1String(suffix));
+    QVERIFY(databaseBytes.contains("unspeakable-note"));
     QVERIFY(!output.contains("unspeakable-note"));
     QByteArrayList secrets = {anaPassword, "not the right password"};
     const QJsonObject session = m_system->client.storedSession();
@@ -199,15 +199,18 @@ void TestAccountLifecycle::r19_secretsAreNotLoggedOrStored()
     for (const QByteArray &secret : std::as_const(secrets)) {
         QVERIFY(secret.size() > 10);
         QVERIFY(!output.contains(secret));
-        QVERIFY(!stored.contains(secret));
+        QVERIFY(!databaseBytes.contains(secret));
     }
-    constexpr auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
+    constexpr auto nonOwnerPermissions =
+        QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
     for (const QString &folder :
          {m_system->client.dataFolder(), m_system->path(QStringLiteral("client/home/config"))}) {
         for (QDirIterator files(folder, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
             const QString path = files.next();
-            const bool isInPrivateFolder = !(QFileInfo(QFileInfo(path).path()).permissions() & others);
-            QVERIFY2(isInPrivateFolder || !(QFile::permissions(path) & others), qPrintable(path));
+            const bool isInPrivateFolder =
+                !(QFileInfo(QFileInfo(path).path()).permissions() & nonOwnerPermissions);
+            QVERIFY2(isInPrivateFolder || !(QFile::permissions(path) & nonOwnerPermissions),
+                     qPrintable(path));
         }
     }
 }
@@ -236,8 +239,8 @@ void TestAccountLifecycle::r21_copiedFolderSyncsWithoutDuplicates()
         QCOMPARE(entry.version, 1);
     for (const Installation *device : {&std::as_const(m_system->client), &copy}) {
         QVERIFY(succeeded(device->runCli(sync)));
-        const ProcessResult listed = device->runCli({QStringLiteral("list"), QStringLiteral("--json")});
-        QCOMPARE(listed.json().value(QLatin1String("entries")).toArray().size(), 13);
+        const ProcessResult listResult = device->runCli({QStringLiteral("list"), QStringLiteral("--json")});
+        QCOMPARE(listResult.json().value(QLatin1String("entries")).toArray().size(), 13);
     }
     QVERIFY(succeeded(copy.runCli({QStringLiteral("verify")})));
 }
@@ -269,12 +272,12 @@ void TestAccountLifecycle::restoredFolderCatchesUp()
 {
     const QStringList ids = addEntries(3);
     QVERIFY(succeeded(m_system->sync()));
-    const QString unsent = m_system->addEntry(QStringLiteral("4"));
+    const QString unsentEntryId = m_system->addEntry(QStringLiteral("4"));
     const QString backup = m_system->path(QStringLiteral("backup"));
     copyFolder(m_system->client.dataFolder(), backup);
     QVERIFY(succeeded(run("edit", {ids[0], QStringLiteral("--value"), QStringLiteral("71")})));
     QVERIFY(succeeded(run("delete", {ids[1]})));
-    const QString later = m_system->addEntry(QStringLiteral("5"));
+    const QString laterEntryId = m_system->addEntry(QStringLiteral("5"));
     QVERIFY(succeeded(m_system->sync()));
     const auto onServer = m_system->serverEntries();
 
@@ -283,12 +286,13 @@ void TestAccountLifecycle::restoredFolderCatchesUp()
     QVERIFY(succeeded(m_system->sync()));
     QCOMPARE(m_system->serverEntries(), onServer);
     QHash<QString, double> localValues;
-    const QJsonArray listed =
+    const QJsonArray listedEntries =
         run("list", {QStringLiteral("--json")}).json().value(QLatin1String("entries")).toArray();
-    for (const auto &entry : listed)
+    for (const auto &entry : listedEntries)
         localValues.insert(stringField(entry, "clientEntryId"),
                            entry.toObject().value(QLatin1String("value")).toDouble());
-    const QHash<QString, double> expected = {{ids[0], 71}, {ids[2], 3}, {unsent, 4}, {later, 5}};
+    const QHash<QString, double> expected = {
+        {ids[0], 71}, {ids[2], 3}, {unsentEntryId, 4}, {laterEntryId, 5}};
     QCOMPARE(localValues, expected);
 }
 
@@ -297,13 +301,13 @@ void TestAccountLifecycle::signOutSyncsFirst()
     const QStringList ids = addEntries(2);
     const QStringList syncFirst = {QStringLiteral("--sync-first"), QStringLiteral("--json")};
     m_system->server.kill();
-    const ProcessResult failed = run("sign-out", syncFirst);
-    QCOMPARE(failed.exitCode, 3);
-    QVERIFY2(failed.errorOutput.contains("ana stays signed in"), failed.description());
+    const ProcessResult failedSignOut = run("sign-out", syncFirst);
+    QCOMPARE(failedSignOut.exitCode, 3);
+    QVERIFY2(failedSignOut.errorOutput.contains("ana stays signed in"), failedSignOut.description());
     QVERIFY(m_system->server.start());
-    const ProcessResult done = run("sign-out", syncFirst);
-    QVERIFY(succeeded(done));
-    QCOMPARE(done.json().value(QLatin1String("unsynced")).toInt(-1), 0);
+    const ProcessResult successfulSignOut = run("sign-out", syncFirst);
+    QVERIFY(succeeded(successfulSignOut));
+    QCOMPARE(successfulSignOut.json().value(QLatin1String("unsynced")).toInt(-1), 0);
     QCOMPARE(m_system->serverEntries().size(), ids.size());
     QCOMPARE(m_system->sync().exitCode, 5);
 }
@@ -319,15 +323,16 @@ void TestAccountLifecycle::signOutExportsAndDiscards_data()
 void TestAccountLifecycle::signOutExportsAndDiscards()
 {
     QFETCH(QString, name);
-    const QString synced = m_system->addEntry(QStringLiteral("1"));
+    const QString syncedEntryId = m_system->addEntry(QStringLiteral("1"));
     QVERIFY(succeeded(m_system->sync()));
-    QVERIFY(succeeded(run("delete", {synced})));
-    const QString added = m_system
-                              ->add(QStringLiteral("72.4"),
-                                    {QStringLiteral("--note"), QStringLiteral("so \"long\",\nand thanks")})
-                              .json()
-                              .value(QLatin1String("clientEntryId"))
-                              .toString();
+    QVERIFY(succeeded(run("delete", {syncedEntryId})));
+    const QString addedEntryId =
+        m_system
+            ->add(QStringLiteral("72.4"),
+                  {QStringLiteral("--note"), QStringLiteral("so \"long\",\nand thanks")})
+            .json()
+            .value(QLatin1String("clientEntryId"))
+            .toString();
     const QString path = m_system->path(name);
     const ProcessResult signOut =
         name.isEmpty() ? run("sign-out", {QStringLiteral("--discard"), QStringLiteral("--yes")})
@@ -340,8 +345,8 @@ void TestAccountLifecycle::signOutExportsAndDiscards()
                      .contains("and thanks"));
     if (!name.isEmpty()) {
         const QByteArray text = fileContents(path);
-        QVERIFY2(text.contains(added.toLatin1()) && text.contains("72.4") && text.contains("deleted") &&
-                     text.contains(synced.toLatin1()),
+        QVERIFY2(text.contains(addedEntryId.toLatin1()) && text.contains("72.4") &&
+                     text.contains("deleted") && text.contains(syncedEntryId.toLatin1()),
                  text);
         const QByteArray note =
             name.endsWith(QLatin1String("csv")) ? "\"so \"\"long\"\",\nand thanks\"" : R"(so \"long\",\nand)";
@@ -350,9 +355,9 @@ void TestAccountLifecycle::signOutExportsAndDiscards()
     }
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     QVERIFY(succeeded(m_system->sync()));
-    const QHash<QString, SystemFixture::ServerEntry> expected = {{synced, {1000, 1, false}}};
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{syncedEntryId, {1000, 1, false}}};
     QCOMPARE(m_system->serverEntries(), expected);
-    QCOMPARE(m_system->syncState(synced), QStringLiteral("synced"));
+    QCOMPARE(m_system->syncState(syncedEntryId), QStringLiteral("synced"));
 }
 
 void TestAccountLifecycle::failedExportDiscardsNothing()
@@ -371,15 +376,15 @@ void TestAccountLifecycle::exportKeepsExistingFile()
     const QStringList toFile = {QStringLiteral("--export"), m_system->path(QStringLiteral("left.csv"))};
     const QString first = m_system->addEntry(QStringLiteral("1"));
     QVERIFY(succeeded(run("sign-out", toFile)));
-    const QByteArray exported = fileContents(toFile.last());
-    QVERIFY2(exported.contains(first.toLatin1()), exported);
+    const QByteArray exportedBytes = fileContents(toFile.last());
+    QVERIFY2(exportedBytes.contains(first.toLatin1()), exportedBytes);
 
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     const QString second = m_system->addEntry(QStringLiteral("2"));
     const ProcessResult signOut = run("sign-out", toFile);
     QVERIFY2(signOut.exitCode == 2 && signOut.errorOutput.contains("left.csv already exists"),
              signOut.description());
-    QCOMPARE(fileContents(toFile.last()), exported);
+    QCOMPARE(fileContents(toFile.last()), exportedBytes);
     QVERIFY(succeeded(m_system->sync())); // The account is still signed in.
     QCOMPARE(m_system->serverEntries().keys(), QStringList{second});
 }
@@ -462,40 +467,40 @@ void TestAccountLifecycle::usesSingularForms()
     const ProcessResult signInResult = m_system->signIn(ana, anaPassword);
     QVERIFY2(signInResult.output.contains("1 local entry is not in this account"),
              signInResult.description());
-    const ProcessResult adopted = run("adopt");
-    QVERIFY2(adopted.output.contains("Moved 1 entry into"), adopted.description());
+    const ProcessResult adoptResult = run("adopt");
+    QVERIFY2(adoptResult.output.contains("Moved 1 entry into"), adoptResult.description());
 }
 
 /// After the server removes the account, the user can still add entries and export them.
 void TestAccountLifecycle::keepsEntriesOfRemovedAccount()
 {
     const auto app = m_system->client.startApp();
-    const QString synced = m_system->addEntry(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m_system->serverEntries().contains(synced), timeoutMs);
+    const QString syncedEntryId = m_system->addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(m_system->serverEntries().contains(syncedEntryId), timeoutMs);
     QCOMPARE(m_system->server.run({QStringLiteral("account"), QStringLiteral("remove"),
                                    QStringLiteral("--username"), ana, QStringLiteral("--yes")}),
              0);
-    const QString unsent = m_system->addEntry(QStringLiteral("2"));
+    const QString unsentEntryId = m_system->addEntry(QStringLiteral("2"));
     const ProcessResult sync = m_system->sync();
     QVERIFY2(sync.exitCode == 5 && sync.errorOutput.contains("sign in again"), sync.description());
     QCOMPARE(m_system->signIn(ana, anaPassword).exitCode, 5);
-    QCOMPARE(m_system->syncState(synced), QStringLiteral("synced"));
-    QCOMPARE(m_system->syncState(unsent), QStringLiteral("waiting"));
+    QCOMPARE(m_system->syncState(syncedEntryId), QStringLiteral("synced"));
+    QCOMPARE(m_system->syncState(unsentEntryId), QStringLiteral("waiting"));
     QCOMPARE(m_system->syncState(m_system->addEntry(QStringLiteral("3"))), QStringLiteral("waiting"));
     app->terminate();
     QVERIFY(app->waitForFinished(timeoutMs));
 
     const QString path = m_system->path(QStringLiteral("left.csv"));
     QVERIFY(succeeded(run("sign-out", {QStringLiteral("--export"), path})));
-    QVERIFY(fileContents(path).contains(unsent.toLatin1()));
+    QVERIFY(fileContents(path).contains(unsentEntryId.toLatin1()));
 }
 
 /// The account is removed while it is signed out, and a new account reuses its user name.
 void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
 {
-    const QStringList synced = addEntries(2);
+    const QStringList syncedEntryIds = addEntries(2);
     QVERIFY(succeeded(m_system->sync()));
-    const QStringList unsynced = addEntries(3);
+    const QStringList unsyncedEntryIds = addEntries(3);
     QVERIFY(succeeded(run("sign-out")));
     const auto unsyncedAccounts = [this] {
         return run("status", {QStringLiteral("--json")}).json().value(QLatin1String("kept")).toArray();
@@ -523,35 +528,36 @@ void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
     const QString unsyncedExport = m_system->path(QStringLiteral("left.json"));
     QVERIFY(
         succeeded(run("sign-out", QStringList{QStringLiteral("--export"), unsyncedExport} + selectFormer)));
-    for (const QString &id : unsynced)
+    for (const QString &id : unsyncedEntryIds)
         QVERIFY(fileContents(unsyncedExport).contains(id.toLatin1()));
     QVERIFY(unsyncedAccounts().isEmpty());
 
     // The second import skips three known entries.
     for (const auto &[path, count] : {std::pair(unsyncedExport, 3), {fullExport, 2}}) {
-        const ProcessResult added = run("import", {path, QStringLiteral("--json")});
-        QVERIFY2(added.json().value(QLatin1String("added")).toInt() == count, added.description());
+        const ProcessResult importResult = run("import", {path, QStringLiteral("--json")});
+        QVERIFY2(importResult.json().value(QLatin1String("added")).toInt() == count,
+                 importResult.description());
     }
     QVERIFY(succeeded(m_system->sync())); // The new account is still signed in.
     const QStringList serverIds = m_system->serverEntries().keys();
     QCOMPARE(serverIds.size(), 5);
-    for (const QString &id : synced + unsynced) // Only the JSON export has ids.
-        QCOMPARE(serverIds.contains(id), unsynced.contains(id));
+    for (const QString &id : syncedEntryIds + unsyncedEntryIds) // Only the JSON export has ids.
+        QCOMPARE(serverIds.contains(id), unsyncedEntryIds.contains(id));
 }
 
 void TestAccountLifecycle::exportsUnsyncedEntriesWithoutServer()
 {
-    const QStringList unsynced = addEntries(2);
+    const QStringList unsyncedEntryIds = addEntries(2);
     QVERIFY(succeeded(run("sign-out")));
     m_system->server.kill();
     const QStringList selectAna = {QStringLiteral("--username"), ana};
-    const ProcessResult rejected = run("sign-out", selectAna);
-    QVERIFY2(rejected.exitCode == 2 && rejected.errorOutput.contains("already signed out"),
-             rejected.description());
+    const ProcessResult rejectedSignOut = run("sign-out", selectAna);
+    QVERIFY2(rejectedSignOut.exitCode == 2 && rejectedSignOut.errorOutput.contains("already signed out"),
+             rejectedSignOut.description());
     QCOMPARE(run("sign-out", {QStringLiteral("--username"), bob, QStringLiteral("--discard")}).exitCode, 2);
     const QString unsyncedExport = m_system->path(QStringLiteral("left.csv"));
     QVERIFY(succeeded(run("sign-out", selectAna + QStringList{QStringLiteral("--export"), unsyncedExport})));
-    for (const QString &id : unsynced)
+    for (const QString &id : unsyncedEntryIds)
         QVERIFY(fileContents(unsyncedExport).contains(id.toLatin1()));
     QVERIFY(!run("status").output.contains("ana"));
 }
@@ -563,10 +569,10 @@ void TestAccountLifecycle::discardRequiresConfirmation()
         return m_system->client.runCli({QStringLiteral("sign-out"), QStringLiteral("--discard")}, input);
     };
     for (const QByteArray &input : {QByteArray(), QByteArray("yes\n")}) {
-        const ProcessResult rejected = discard(input);
-        QVERIFY2(rejected.exitCode == 2 &&
-                     rejected.errorOutput.contains("2 pending, 0 rejected, 0 in conflict"),
-                 rejected.description());
+        const ProcessResult rejectedDiscard = discard(input);
+        QVERIFY2(rejectedDiscard.exitCode == 2 &&
+                     rejectedDiscard.errorOutput.contains("2 pending, 0 rejected, 0 in conflict"),
+                 rejectedDiscard.description());
     }
     const ProcessResult status = run("status");
     QVERIFY2(status.output.contains("account: ana"), status.description());

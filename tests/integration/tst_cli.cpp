@@ -123,28 +123,28 @@ void TestCli::addsEditsAndDeletes()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
-    const ProcessResult added =
+    const ProcessResult addResult =
         client.runCli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--category"),
                        QStringLiteral("Weight (kg)"), QStringLiteral("--at"),
                        QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
-    QVERIFY2(added.exitCode == 0, added.description());
-    const QString id = added.json().value(QLatin1String("clientEntryId")).toString();
-    QCOMPARE(added.json().value(QLatin1String("syncState")).toString(), QStringLiteral("local_only"));
-    QCOMPARE(added.json().value(QLatin1String("recordedAt")).toString(),
+    QVERIFY2(addResult.exitCode == 0, addResult.description());
+    const QString id = addResult.json().value(QLatin1String("clientEntryId")).toString();
+    QCOMPARE(addResult.json().value(QLatin1String("syncState")).toString(), QStringLiteral("local_only"));
+    QCOMPARE(addResult.json().value(QLatin1String("recordedAt")).toString(),
              QStringLiteral("2026-01-13T09:10:00+09:00"));
 
-    const ProcessResult edited = client.runCli({QStringLiteral("edit"), id, QStringLiteral("--note"),
-                                                QStringLiteral("after a run"), QStringLiteral("--json")});
-    QVERIFY2(edited.exitCode == 0, edited.description());
-    QCOMPARE(edited.json().value(QLatin1String("note")).toString(), QStringLiteral("after a run"));
-    QCOMPARE(edited.json().value(QLatin1String("value")).toDouble(), -70.25);
-    QCOMPARE(edited.json().value(QLatin1String("category")).toString(), QStringLiteral("Weight (kg)"));
+    const ProcessResult editResult = client.runCli({QStringLiteral("edit"), id, QStringLiteral("--note"),
+                                                    QStringLiteral("after a run"), QStringLiteral("--json")});
+    QVERIFY2(editResult.exitCode == 0, editResult.description());
+    QCOMPARE(editResult.json().value(QLatin1String("note")).toString(), QStringLiteral("after a run"));
+    QCOMPARE(editResult.json().value(QLatin1String("value")).toDouble(), -70.25);
+    QCOMPARE(editResult.json().value(QLatin1String("category")).toString(), QStringLiteral("Weight (kg)"));
 
     QCOMPARE(client.runCli({QStringLiteral("delete"), id}).exitCode, 0);
-    const ProcessResult listed = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
-    QVERIFY(listed.json().value(QLatin1String("entries")).toArray().isEmpty());
-    const ProcessResult verified = client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult listResult = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
+    QVERIFY(listResult.json().value(QLatin1String("entries")).toArray().isEmpty());
+    const ProcessResult verifyResult = client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void TestCli::preservesValuePrecision_data()
@@ -191,9 +191,9 @@ void TestCli::acceptsNegativeValuesInAnyPosition()
     for (const QJsonValue &entry : entries)
         QCOMPARE(entry.toObject().value(QLatin1String("value")).toDouble(), -5.0);
     const QString id = entries.first().toObject().value(QLatin1String("clientEntryId")).toString();
-    const ProcessResult edited =
+    const ProcessResult editResult =
         client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("-6.5")});
-    QVERIFY2(edited.exitCode == 0, edited.description());
+    QVERIFY2(editResult.exitCode == 0, editResult.description());
 }
 
 void TestCli::canonicalizesDataFolderPath()
@@ -242,8 +242,9 @@ void TestCli::filtersList()
 void TestCli::reportsUnusableDataFolder()
 {
     QTemporaryDir folder;
-    QFile blocked(folder.filePath(QStringLiteral("data"))); // A file occupies the path of the data folder.
-    QVERIFY(blocked.open(QIODevice::WriteOnly));
+    QFile blockingFile(
+        folder.filePath(QStringLiteral("data"))); // A file occupies the path of the data folder.
+    QVERIFY(blockingFile.open(QIODevice::WriteOnly));
     const ProcessResult result =
         Installation(folder.path()).runCli({QStringLiteral("add"), QStringLiteral("1")});
     QCOMPARE(result.exitCode, 1);
@@ -259,7 +260,7 @@ void TestCli::reportsFileSizeLimitAsDiskFull()
     QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
     ProcessResult result;
     {
-        const FullDisk full;
+        const FullDisk fullDisk;
         std::signal(SIGXFSZ, SIG_DFL); // The child inherits the default action, as from a shell.
         result = client.runCli({QStringLiteral("add"), QStringLiteral("2")});
     }
@@ -283,9 +284,9 @@ void TestCli::recoversCorruptDatabase()
     QCOMPARE(result.errorOutput.count('\n'), 1);
     QVERIFY(file.open(QIODevice::ReadOnly)); // The corrupt file is unchanged.
     QCOMPARE(file.readAll(), garbage);
-    const ProcessResult rescued = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});
-    QVERIFY2(rescued.exitCode == 0, rescued.description());
-    QVERIFY(QFile::exists(rescued.json().value(QStringLiteral("kept")).toString()));
+    const ProcessResult rescueResult = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});
+    QVERIFY2(rescueResult.exitCode == 0, rescueResult.description());
+    QVERIFY(QFile::exists(rescueResult.json().value(QStringLiteral("kept")).toString()));
     QCOMPARE(client.runCli({QStringLiteral("verify")}).exitCode, 0);
 }
 
@@ -309,10 +310,11 @@ void TestCli::verifyCountsViolations()
     QVERIFY2(text.exitCode == 6, text.description());
     const ProcessResult json = client.runCli({QStringLiteral("verify"), QStringLiteral("--json")});
     QVERIFY2(json.exitCode == 6, json.description());
-    const int found = json.json().value(QLatin1String("found")).toInt();
-    QVERIFY2(found >= 3, json.description());
-    QCOMPARE(json.json().value(QLatin1String("findings")).toArray().size(), found);
-    QVERIFY2(text.output.contains("violations: " + QByteArray::number(found) + '\n'), text.description());
+    const int violationCount = json.json().value(QLatin1String("found")).toInt();
+    QVERIFY2(violationCount >= 3, json.description());
+    QCOMPARE(json.json().value(QLatin1String("findings")).toArray().size(), violationCount);
+    QVERIFY2(text.output.contains("violations: " + QByteArray::number(violationCount) + '\n'),
+             text.description());
 }
 
 void TestCli::acceptsAndDocumentsAllFaults()

@@ -47,6 +47,23 @@ private Q_SLOTS:
         QTEST(result.json()["note"_L1].toString(), "note");
     }
 
+    void rejectsEmptyValue_data()
+    {
+        QTest::addColumn<QString>("option");
+        for (const char *option : {"--export", "--username", "--account-id", "--server", "--data"})
+            QTest::newRow(option + 2) << QString::fromLatin1(option);
+    }
+
+    /// Ignoring an empty value would discard changes without an export, or in the wrong account.
+    void rejectsEmptyValue()
+    {
+        QFETCH(QString, option);
+        const ProcessResult result =
+            m_client->runCli({u"sign-out"_s, u"--discard"_s, u"--yes"_s, option, u""_s});
+        QCOMPARE(result.exitCode, 2);
+        QVERIFY2(result.errorOutput.contains("Invalid " + option.toUtf8()), result.description());
+    }
+
     void everyCommandHasOwnHelp()
     {
         const QString overview = QString::fromUtf8(run(u"--help"_s).output);

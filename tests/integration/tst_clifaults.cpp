@@ -46,8 +46,8 @@ void TestCliFaults::init()
 
 void TestCliFaults::cleanup()
 {
-    const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = m_system->client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
     m_system.reset();
 }
 
@@ -117,22 +117,23 @@ void TestCliFaults::mixedFaultsCauseNoLossOrDuplicates()
 void TestCliFaults::reportsFaultHits()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
-    const ProcessResult lost = m_system->sync(fault("lose-reply,times=1") << QStringLiteral("--json"));
+    const ProcessResult lostResponseResult =
+        m_system->sync(fault("lose-reply,times=1") << QStringLiteral("--json"));
     const QString operation = stringField(m_system->operations(id)[0], "operationId");
-    QVERIFY2(lost.errorOutput.contains("fault: lose-reply hit POST /v1/entries, operation " +
-                                       operation.toLatin1() + "\n"),
-             lost.description());
-    const QJsonArray hits = lost.json().value(QLatin1String("faultHits")).toArray();
+    QVERIFY2(lostResponseResult.errorOutput.contains("fault: lose-reply hit POST /v1/entries, operation " +
+                                                     operation.toLatin1() + "\n"),
+             lostResponseResult.description());
+    const QJsonArray hits = lostResponseResult.json().value(QLatin1String("faultHits")).toArray();
     QCOMPARE(hits.size(), 1);
     QCOMPARE(stringField(hits[0], "fault"), QStringLiteral("lose-reply"));
     QCOMPARE(stringField(hits[0], "request"), QStringLiteral("POST /v1/entries"));
     QCOMPARE(stringField(hits[0], "operationId"), operation);
     QVERIFY(!stringField(hits[0], "at").isEmpty());
 
-    const ProcessResult synced = m_system->sync({QStringLiteral("--json")});
-    QVERIFY(synced.json().value(QLatin1String("faultHits")).toArray().isEmpty());
-    const QJsonValue difference = synced.json().value(QLatin1String("clockDifferenceSeconds"));
-    QVERIFY2(difference.isDouble() && qAbs(difference.toDouble()) < 3, synced.description());
+    const ProcessResult syncResult = m_system->sync({QStringLiteral("--json")});
+    QVERIFY(syncResult.json().value(QLatin1String("faultHits")).toArray().isEmpty());
+    const QJsonValue difference = syncResult.json().value(QLatin1String("clockDifferenceSeconds"));
+    QVERIFY2(difference.isDouble() && qAbs(difference.toDouble()) < 3, syncResult.description());
 }
 
 void TestCliFaults::retriesRejectedChange()
@@ -166,10 +167,10 @@ void TestCliFaults::discardsRejectedChange()
     QCOMPARE(m_system->sync().exitCode, 0);
     QVERIFY(editValue(id, QStringLiteral("2")));
     QCOMPARE(m_system->sync(fault("status=422")).exitCode, 4);
-    const ProcessResult discarded =
+    const ProcessResult discardResult =
         m_system->client.runCli({QStringLiteral("discard"), id, QStringLiteral("--json")});
-    QVERIFY2(discarded.exitCode == 0, discarded.description());
-    QCOMPARE(discarded.json().value(QLatin1String("value")).toDouble(), 1.0);
+    QVERIFY2(discardResult.exitCode == 0, discardResult.description());
+    QCOMPARE(discardResult.json().value(QLatin1String("value")).toDouble(), 1.0);
     QCOMPARE(m_system->syncState(id), QStringLiteral("synced"));
     QCOMPARE(m_system->sync().exitCode, 0);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};
@@ -178,21 +179,21 @@ void TestCliFaults::discardsRejectedChange()
 
 void TestCliFaults::discardRevertsUnacknowledgedChanges()
 {
-    const QString synced = m_system->addEntry(QStringLiteral("1"));
+    const QString syncedEntryId = m_system->addEntry(QStringLiteral("1"));
     QCOMPARE(m_system->sync().exitCode, 0);
-    QVERIFY(editValue(synced, QStringLiteral("2")));
-    const QString arrived = m_system->addEntry(QStringLiteral("3"));
+    QVERIFY(editValue(syncedEntryId, QStringLiteral("2")));
+    const QString lostResponseEntryId = m_system->addEntry(QStringLiteral("3"));
     QCOMPARE(m_system->sync(fault("lose-reply")).exitCode, 3);
-    const QString lost = m_system->addEntry(QStringLiteral("4"));
+    const QString lostRequestEntryId = m_system->addEntry(QStringLiteral("4"));
     QCOMPARE(m_system->sync(fault("lose-request")).exitCode, 3);
-    for (const QString &id : {synced, arrived, lost})
+    for (const QString &id : {syncedEntryId, lostResponseEntryId, lostRequestEntryId})
         QCOMPARE(m_system->client.runCli({QStringLiteral("discard"), id}).exitCode, 0);
-    QVERIFY(m_system->operations(synced).last().toObject().value(QLatin1String("givenUp")).toBool());
+    QVERIFY(m_system->operations(syncedEntryId).last().toObject().value(QLatin1String("givenUp")).toBool());
     QCOMPARE(m_system->sync().exitCode, 0);
-    const QHash<QString, SystemFixture::ServerEntry> expected = {{synced, {1000, 3, false}},
-                                                                 {arrived, {0, 2, true}}};
+    const QHash<QString, SystemFixture::ServerEntry> expected = {{syncedEntryId, {1000, 3, false}},
+                                                                 {lostResponseEntryId, {0, 2, true}}};
     QCOMPARE(m_system->serverEntries(), expected);
-    QCOMPARE(m_system->syncState(synced), QStringLiteral("synced"));
+    QCOMPARE(m_system->syncState(syncedEntryId), QStringLiteral("synced"));
 }
 
 void TestCliFaults::resendsRejectedChange()

@@ -45,8 +45,8 @@ void TestCliSync::init()
 
 void TestCliSync::cleanup()
 {
-    const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = m_system->client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
     m_system.reset();
 }
 
@@ -54,14 +54,15 @@ void TestCliSync::replaysLostResponse()
 {
     const QString id = m_system->addEntry(QStringLiteral("120"));
     QCOMPARE(m_system->syncState(id), QStringLiteral("waiting"));
-    const ProcessResult lost = m_system->sync({QStringLiteral("--fault"), QStringLiteral("lose-reply")});
-    QVERIFY2(lost.exitCode == 3, lost.description());
+    const ProcessResult lostResponseResult =
+        m_system->sync({QStringLiteral("--fault"), QStringLiteral("lose-reply")});
+    QVERIFY2(lostResponseResult.exitCode == 3, lostResponseResult.description());
     QCOMPARE(m_system->syncState(id), QStringLiteral("awaiting_confirmation"));
     QCOMPARE(m_system->serverEntries().size(),
              1); // The server applied the operation, but the response was lost.
 
-    const ProcessResult synced = m_system->sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult syncResult = m_system->sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
     QCOMPARE(m_system->syncState(id), QStringLiteral("synced"));
     const QJsonArray operations = m_system->operations(id);
     QCOMPARE(operations.size(), 1);
@@ -107,9 +108,9 @@ void TestCliSync::captivePortalIsNoAcknowledgment()
 void TestCliSync::manualSyncSkipsBackoff()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
-    const ProcessResult blocked =
+    const ProcessResult retryAfterResult =
         m_system->sync({QStringLiteral("--fault"), QStringLiteral("status=503,retry-after=3000")});
-    QVERIFY2(blocked.exitCode == 3, blocked.description());
+    QVERIFY2(retryAfterResult.exitCode == 3, retryAfterResult.description());
     const ProcessResult status =
         m_system->client.runCli({QStringLiteral("status"), QStringLiteral("--json")});
     QVERIFY2(
@@ -149,49 +150,51 @@ void TestCliSync::rejectedEntryDoesNotBlockOthers()
                  .exitCode,
              4);
     QCOMPARE(m_system->serverEntries().size(), 8);
-    const QJsonArray rejected = m_system->client
-                                    .runCli({QStringLiteral("list"), QStringLiteral("--show"),
-                                             QStringLiteral("attention"), QStringLiteral("--json")})
-                                    .json()
-                                    .value(QLatin1String("entries"))
-                                    .toArray();
-    QCOMPARE(rejected.size(), 2);
+    const QJsonArray rejectedEntries = m_system->client
+                                           .runCli({QStringLiteral("list"), QStringLiteral("--show"),
+                                                    QStringLiteral("attention"), QStringLiteral("--json")})
+                                           .json()
+                                           .value(QLatin1String("entries"))
+                                           .toArray();
+    QCOMPARE(rejectedEntries.size(), 2);
 }
 
 void TestCliSync::proxyErrorForOldestEntryDoesNotEndSync()
 {
-    const Installation other(m_system->path(QStringLiteral("other")));
-    QVERIFY(m_system->signInOn(other));
+    const Installation otherInstallation(m_system->path(QStringLiteral("other")));
+    QVERIFY(m_system->signInOn(otherInstallation));
     const ProcessResult remote =
-        other.runCli({QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--json")});
-    QCOMPARE(other.runCli({QStringLiteral("sync")}).exitCode, 0);
+        otherInstallation.runCli({QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--json")});
+    QCOMPARE(otherInstallation.runCli({QStringLiteral("sync")}).exitCode, 0);
     m_system->addEntry(QStringLiteral("2"));
-    const QString newer = m_system->addEntry(QStringLiteral("3"));
+    const QString newerEntryId = m_system->addEntry(QStringLiteral("3"));
     m_system->sync({QStringLiteral("--fault"), QStringLiteral("status=502,times=1")});
-    QCOMPARE(m_system->syncState(newer), QStringLiteral("synced"));
+    QCOMPARE(m_system->syncState(newerEntryId), QStringLiteral("synced"));
     QCOMPARE(m_system->syncState(stringField(remote.json(), "clientEntryId")), QStringLiteral("synced"));
 }
 
 void TestCliSync::sendsEditsAndDeletionsInOrder()
 {
-    const QString kept = m_system->addEntry(QStringLiteral("1"));
-    const QString deleted = m_system->addEntry(QStringLiteral("2"));
+    const QString keptEntryId = m_system->addEntry(QStringLiteral("1"));
+    const QString deletedEntryId = m_system->addEntry(QStringLiteral("2"));
     QCOMPARE(m_system->sync().exitCode, 0);
+    QCOMPARE(
+        m_system->client
+            .runCli({QStringLiteral("edit"), keptEntryId, QStringLiteral("--value"), QStringLiteral("1.5")})
+            .exitCode,
+        0);
     QCOMPARE(m_system->client
-                 .runCli({QStringLiteral("edit"), kept, QStringLiteral("--value"), QStringLiteral("1.5")})
+                 .runCli({QStringLiteral("edit"), deletedEntryId, QStringLiteral("--value"),
+                          QStringLiteral("2.5")})
                  .exitCode,
              0);
-    QCOMPARE(m_system->client
-                 .runCli({QStringLiteral("edit"), deleted, QStringLiteral("--value"), QStringLiteral("2.5")})
-                 .exitCode,
-             0);
-    QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deleted}).exitCode, 0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deletedEntryId}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const auto onServer = m_system->serverEntries();
     const SystemFixture::ServerEntry expected{1500, 2, false};
-    QCOMPARE(onServer.value(kept), expected);
-    QVERIFY(onServer.value(deleted).deleted);
-    QCOMPARE(onServer.value(deleted).version, 2); // The deletion superseded the unsent edit.
+    QCOMPARE(onServer.value(keptEntryId), expected);
+    QVERIFY(onServer.value(deletedEntryId).deleted);
+    QCOMPARE(onServer.value(deletedEntryId).version, 2); // The deletion superseded the unsent edit.
 }
 
 void TestCliSync::coalescesUnsentChanges()
@@ -203,8 +206,8 @@ void TestCliSync::coalescesUnsentChanges()
                 .runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QString::fromLatin1(value)})
                 .exitCode,
             0);
-    const QString deleted = m_system->addEntry(QStringLiteral("9"));
-    QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deleted}).exitCode, 0);
+    const QString deletedEntryId = m_system->addEntry(QStringLiteral("9"));
+    QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deletedEntryId}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {4000, 1, false}}};
     QCOMPARE(m_system->serverEntries(), expected);
@@ -278,8 +281,9 @@ void TestCliSync::concurrentSyncsSendOnce()
     QVERIFY(second->waitForFinished(60'000));
     QCOMPARE(m_system->sync().exitCode, 0); // Each process may have exited while the other was still sending.
     QCOMPARE(m_system->serverEntries().size(), count);
-    const ProcessResult listed = m_system->client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
-    for (const QJsonValue &entry : listed.json().value(QLatin1String("entries")).toArray())
+    const ProcessResult listResult =
+        m_system->client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
+    for (const QJsonValue &entry : listResult.json().value(QLatin1String("entries")).toArray())
         QCOMPARE(operationAttempts(m_system->operations(stringField(entry, "clientEntryId")), 0).size(), 1);
 }
 

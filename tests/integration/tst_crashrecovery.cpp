@@ -97,8 +97,8 @@ void addRows(const FailpointCases<Expectation> &points, const char *columnName)
 void crash(SystemFixture &fixture, Failpoint point, const QStringList &command, const QByteArray &input = {})
 {
     fixture.client.setEnvironment(crashAt, QString::fromLatin1(failpointName(point)));
-    const ProcessResult crashed = fixture.client.runCli(command, input);
-    QVERIFY2(crashed.exitCode == failpointExitCode, crashed.description());
+    const ProcessResult crashResult = fixture.client.runCli(command, input);
+    QVERIFY2(crashResult.exitCode == failpointExitCode, crashResult.description());
     fixture.client.unsetEnvironment(crashAt);
 }
 
@@ -110,14 +110,14 @@ void restartServer(SystemFixture &fixture, const QString &variable, const QStrin
 
 void verify(const SystemFixture &fixture)
 {
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void syncAll(const SystemFixture &fixture)
 {
-    const ProcessResult synced = fixture.sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult syncResult = fixture.sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
     verify(fixture);
 }
 
@@ -278,8 +278,8 @@ void TestCrashRecovery::recoversFromServerCrash()
     QCOMPARE(fixture.server.terminate(), 0);
     restartServer(fixture, crashAt, QString::fromLatin1(failpointName(point)));
     const QString id = fixture.addEntry(QStringLiteral("1"));
-    const ProcessResult interrupted = fixture.sync();
-    QVERIFY2(interrupted.exitCode == 3, interrupted.description());
+    const ProcessResult interruptedSync = fixture.sync();
+    QVERIFY2(interruptedSync.exitCode == 3, interruptedSync.description());
     QCOMPARE(fixture.server.waitForExit(), failpointExitCode);
     restartServer(fixture, crashAt, {});
     QCOMPARE(fixture.serverEntries().size(), durable ? 1 : 0);
@@ -312,10 +312,10 @@ void TestCrashRecovery::recoversFromServerCrashDuringPurge()
 
 void TestCrashRecovery::coversEveryFailpoint()
 {
-    std::vector<Failpoint> tested = {supersedeFailpoint, purgeFailpoint, serverPurgeFailpoint};
-    const auto add = [&tested](const auto &points) {
+    std::vector<Failpoint> testedFailpoints = {supersedeFailpoint, purgeFailpoint, serverPurgeFailpoint};
+    const auto add = [&testedFailpoints](const auto &points) {
         for (const auto &[point, expectation] : points)
-            tested.push_back(point);
+            testedFailpoints.push_back(point);
     };
     add(saveFailpoints);
     add(pushFailpoints);
@@ -325,7 +325,8 @@ void TestCrashRecovery::coversEveryFailpoint()
     add(serverFailpoints);
     for (int i = 0; failpointName(static_cast<Failpoint>(i)) != nullptr; ++i) {
         const auto point = static_cast<Failpoint>(i);
-        QVERIFY2(std::find(tested.begin(), tested.end(), point) != tested.end(), failpointName(point));
+        QVERIFY2(std::find(testedFailpoints.begin(), testedFailpoints.end(), point) != testedFailpoints.end(),
+                 failpointName(point));
     }
 }
 

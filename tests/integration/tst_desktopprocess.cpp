@@ -43,8 +43,8 @@ void TestDesktopProcess::completesGuidedTour()
     QVERIFY2(output.contains(screenshot.toUtf8()), output);
     QVERIFY(QImage(screenshot).width() >= 640);
     QCOMPARE(fixture.serverEntries().size(), 3);
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void TestDesktopProcess::syncsEntriesAddedByCli()
@@ -55,10 +55,10 @@ void TestDesktopProcess::syncsEntriesAddedByCli()
     QVERIFY(app->waitForStarted());
     const QString id = fixture.addEntry(QStringLiteral("1"));
     QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs);
-    const QString another =
+    const QString secondEntryId =
         // The application is running now, so this entry requires a notification.
         fixture.addEntry(QStringLiteral("2"));
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(another), timeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(secondEntryId), timeoutMs);
     app->terminate();
     app->waitForFinished(timeoutMs);
 }
@@ -126,8 +126,8 @@ void TestDesktopProcess::exitsWithPendingOperations()
     QTRY_VERIFY_WITH_TIMEOUT(!operationAttempts(fixture.operations(first), 0).isEmpty(), timeoutMs);
     app->terminate();
     QVERIFY(app->waitForFinished(testTimeoutMs)); // Shutdown does not wait for the network.
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void TestDesktopProcess::releasesLeasesOnSigterm()
@@ -135,8 +135,8 @@ void TestDesktopProcess::releasesLeasesOnSigterm()
     SystemFixture fixture;
     QVERIFY(fixture.isReady());
     const auto app = fixture.client.startApp();
-    const QString synced = fixture.addEntry(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(synced), timeoutMs);
+    const QString syncedEntryId = fixture.addEntry(QStringLiteral("1"));
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(syncedEntryId), timeoutMs);
     fixture.server.suspend();
     const QString id = fixture.addEntry(QStringLiteral("2"));
     QTRY_COMPARE_WITH_TIMEOUT(fixture.syncState(id), QStringLiteral("sending"), timeoutMs);
@@ -175,9 +175,9 @@ void TestDesktopProcess::rejectsInvalidInput()
     QTemporaryDir folder;
     const Installation client(folder.filePath(QStringLiteral("client")));
     QVERIFY(QDir().mkpath(folder.filePath(QStringLiteral("client"))));
-    QFile blocked(client.dataFolder());
+    QFile blockingFile(client.dataFolder());
     if (blockFolder)
-        QVERIFY(blocked.open(QIODevice::WriteOnly));
+        QVERIFY(blockingFile.open(QIODevice::WriteOnly));
     const auto app = client.startApp(arguments);
     QVERIFY(app->waitForFinished(timeoutMs));
     QCOMPARE(app->exitCode(), exitCode);

@@ -51,11 +51,11 @@ void TestKill::entriesSurviveKillsDuringRequests()
     }
     fixture.server.resume();
     fixture.client.setClockOffset(std::chrono::seconds(100)); // Expire the leases of the killed processes.
-    const ProcessResult synced = fixture.sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult syncResult = fixture.sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
     QCOMPARE(fixture.serverEntries(), expected);
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void TestKill::killAfter(QProcess &program, int maxDelayMs)
@@ -113,8 +113,8 @@ void TestKill::syncWithKills(SystemFixture &fixture, QProcess &program)
     } else {
         killAfter(program, 400);
     }
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
 }
 
 void TestKill::entriesSurviveRandomKills()
@@ -144,10 +144,10 @@ void TestKill::entriesSurviveRandomKills()
     }
 
     fixture.client.setClockOffset(offset + std::chrono::seconds(120));
-    const ProcessResult synced = fixture.sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
-    const ProcessResult verified = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult syncResult = fixture.sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
+    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
     QCOMPARE(listEntries(fixture).size(), entries);
     QSet<qint64> expected;
     for (int number = 1; number <= entries; ++number)

@@ -54,8 +54,8 @@ void TestMultiProcess::init()
 
 void TestMultiProcess::cleanup()
 {
-    const ProcessResult verified = m_system->client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verified.exitCode == 0, verified.description());
+    const ProcessResult verifyResult = m_system->client.runCli({QStringLiteral("verify")});
+    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
     m_system.reset();
 }
 
@@ -113,17 +113,17 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
     const QStringList faults = {QStringLiteral("latency=1"), QStringLiteral("lose-reply"),
                                 QStringLiteral("status=422"), QStringLiteral("status=500")};
     QStringList ids;
-    std::vector<std::unique_ptr<QProcess>> stopped;
+    std::vector<std::unique_ptr<QProcess>> stoppedProcesses;
     for (const QString &fault : faults) {
         ids += m_system->addEntry(QStringLiteral("70"));
         // Delay the response, so that the process is stopped before it arrives.
-        stopped.push_back(m_system->client.startCli({QStringLiteral("sync"), faultOption,
-                                                     QStringLiteral("latency=%1").arg(testSize(4000, 8000)),
-                                                     faultOption, fault}));
+        stoppedProcesses.push_back(m_system->client.startCli(
+            {QStringLiteral("sync"), faultOption, QStringLiteral("latency=%1").arg(testSize(4000, 8000)),
+             faultOption, fault}));
         const bool reachesServer = !fault.startsWith(QLatin1String("status"));
         QTRY_COMPARE_WITH_TIMEOUT(m_system->syncState(ids.last()), QStringLiteral("sending"), timeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_system->serverEntries().contains(ids.last()), reachesServer, timeoutMs);
-        sendSignal(*stopped.back(), SIGSTOP);
+        sendSignal(*stoppedProcesses.back(), SIGSTOP);
     }
     QCOMPARE(m_system->sync().exitCode, 3); // The leases are still valid.
     for (const QString &id : ids) {
@@ -131,10 +131,10 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
         QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
     }
     m_system->client.setClockOffset(afterLeaseExpiry);
-    const ProcessResult synced = m_system->sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult syncResult = m_system->sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
 
-    for (const auto &program : stopped) {
+    for (const auto &program : stoppedProcesses) {
         sendSignal(*program, SIGCONT);
         QVERIFY(program->waitForFinished(timeoutMs));
         QCOMPARE(program->exitCode(), 0);
@@ -199,15 +199,15 @@ void TestMultiProcess::lastMutationWinsDuringConcurrentSync()
             QCOMPARE(run("delete", id).exitCode, 0);
             expectedValues[id] = 0;
         } else {
-            const ProcessResult edited = run("edit", id, {valueOption, QString::number(value)});
-            QVERIFY2(edited.exitCode == 0, edited.description());
+            const ProcessResult editResult = run("edit", id, {valueOption, QString::number(value)});
+            QVERIFY2(editResult.exitCode == 0, editResult.description());
             expectedValues[id] = value;
         }
     }
     app->terminate();
     QVERIFY(app->waitForFinished(timeoutMs) && (sync->waitForFinished(timeoutMs)));
-    const ProcessResult synced = m_system->sync();
-    QVERIFY2(synced.exitCode == 0, synced.description());
+    const ProcessResult syncResult = m_system->sync();
+    QVERIFY2(syncResult.exitCode == 0, syncResult.description());
     const auto onServer = m_system->serverEntries();
     for (auto it = expectedValues.cbegin(); it != expectedValues.cend(); ++it) {
         const SystemFixture::ServerEntry entry = onServer.value(it.key());

@@ -69,13 +69,13 @@ WriteResult writeInOrder(const ServerCluster &servers, const TestUser &user, int
 /// Several processes start simultaneously on an empty database, as in a first deployment.
 void TestServerCluster::concurrentStartsCreateSchemaOnce()
 {
-    const QString empty = m_servers.postgresql.createDatabase();
+    const QString emptyDatabase = m_servers.postgresql.createDatabase();
     std::array<QProcess, 4> programs;
     int number = 0;
     for (QProcess &program : programs)
         program.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
                       {QStringLiteral("account"), QStringLiteral("add"), QStringLiteral("--username"),
-                       QStringLiteral("user%1").arg(++number), QStringLiteral("--database"), empty});
+                       QStringLiteral("user%1").arg(++number), QStringLiteral("--database"), emptyDatabase});
     for (QProcess &program : programs) {
         program.write("a long password\n");
         QVERIFY(program.waitForBytesWritten(timeoutMs));
@@ -84,7 +84,7 @@ void TestServerCluster::concurrentStartsCreateSchemaOnce()
         QVERIFY(program.waitForFinished(timeoutMs));
         QVERIFY2(program.exitCode() == 0, program.readAllStandardError());
     }
-    QCOMPARE(ServerProcess(empty).run({QStringLiteral("check")}), 0);
+    QCOMPARE(ServerProcess(emptyDatabase).run({QStringLiteral("check")}), 0);
 }
 
 /// Reads the change feed from alternating processes while 50 clients write. No change may be missing or out
@@ -97,23 +97,24 @@ void TestServerCluster::changeFeedIsCompleteAndOrdered()
         futures[static_cast<std::size_t>(writer)] =
             std::async(std::launch::async, [&, writer] { return writeInOrder(m_servers, ann, writer); });
 
-    Entries seen;
-    std::array<qint64, writerCount> latest{};
-    latest.fill(-1);
+    Entries seenEntries;
+    std::array<qint64, writerCount> latestValues{};
+    latestValues.fill(-1);
     ChangePage page;
     const auto isLastValue = [](qint64 value) {
         return value % operationsPerWriter == operationsPerWriter - 1;
     };
-    for (int serverIndex = 0; !std::all_of(latest.begin(), latest.end(), isLastValue); ++serverIndex) {
+    for (int serverIndex = 0; !std::all_of(latestValues.begin(), latestValues.end(), isLastValue);
+         ++serverIndex) {
         page =
             m_servers.changes(serverIndex, ann, QStringLiteral("limit=20&wait=30&cursor=") + page.nextCursor);
         QVERIFY2(!page.changes.empty(), "the long poll timed out although changes remain");
         for (const auto &[entry, deleted] : page.changes) {
             const qint64 value = entry.fields.value.thousandths() / 1000;
-            qint64 &before = latest[static_cast<std::size_t>(value / operationsPerWriter)];
+            qint64 &before = latestValues[static_cast<std::size_t>(value / operationsPerWriter)];
             QVERIFY2(value > before, qPrintable(QStringLiteral("%1 after %2").arg(value).arg(before)));
             before = value;
-            seen.insert(entry.clientEntryId.toString(), {entry.version, value * 1000});
+            seenEntries.insert(entry.clientEntryId.toString(), {entry.version, value * 1000});
         }
     }
 
@@ -123,7 +124,7 @@ void TestServerCluster::changeFeedIsCompleteAndOrdered()
         QCOMPARE(result.error, QByteArray());
         expected.insert(result.entries);
     }
-    QCOMPARE(seen, expected);
+    QCOMPARE(seenEntries, expected);
     QCOMPARE(m_servers.fetchEntries(ann), expected);
 }
 

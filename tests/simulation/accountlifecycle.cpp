@@ -143,18 +143,18 @@ bool AccountLifecycle::exportUnsynced()
 bool AccountLifecycle::discardExported()
 {
     const UserName user = m_device.app->user;
-    const QList<Entry> exported = std::exchange(m_exported, {});
-    if (exported.isEmpty() || user != m_exportUser)
+    const QList<Entry> exportedEntries = std::exchange(m_exported, {});
+    if (exportedEntries.isEmpty() || user != m_exportUser)
         return false;
     const AccountId account = m_device.accountId(user);
     QHash<ClientEntryId, Entry> before;
-    for (const Entry &entry : exported)
+    for (const Entry &entry : exportedEntries)
         if (const auto current = openStore(account)->entry(entry.id))
             before.insert(entry.id, *current);
     const auto erase = unwrap(SecureErase::open(m_device.path(), account, m_device.clock, m_random));
-    run([&] { unwrap(erase->discard(exported)); });
+    run([&] { unwrap(erase->discard(exportedEntries)); });
     const auto store = openStore(account);
-    for (const Entry &exportedEntry : exported) {
+    for (const Entry &exportedEntry : exportedEntries) {
         if (!before.contains(exportedEntry.id))
             continue;
         const Entry previous = before.value(exportedEntry.id);

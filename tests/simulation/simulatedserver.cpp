@@ -139,8 +139,8 @@ void SimulatedServer::recoverFromCrash()
 
 TransportReply SimulatedServer::handleRequest(const TransportRequest &request)
 {
-    const server::ServerRequest converted = serverRequest(request);
-    const TransportReply reply = execute(converted);
+    const server::ServerRequest convertedRequest = serverRequest(request);
+    const TransportReply reply = execute(convertedRequest);
     const std::optional<Failpoint> crashedAt = m_crashedAt;
     if (crashedAt)
         recoverFromCrash();

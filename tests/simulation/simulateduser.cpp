@@ -102,10 +102,10 @@ bool SimulatedUser::add()
     const EntryFields fields = randomFields();
     std::optional<ClientEntryId> id;
     const bool isAdded = perform({{}, fields, true, false}, [&](EntryStore &entryStore) -> Result<void> {
-        const auto added = entryStore.addEntry(fields);
-        if (!added)
-            return added.error();
-        id = *added;
+        const auto addResult = entryStore.addEntry(fields);
+        if (!addResult)
+            return addResult.error();
+        id = *addResult;
         return {};
     });
     if (isAdded && visibleFields(store(), *id) != fields)
@@ -151,13 +151,13 @@ bool SimulatedUser::save(const Editor &editor)
     const EntryFields fields = modifyRandomField(editor.base);
     const auto entry = store().entry(editor.id);
     const EntryFields visible = entry && !entry->deleted ? entry->fields : editor.base;
-    const MergeResult merged = mergeFields(editor.base, fields, visible);
-    if (!merged.isConflictFree()) {
+    const MergeResult mergeResult = mergeFields(editor.base, fields, visible);
+    if (!mergeResult.isConflictFree()) {
         expectedEntries()[editor.id].isConcurrentlyEdited = true;
         if (entry->sync.state == SyncState::Synced && m_checker.isLatest(editor.id, visible))
             m_checker.recordRemoteValues(editor.id, editor.base, visible);
     }
-    return perform({editor.id, merged.fields, false, false}, [&](EntryStore &entryStore) {
+    return perform({editor.id, mergeResult.fields, false, false}, [&](EntryStore &entryStore) {
         return entryStore.editEntry({editor.id, editor.base, editor.baseVersion, fields});
     });
 }
@@ -303,8 +303,8 @@ EntryFields SimulatedUser::modifyRandomField(EntryFields fields)
 
 void SimulatedUser::verifyAfterRestart()
 {
-    const auto interrupted = m_interruptedActions.extract(m_device.app->user);
-    const ActionInfo action = interrupted ? interrupted.mapped() : ActionInfo();
+    const auto interruptedActionNode = m_interruptedActions.extract(m_device.app->user);
+    const ActionInfo action = interruptedActionNode ? interruptedActionNode.mapped() : ActionInfo();
     m_editor.reset();
     const auto visible = unwrap(store().entriesAfter({}, {}, 1'000'000));
     int createdCount = 0;

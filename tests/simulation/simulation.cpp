@@ -433,9 +433,10 @@ bool Simulation::writeFromExternalDevice()
     if (entries.empty())
         return false;
     // Prefer an entry that a user has just edited, to provoke conflicts.
-    const ClientEntryId &latest = randomNode().user->lastEntryId();
-    const auto match = std::find_if(entries.begin(), entries.end(),
-                                    [&](const ServerSideEntry &candidate) { return candidate.id == latest; });
+    const ClientEntryId &latestEntryId = randomNode().user->lastEntryId();
+    const auto match = std::find_if(entries.begin(), entries.end(), [&](const ServerSideEntry &candidate) {
+        return candidate.id == latestEntryId;
+    });
     const ServerSideEntry &entry =
         match != entries.end() ? *match
                                : entries[static_cast<size_t>(randomInt(static_cast<int>(entries.size())))];
@@ -658,12 +659,12 @@ QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id
             values += fieldValues(entry->fields);
         for (const Revision &revision : historyOf(device.connection(), account, id))
             values += fieldValues(revision.fields);
-        const auto purged = unwrap(selectAll(
+        const auto purgedFields = unwrap(selectAll(
             device.connection(),
             QStringLiteral("SELECT value, recorded_at, recorded_offset, category, note "
                            "FROM simulation_purged WHERE account_id = ? AND local_id = ?"),
             [](const Statement &row) { return readFields(row, 0); }, account, id));
-        for (const EntryFields &fields : purged)
+        for (const EntryFields &fields : purgedFields)
             values += fieldValues(fields);
     }
     return values;

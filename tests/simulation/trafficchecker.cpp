@@ -61,8 +61,8 @@ void TrafficChecker::recordDeviceRestore(const Device &device)
 void TrafficChecker::recordServerLoss(const ClientEntryId &id)
 {
     std::erase_if(m_executions, [&](const auto &execution) {
-        const std::optional<TrackedOperation> tracked = find(execution.first);
-        return !tracked || tracked->operation.entryId == id;
+        const std::optional<TrackedOperation> trackedOperation = find(execution.first);
+        return !trackedOperation || trackedOperation->operation.entryId == id;
     });
     m_lastExecuted.erase(id);
     m_remoteValues.erase(id);
@@ -74,20 +74,20 @@ void TrafficChecker::checkExecution(UserName user, const QByteArray &key)
     m_trace.log(QStringLiteral("the server executes ") + name);
     if (++m_executions[key] > 1)
         return m_trace.fail(QStringLiteral("operation %1 was executed twice").arg(name));
-    const std::optional<TrackedOperation> tracked = find(key);
-    if (!tracked)
+    const std::optional<TrackedOperation> trackedOperation = find(key);
+    if (!trackedOperation)
         return m_trace.fail(
             QStringLiteral("operation %1 was executed, but is in no device's queue").arg(name));
-    if (tracked->user != user)
+    if (trackedOperation->user != user)
         return m_trace.fail(QStringLiteral("operation %1 was executed for another account").arg(name));
-    const Operation &operation = tracked->operation;
+    const Operation &operation = trackedOperation->operation;
     // Sequence numbers are reused after a purge, so look the previous operation up again.
     const std::optional<TrackedOperation> previous =
         find(std::exchange(m_lastExecuted[operation.entryId], key));
-    const bool isSameQueue = previous && &previous->device == &tracked->device;
+    const bool isSameQueue = previous && &previous->device == &trackedOperation->device;
     if (isSameQueue && previous->operation.sequence >= operation.sequence)
         m_trace.fail(QStringLiteral("operation %1 was executed out of order").arg(name));
-    checkNoLostUpdate(*tracked);
+    checkNoLostUpdate(*trackedOperation);
 }
 
 /// Checks that the operation overwrites another device's value only if that value is in its merge base.
@@ -119,15 +119,15 @@ void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportR
                                int inFlightCount)
 {
     const QByteArray key = operation.header(header::idempotencyKey);
-    const std::optional<TrackedOperation> tracked = find(key);
-    if (!tracked)
+    const std::optional<TrackedOperation> trackedOperation = find(key);
+    if (!trackedOperation)
         return m_trace.fail(
             QStringLiteral("a request has the unknown operation ID %1").arg(QLatin1String(key)));
     m_trace.log(QStringLiteral("%1 sends %2, %3 %4")
                     .arg(processName(process), QLatin1String(key), QLatin1String(operation.method),
-                         tracked->operation.entryId.toString()));
+                         trackedOperation->operation.entryId.toString()));
     // A clock jump can expire a lease early. The resulting duplicate request is harmless.
-    if (inFlightCount > 1 && !tracked->device.wasClockSetRecently())
+    if (inFlightCount > 1 && !trackedOperation->device.wasClockSetRecently())
         m_trace.fail(QStringLiteral("operation %1 is in flight twice").arg(QLatin1String(key)));
 }
 
@@ -138,16 +138,16 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
         delivery.fault == NetworkFault::ForeignReply || delivery.fault == NetworkFault::GatewayError;
     std::vector<Operation> before;
     for (const OperationExchange &exchange : splitExchanges(delivery.request, delivery.reply)) {
-        const std::optional<TrackedOperation> tracked = find(exchange.key);
-        if (!tracked)
+        const std::optional<TrackedOperation> trackedOperation = find(exchange.key);
+        if (!trackedOperation)
             continue;
         const QString result = resultName({exchange.request, exchange.reply, delivery.fault});
         m_coverage.count(result);
         m_trace.log(QStringLiteral("%1 receives the result of %2: %3")
                         .arg(processName(process), QLatin1String(exchange.key), result));
         if (delivery.fault == NetworkFault::Rejection)
-            m_expectedState[tracked->user][tracked->operation.entryId].wasRejected = true;
-        before.push_back(tracked->operation);
+            m_expectedState[trackedOperation->user][trackedOperation->operation.entryId].wasRejected = true;
+        before.push_back(trackedOperation->operation);
     }
     handle();
     for (const Operation &operation : isForeign ? before : std::vector<Operation>()) {

@@ -25,7 +25,7 @@ public:
         bool respondEarly = false;     ///< Responds before the request is complete.
     };
 
-    /// Returns the step for a request. An alternative to a fixed script.
+    /// A callback that chooses the server's reaction to each request, instead of a fixed list of reactions.
     using Handler = std::function<Step(const QByteArray &request)>;
 
     explicit ScriptedServer(Handler handler) : ScriptedServer(QList{Step{}})

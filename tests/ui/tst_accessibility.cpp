@@ -77,18 +77,18 @@ bool isInSameTabStop(const QWidget *widget, const QWidget *reached)
 void checkTabOrder(const QWidget &window, QStringList &problems)
 {
     const QList<QWidget *> widgets = visibleIn<QWidget>(window);
-    QSet<const QWidget *> reached;
+    QSet<const QWidget *> reachedWidgets;
     for (qsizetype i = 0; i < widgets.size() && QApplication::focusWidget(); ++i) {
-        reached.insert(QApplication::focusWidget());
+        reachedWidgets.insert(QApplication::focusWidget());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
     for (const QWidget *widget : widgets) {
         const bool isControl = widget->focusPolicy() & Qt::TabFocus && widget->isEnabled() &&
                                !widget->focusProxy() &&
                                !widget->objectName().startsWith(QLatin1StringView("qt_"));
-        if (isControl && std::none_of(reached.begin(), reached.end(), [widget](const QWidget *other) {
-                return isInSameTabStop(widget, other);
-            }))
+        if (isControl &&
+            std::none_of(reachedWidgets.begin(), reachedWidgets.end(),
+                         [widget](const QWidget *other) { return isInSameTabStop(widget, other); }))
             problems << QStringLiteral("not reachable with Tab: ") + describeObject(widget) +
                             QAccessible::queryAccessibleInterface(const_cast<QWidget *>(widget))
                                 ->text(QAccessible::Name);
@@ -228,7 +228,7 @@ private Q_SLOTS:
             f.window.diagnostics().show();
             f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Label"), {}, {}}});
             f.window.diagnostics().setVerificationResult(
-                {false, QStringLiteral("Found"), {QStringLiteral("Rule 1")}});
+                {false, QStringLiteral("Found"), {QStringLiteral("Invariant 1")}});
         });
     }
 

@@ -77,7 +77,8 @@ public:
         viewState.queue.pending = viewState.queue.conflict = 99;
         viewState.queue.oldestQueuedAt = clock.now() - 5min;
         viewState.entryCounts = {9999, 999, 99};
-        viewState.causes = {{QStringLiteral("VALIDATION_FAILED"), 99}, {QStringLiteral("FORBIDDEN"), 900}};
+        viewState.failureGroups = {{QStringLiteral("VALIDATION_FAILED"), 99},
+                                   {QStringLiteral("FORBIDDEN"), 900}};
         viewState.nextAttemptAt = clock.now() + 30s;
         viewState.lastSyncedAt = clock.now();
         viewState.undo = {MutationKind::Delete, MutationKind::Delete};

@@ -17,12 +17,12 @@ namespace daybook {
 
 namespace {
 
-using Columns = EntryTableModel::Column;
+using Column = EntryTableModel::Column;
 
 constexpr std::array<int, EntryTableModel::ColumnCount> defaultColumnOrder = {
-    Columns::Day, Columns::Time, Columns::Value, Columns::Category, Columns::Note, Columns::Badge};
+    Column::Day, Column::Time, Column::Value, Column::Category, Column::Note, Column::Badge};
 
-constexpr std::array fittedColumns = {Columns::Day, Columns::Time, Columns::Value};
+constexpr std::array fittedColumns = {Column::Day, Column::Time, Column::Value};
 
 } // namespace
 
@@ -33,7 +33,7 @@ ColumnLayout::ColumnLayout(QTableView *table)
       m_order(defaultColumnOrder)
 {
     for (const int column : defaultColumnOrder) {
-        if (column == Columns::Value) // The value column cannot be hidden.
+        if (column == Column::Value) // The value column cannot be hidden.
             continue;
         auto *action = new QAction(columnTitle(static_cast<Column>(column)), this);
         action->setCheckable(true);
@@ -92,7 +92,7 @@ bool ColumnLayout::hasColumns() const
     return m_table->model() && m_table->model()->columnCount() == EntryTableModel::ColumnCount;
 }
 
-bool ColumnLayout::isEnabled(Column column) const
+bool ColumnLayout::isColumnShown(Column column) const
 {
     return std::all_of(
         m_visibilityActions.begin(), m_visibilityActions.end(),
@@ -106,7 +106,7 @@ QStringList ColumnLayout::saveState() const
         columns += QStringLiteral("%1 %2 %3")
                        .arg(column)
                        .arg(m_userWidths[static_cast<size_t>(column)])
-                       .arg(isEnabled(static_cast<Column>(column)) ? 1 : 0);
+                       .arg(isColumnShown(static_cast<Column>(column)) ? 1 : 0);
     return columns;
 }
 
@@ -166,7 +166,7 @@ void ColumnLayout::updateFontMetrics()
     m_badgeLabelWidth = 0;
     for (const QString &label : allBadgeLabels())
         m_badgeLabelWidth =
-            std::max(m_badgeLabelWidth, EntryDelegate::cellWidth(label, Columns::Badge, m_table->font()));
+            std::max(m_badgeLabelWidth, EntryDelegate::cellWidth(label, Column::Badge, m_table->font()));
     updateWidths();
 }
 
@@ -182,25 +182,25 @@ void ColumnLayout::updateWidths()
     const int digitWidth = m_table->fontMetrics().horizontalAdvance(QLatin1Char('0'));
     const int width = m_table->viewport()->width();
     const bool isNarrow = width < 68 * digitWidth;
-    const bool hasNote = isEnabled(Columns::Note) && !isNarrow;
+    const bool hasNote = isColumnShown(Column::Note) && !isNarrow;
     for (const int column : defaultColumnOrder)
-        m_table->setColumnHidden(column, !isEnabled(static_cast<Column>(column)));
-    m_table->setColumnHidden(Columns::Note, !hasNote);
+        m_table->setColumnHidden(column, !isColumnShown(static_cast<Column>(column)));
+    m_table->setColumnHidden(Column::Note, !hasNote);
     for (const auto column : fittedColumns) {
         const int contentWidth = m_contentWidths[column];
         const int lowerBound = minWidth(column);
         const int upperBound =
-            std::max(lowerBound, column == Columns::Value ? contentWidth : width * 26 / 100);
+            std::max(lowerBound, column == Column::Value ? contentWidth : width * 26 / 100);
         setWidth(column, std::clamp(contentWidth, lowerBound, upperBound), isNarrow);
     }
-    m_header->setSectionResizeMode(Columns::Note, QHeaderView::Stretch);
-    m_header->setSectionResizeMode(Columns::Category,
+    m_header->setSectionResizeMode(Column::Note, QHeaderView::Stretch);
+    m_header->setSectionResizeMode(Column::Category,
                                    hasNote ? QHeaderView::Interactive : QHeaderView::Stretch);
     if (hasNote)
-        setWidth(Columns::Category, std::min(width * 18 / 100, 30 * digitWidth), isNarrow);
+        setWidth(Column::Category, std::min(width * 18 / 100, 30 * digitWidth), isNarrow);
     const int iconWidth = m_table->iconSize().width();
-    setWidth(Columns::Badge,
-             isNarrow ? std::max(iconWidth + 3 * digitWidth, m_header->sectionSizeHint(Columns::Badge))
+    setWidth(Column::Badge,
+             isNarrow ? std::max(iconWidth + 3 * digitWidth, m_header->sectionSizeHint(Column::Badge))
                       : iconWidth + m_badgeLabelWidth + digitWidth,
              isNarrow);
 }
@@ -222,8 +222,8 @@ int ColumnLayout::minWidth(Column column) const
     const QDate sampleDate(2028, 9, 27);
     const auto sample = [&]() -> QString {
         switch (column) {
-        case Columns::Day: return dayText(sampleDate, sampleDate.addDays(30), locale);
-        case Columns::Time: return locale.toString(QTime(22, 58), timeFormat(locale));
+        case Column::Day: return dayText(sampleDate, sampleDate.addDays(30), locale);
+        case Column::Time: return locale.toString(QTime(22, 58), timeFormat(locale));
         default: return QStringLiteral("00000.0");
         }
     };

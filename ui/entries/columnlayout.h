@@ -47,7 +47,7 @@ private:
     using Column = EntryTableModel::Column;
 
     bool hasColumns() const;
-    bool isEnabled(Column column) const;
+    bool isColumnShown(Column column) const;
     QMenu *createMoveMenu(const QString &title, int step);
     int neighborIndex(int column, int step) const;
     void applyOrder();

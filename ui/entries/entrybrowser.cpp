@@ -116,9 +116,9 @@ void EntryBrowser::setViewState(const ViewState &viewState)
     m_localEntryCount = viewState.localEntryCount;
     m_filterBar->setSyncFiltersVisible(m_hasAccount);
     m_filterBar->setCounts(viewState.entryCounts);
-    m_failureSummary->setCauses(viewState.causes);
+    m_failureSummary->setCauses(viewState.failureGroups);
     m_failureSummary->setConflictCount(viewState.entryCounts.conflicts);
-    m_hasFailures = !viewState.causes.isEmpty() || viewState.entryCounts.conflicts > 0;
+    m_hasFailures = !viewState.failureGroups.isEmpty() || viewState.entryCounts.conflicts > 0;
     updateFailureSummary();
     updatePlaceholderText();
     Q_EMIT selectionChangedOrUpdated();
@@ -247,7 +247,7 @@ void EntryBrowser::initSplitterSizes()
     m_detailsSplitter->setSizes({width() - panelWidth, panelWidth});
 }
 
-QVariantMap EntryBrowser::splitterState() const
+QVariantMap EntryBrowser::saveSplitterState() const
 {
     QVariantMap state{{chartSplitterKey, m_chartSplitter->saveState()}};
     if (m_hasSplitterSizes)

@@ -40,7 +40,7 @@ public:
     void setDetails(const std::optional<EntryDetails> &details);
     void setDetailsVisible(bool visible);
     /// Returns the sizes of the table, chart and Sync Details panel for restoreSplitterState().
-    QVariantMap splitterState() const;
+    QVariantMap saveSplitterState() const;
     void restoreSplitterState(const QVariantMap &state);
     /// Sets the categories in use, ordered by their newest entry.
     void setCategories(const QStringList &categories);

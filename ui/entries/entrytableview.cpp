@@ -51,7 +51,7 @@ EntryTableView::EntryTableView(QWidget *parent)
     m_countdownTimer->setObjectName(QStringLiteral("countdown"));
     m_countdownTimer->setSingleShot(true);
     m_countdownTimer->setInterval(1s);
-    connect(m_countdownTimer, &QTimer::timeout, this, [this] { updateColumn(EntryTableModel::Badge); });
+    connect(m_countdownTimer, &QTimer::timeout, this, [this] { repaintColumn(EntryTableModel::Badge); });
     m_fitColumnsTimer->setSingleShot(true);
     m_fitColumnsTimer->setInterval(0);
     connect(m_fitColumnsTimer, &QTimer::timeout, this, &EntryTableView::fitColumns);
@@ -136,9 +136,8 @@ void EntryTableView::selectRowAt(int row, const std::optional<int> &top)
 int EntryTableView::firstSelectedRow() const
 {
     const QItemSelection selection = selectionModel()->selection();
-    const auto first =
-        std::min_element(selection.begin(), selection.end(),
-                         [](const auto &a, const auto &filterBar) { return a.top() < filterBar.top(); });
+    const auto first = std::min_element(selection.begin(), selection.end(),
+                                        [](const auto &a, const auto &b) { return a.top() < b.top(); });
     return first == selection.end() ? -1 : first->top();
 }
 
@@ -236,7 +235,7 @@ void EntryTableView::paintEvent(QPaintEvent *event)
 void EntryTableView::scrollContentsBy(int dx, int dy)
 {
     QTableView::scrollContentsBy(dx, dy);
-    updateColumn(EntryTableModel::Day); // The top visible row has changed.
+    repaintColumn(EntryTableModel::Day); // The top visible row has changed.
     m_fitColumnsTimer->start();
 }
 
@@ -252,7 +251,7 @@ int EntryTableView::topRow() const
     return row >= 0 && rowViewportPosition(row) < 0 ? row + 1 : row;
 }
 
-void EntryTableView::updateColumn(int column)
+void EntryTableView::repaintColumn(int column)
 {
     viewport()->update(columnViewportPosition(column), 0, columnWidth(column), viewport()->height());
 }

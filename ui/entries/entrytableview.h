@@ -69,7 +69,7 @@ private:
     void fitColumns();
     int rowAfterLastVisible() const;
     int topRow() const;
-    void updateColumn(int column);
+    void repaintColumn(int column);
 
     EntryDelegate *m_delegate;
     ColumnLayout *m_columnLayout;

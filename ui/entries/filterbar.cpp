@@ -33,7 +33,7 @@ struct FilterBar::Private
     void addChip(EntryFilter::Sync sync, const QString &text, const QString &toolTip);
     Chip *chip(EntryFilter::Sync sync) const { return chips[static_cast<size_t>(sync)]; }
     void apply();
-    void updateLayoutDirection();
+    void updateRowLayout();
 
     FilterBar *q;
     QBoxLayout *mainLayout;
@@ -144,7 +144,7 @@ void FilterBar::Private::apply()
 }
 
 /// Uses two rows if the controls do not fit in one.
-void FilterBar::Private::updateLayoutDirection()
+void FilterBar::Private::updateRowLayout()
 {
     const int chipsWidth = chipRow->isHidden() ? 0 : chipRow->sizeHint().width() + mainLayout->spacing();
     const bool fitsInOneRow = q->width() >= chipsWidth + fieldsLayout->minimumSize().width();
@@ -181,7 +181,7 @@ void FilterBar::setCounts(const EntryCounts &counts)
     d->chip(EntryFilter::Sync::NotSynced)->setCount(counts.notSynced);
     d->chip(EntryFilter::Sync::NeedsAttention)->setCount(counts.needAttention);
     d->chip(EntryFilter::Sync::Conflicts)->setCount(counts.conflicts);
-    d->updateLayoutDirection();
+    d->updateRowLayout();
 }
 
 void FilterBar::setSyncFiltersVisible(bool visible)
@@ -189,7 +189,7 @@ void FilterBar::setSyncFiltersVisible(bool visible)
     if (!visible)
         setSyncFilter(EntryFilter::Sync::All);
     d->chipRow->setVisible(visible);
-    d->updateLayoutDirection();
+    d->updateRowLayout();
 }
 
 void FilterBar::setCategories(const QStringList &categories)
@@ -246,7 +246,7 @@ bool FilterBar::eventFilter(QObject *watched, QEvent *event)
 void FilterBar::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    d->updateLayoutDirection();
+    d->updateRowLayout();
 }
 
 } // namespace daybook

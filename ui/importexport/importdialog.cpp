@@ -105,7 +105,7 @@ void ImportDialog::setupUi()
     m_importButton->setObjectName(QStringLiteral("importButton"));
     m_closeButton->setObjectName(QStringLiteral("closeButton"));
     m_copyButton->setObjectName(QStringLiteral("copyButton"));
-    m_skipDuplicates->setObjectName(QStringLiteral("skipKnownCheckBox"));
+    m_skipDuplicates->setObjectName(QStringLiteral("skipDuplicatesCheckBox"));
     m_summary->setObjectName(QStringLiteral("summaryLabel"));
     m_closeButton->setAutoDefault(false);
     m_copyButton->setAutoDefault(false);
@@ -174,7 +174,7 @@ void ImportDialog::setProgress(qint64 added, double fraction)
 
 void ImportDialog::setReport(const ImportReport &report)
 {
-    if (m_state == State::Importing && !report.isWritten)
+    if (m_state == State::Importing && !report.isWriteRequested)
         return; // A late result of an earlier preview.
     const bool isFormatComplete = !report.isCsv || report.format.isComplete();
     if (m_state == State::Importing && !isFormatComplete && report.columns.isEmpty() && !report.error) {

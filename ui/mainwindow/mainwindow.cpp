@@ -137,7 +137,7 @@ void MainWindow::setViewState(const ViewState &viewState)
         m_message->clear();
     m_actions.updateForState(viewState);
     m_browser->setViewState(viewState);
-    m_signInBanner->setVisible(viewState.connection == Connection::SignInAgain);
+    m_signInBanner->setVisible(viewState.connection == Connection::SignInNeeded);
     m_faultBanner->setFaults(viewState.faults);
     m_syncStatusBar->setViewState(viewState);
     m_trayIcon->setViewState(viewState);
@@ -213,7 +213,7 @@ void MainWindow::showOrphanedAccountWarning(const UnsyncedAccountSummary &summar
 
 QVariantMap MainWindow::saveUiState() const
 {
-    QVariantMap state = m_browser->splitterState();
+    QVariantMap state = m_browser->saveSplitterState();
     state[geometryKey] = saveGeometry();
     state[columnsKey] = m_browser->table().columnLayout().saveState();
     state[keepRunningKey] = m_actions.keepRunning->isChecked();
@@ -313,7 +313,7 @@ void MainWindow::requestFailed(const Error &error)
 
 void MainWindow::syncFailed(const Error &error)
 {
-    m_syncErrorText = serviceErrorText(error);
+    m_syncErrorText = syncErrorText(error);
     m_message->showError(m_syncErrorText);
 }
 
@@ -397,7 +397,7 @@ Banner *MainWindow::createSignInBanner() const
     button->setObjectName(QStringLiteral("signInAgainButton"));
     connect(button, &QPushButton::clicked, m_actions.signIn, &QAction::trigger);
     auto *banner = new Banner;
-    banner->setupUi(QLatin1StringView("sign-in"), label, button);
+    banner->setContents(QLatin1StringView("sign-in"), label, button);
     return banner;
 }
 
@@ -454,7 +454,7 @@ void MainWindow::connectActions()
     connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
     connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
     connect(m_actions.syncNow, &QAction::triggered, this, [this] {
-        if (m_viewState.connection == ViewState::Connection::SignInAgain)
+        if (m_viewState.connection == ViewState::Connection::SignInNeeded)
             signIn(m_viewState.account);
         else
             Q_EMIT syncNowRequested();
@@ -605,7 +605,7 @@ void MainWindow::openSignInDialog(const Account &account, bool hasLocalEntries)
     SignInDialog *dialog = m_dialogs->createSignIn(account, hasLocalEntries);
     connect(dialog, &SignInDialog::signInRequested, this, &MainWindow::signInRequested);
     connect(dialog, &SignInDialog::signUpRequested, this, &MainWindow::signUpRequested);
-    connect(dialog, &QDialog::rejected, this, &MainWindow::signInCancelled);
+    connect(dialog, &QDialog::rejected, this, &MainWindow::signInCanceled);
     Q_EMIT unsyncedAccountsRequested(); // The response affects the size of the dialog.
     dialog->open();
 }

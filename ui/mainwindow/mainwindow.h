@@ -98,7 +98,7 @@ public Q_SLOTS:
     void conflictResolved(const daybook::ClientEntryId &id);
     /// Shows \p error in the form that made the request, or in the window. The user's input is kept.
     void requestFailed(const daybook::Error &error);
-    /// Reports that background syncing is paused by \p error. See serviceErrorText().
+    /// Reports that background syncing is paused by \p error. See syncErrorText().
     void syncFailed(const daybook::Error &error);
     /// Shows \p error in the sign-in dialog, or in the window if the dialog is closed.
     void signInFailed(const daybook::Error &error);
@@ -142,7 +142,7 @@ Q_SIGNALS:
                          bool keepSessionInFile);
     void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          const QString &displayName, bool keepSessionInFile);
-    void signInCancelled();           ///< The sign-in dialog was closed; abort its request.
+    void signInCanceled();            ///< The sign-in dialog was closed; abort its request.
     void viewStateRequested();        ///< The receiver must call setViewState() before it returns.
     void unsyncedAccountsRequested(); ///< The sign-in dialog is about to open.
     void signOutRequested();          ///< Already confirmed by the user if there are unsynced changes.

@@ -167,9 +167,9 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       switchAccount(createAction(
           window, "", Menus::tr("S&witch Account…"),
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
-      moveLocalEntries(
-          createAction(window, "", Menus::tr("&Move Local Entries to Account…"),
-                       Menus::tr("Move entries that were created without an account to this account"))),
+      moveLocalEntries(createAction(
+          window, "", Menus::tr("&Move Local Entries to Account…"),
+          Menus::tr("Move entries that have no account, or whose account was replaced, to this account"))),
       certificate(createAction(window, "session", Menus::tr("Server &Certificate…"),
                                Menus::tr("Review the untrusted server certificate"))),
       about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
@@ -305,7 +305,7 @@ void MainWindowActions::updateForState(const ViewState &viewState)
 {
     const bool hasServer = !viewState.account.isLocalOnly();
     const bool isOffline = viewState.connection == ViewState::Connection::WorkingOffline;
-    const bool needsSignIn = viewState.connection == ViewState::Connection::SignInAgain;
+    const bool needsSignIn = viewState.connection == ViewState::Connection::SignInNeeded;
     syncNow->setEnabled(hasServer && !isOffline);
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);

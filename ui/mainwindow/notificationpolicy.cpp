@@ -10,7 +10,7 @@ namespace {
 bool hasNotificationCause(Notification notification, const ViewState &viewState)
 {
     switch (notification) {
-    case Notification::SignInAgain: return viewState.connection == ViewState::Connection::SignInAgain;
+    case Notification::SignInAgain: return viewState.connection == ViewState::Connection::SignInNeeded;
     case Notification::NeedsAttention: return viewState.queue.needAttention() > 0;
     case Notification::Conflict: break;
     }

@@ -24,7 +24,7 @@ QString connectionText(ViewState::Connection connection)
     case ViewState::Connection::Online: return SyncStatusBar::tr("Online");
     case ViewState::Connection::Offline: return SyncStatusBar::tr("Offline");
     case ViewState::Connection::ServerNotResponding: return SyncStatusBar::tr("Server not responding");
-    case ViewState::Connection::SignInAgain: return SyncStatusBar::tr("Sign-in required");
+    case ViewState::Connection::SignInNeeded: return SyncStatusBar::tr("Sign-in required");
     case ViewState::Connection::Paused: return SyncStatusBar::tr("Paused");
     case ViewState::Connection::WorkingOffline: return SyncStatusBar::tr("Working offline");
     case ViewState::Connection::Unknown: // No request has been sent yet.
@@ -104,7 +104,7 @@ QStringList announcementsFor(const ViewState &previous, const ViewState &current
 {
     using Connection = ViewState::Connection;
     QStringList announcements;
-    if (current.connection == Connection::SignInAgain && previous.connection != Connection::SignInAgain)
+    if (current.connection == Connection::SignInNeeded && previous.connection != Connection::SignInNeeded)
         announcements << connectionText(current);
     if (current.untrustedCertificate && !previous.untrustedCertificate)
         announcements << connectionText(current);

@@ -17,7 +17,7 @@ constexpr QLatin1StringView pendingEmblem("waiting");
 /// Returns the icon name for the most urgent condition, or an empty string if there is none.
 QLatin1StringView emblemFor(const ViewState &viewState)
 {
-    if (viewState.connection == ViewState::Connection::SignInAgain || viewState.untrustedCertificate)
+    if (viewState.connection == ViewState::Connection::SignInNeeded || viewState.untrustedCertificate)
         return QLatin1StringView("sign-in");
     if (viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
         return QLatin1StringView("needs-attention");

@@ -19,7 +19,7 @@ FaultBanner::FaultBanner(QWidget *parent) : Banner(parent), m_text(new ElidedLab
     removeAllButton->setFocusPolicy(Qt::StrongFocus);
     connect(removeAllButton, &QToolButton::clicked, this, &FaultBanner::removeAllRequested);
 
-    setupUi(QLatin1StringView("faults"), m_text, removeAllButton);
+    setContents(QLatin1StringView("faults"), m_text, removeAllButton);
 }
 
 void FaultBanner::setFaults(const QStringList &faults)

@@ -233,7 +233,21 @@ QString readErrorText(const Error &error)
     }
 }
 
-QString serviceErrorText(const Error &error)
+QString diagnosticsErrorText(const Error &error)
+{
+    switch (error.kind) {
+    case ErrorKind::InvalidArgument: // The report file could not be written.
+    case ErrorKind::StoreBusy:
+    case ErrorKind::StoreTooNew: return errorText(error);
+    case ErrorKind::StoreCorrupt:
+        return ErrorText::tr("Diagnostics are unavailable because the database is damaged.");
+    default:
+        return ErrorText::tr("Diagnostics are unavailable because the database cannot be read. Check that "
+                             "the data folder exists and is readable.");
+    }
+}
+
+QString syncErrorText(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::DiskFull:

@@ -20,7 +20,9 @@ ProblemText problemText(const QString &code);
 QString errorText(const Error &error);
 /// Describes a failure to load entries.
 QString readErrorText(const Error &error);
+/// Describes a failure to load metrics, verify the database or save the support report.
+QString diagnosticsErrorText(const Error &error);
 /// Describes a failure that stops background syncing.
-QString serviceErrorText(const Error &error);
+QString syncErrorText(const Error &error);
 
 } // namespace daybook

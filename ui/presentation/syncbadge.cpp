@@ -117,13 +117,13 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
                 SyncBadge::tr("Turn off Work Offline to resume syncing."),
                 {},
                 true};
-    case Connection::SignInAgain: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
+    case Connection::SignInNeeded: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
     case Connection::Paused: return pauseBlocker(viewState);
     case Connection::NoAccount: return {};
     default: break;
     }
-    if (viewState.queue.blockedUntil)
-        return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.blockedUntil, false};
+    if (viewState.queue.throttledUntil)
+        return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
     if (viewState.connection == Connection::Offline)
         return connectionBlocker(viewState, clientcode::notReachable);
     if (viewState.connection == Connection::ServerNotResponding)

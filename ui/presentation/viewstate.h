@@ -18,7 +18,7 @@ struct ViewState
         Online,
         Offline, ///< The server cannot be reached.
         ServerNotResponding,
-        SignInAgain,
+        SignInNeeded,
         Paused,
         WorkingOffline,
         NoAccount, ///< Local-only use, without a server.
@@ -31,12 +31,12 @@ struct ViewState
     bool isBulkEditRunning = false; ///< Quitting would interrupt a bulk edit.
     qint64 receivedCount = 0;       ///< Entries received so far by a pull that has more pages; otherwise 0.
     QueueSummary queue;
-    bool isQueueKnown = true;       ///< False if \c queue could not be read; its counts are then 0.
-    qint64 unacknowledgedCount = 0; ///< Changes sent without a response. Counted only during sign-out.
-    qint64 localEntryCount = 0;     ///< Entries that can be moved into the current account.
-    bool hasPulled = true;          ///< False until the server's entries have been downloaded.
-    EntryCounts entryCounts;        ///< The counts on the filter chips.
-    QList<FailureGroup> causes;     ///< The errors of the entries that need attention.
+    bool isQueueKnown = true;          ///< False if \c queue could not be read; its counts are then 0.
+    qint64 unacknowledgedCount = 0;    ///< Changes sent without a response. Counted only during sign-out.
+    qint64 localEntryCount = 0;        ///< Entries that can be moved into the current account.
+    bool hasPulled = true;             ///< False until the server's entries have been downloaded.
+    EntryCounts entryCounts;           ///< The counts on the filter chips.
+    QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
     UndoState undo;
     std::optional<Instant> lastSyncedAt;
     std::optional<Instant> nextAttemptAt;

@@ -10,7 +10,7 @@ namespace daybook {
 
 Banner::Banner(QWidget *parent) : QWidget(parent) { hide(); }
 
-void Banner::setupUi(QLatin1StringView icon, QWidget *label, QWidget *button)
+void Banner::setContents(QLatin1StringView icon, QWidget *label, QWidget *button)
 {
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(4, 2, 4, 2);

@@ -14,7 +14,7 @@ public:
 
     /// Lays out the icon named \p icon, \p label and \p button, and takes ownership of both widgets. Call
     /// this function once.
-    void setupUi(QLatin1StringView icon, QWidget *label, QWidget *button);
+    void setContents(QLatin1StringView icon, QWidget *label, QWidget *button);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

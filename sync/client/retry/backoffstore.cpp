@@ -12,7 +12,7 @@ Result<void> BackoffStore::load()
 Result<void> BackoffStore::save()
 {
     const BackoffState backoff = m_stateMachine.backoffState();
-    const bool isNewThrottle = backoff.block && backoff.block != m_storedState.block;
+    const bool isNewThrottle = backoff.throttle && backoff.throttle != m_storedState.throttle;
     while (backoff != m_storedState) {
         TRY_ASSIGN(const auto saved, m_store.setBackoffState(m_storedState, backoff));
         if (saved) {
@@ -21,7 +21,7 @@ Result<void> BackoffStore::save()
         }
         TRY_ASSIGN(const auto stored, m_store.backoffState());
         m_storedState = stored;
-        if (!isNewThrottle || (stored.block && stored.block->endsAt() >= backoff.block->endsAt())) {
+        if (!isNewThrottle || (stored.throttle && stored.throttle->endsAt() >= backoff.throttle->endsAt())) {
             m_stateMachine.restoreBackoff(stored, m_clock.now());
             return {};
         }

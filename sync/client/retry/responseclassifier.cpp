@@ -121,8 +121,8 @@ ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString 
 
 /// Classifies a complete error response. \p problem is its decoded body if the error code is known.
 /// \returns no value if the response is not an error from a Daybook server.
-std::optional<ClassifiedResponse> serverRejection(const TransportReply &reply,
-                                                  const std::optional<Problem> &problem)
+std::optional<ClassifiedResponse> classifyServerError(const TransportReply &reply,
+                                                      const std::optional<Problem> &problem)
 {
     if (problem) {
         const ProblemInfo &codeInfo = problemInfo(problem->code);
@@ -157,7 +157,7 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
                                            QStringLiteral("HTTP 407, the proxy requires authentication")));
 
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
-    const std::optional<ClassifiedResponse> rejection = serverRejection(reply, problem);
+    const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
     if (inProgress || isThrottlingStatus(reply.status) || (rejection && delay)) {
         ClassifiedResponse deferred = rejection ? *rejection : unexpectedResponse(reply);

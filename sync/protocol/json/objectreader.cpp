@@ -119,7 +119,10 @@ qint64 ObjectReader::integer(QLatin1StringView name, qint64 minimum, qint64 maxi
     const std::optional<qint64> whole = toInteger(*number);
     if (whole && *whole >= minimum && *whole <= maximum)
         return *whole;
-    reject(name, QStringLiteral("must be an integer of at least %1").arg(minimum));
+    if (maximum == unlimitedInteger)
+        reject(name, QStringLiteral("must be an integer of at least %1").arg(minimum));
+    else
+        reject(name, QStringLiteral("must be an integer from %1 to %2").arg(minimum).arg(maximum));
     return minimum;
 }
 

@@ -154,24 +154,24 @@ void EntryController::handleRead(const ClientEntryId &id, const ServerRequest &r
 
 void EntryController::handleReceipt(const ServerRequest &request, ResponseCallback respond)
 {
-    queryGate(&IdempotencyGate::receipt, AccountHeader::Optional, request, std::move(respond));
+    submitGateCall(&IdempotencyGate::receipt, AccountHeader::Optional, request, std::move(respond));
 }
 
 void EntryController::handleWithdraw(const ServerRequest &request, ResponseCallback respond)
 {
-    queryGate(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(respond));
+    submitGateCall(&IdempotencyGate::withdraw, AccountHeader::Required, request, std::move(respond));
 }
 
-/// Runs \p query as a write, after the queued writes with the same access token, so that an in-flight
+/// Runs \p call as a write, after the queued writes with the same access token, so that an in-flight
 /// operation is not reported as unknown.
-void EntryController::queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
-                                ResponseCallback respond)
+void EntryController::submitGateCall(GateCall call, AccountHeader accountHeader, const ServerRequest &request,
+                                     ResponseCallback respond)
 {
     const Decoded<QByteArray> key = parseIdempotencyKey(request);
-    const auto handler = [this, query, key](Transaction &transaction, const Actor &actor) {
+    const auto handler = [this, call, key](Transaction &transaction, const Actor &actor) {
         if (const auto *problem = std::get_if<Problem>(&key))
             return problemResponse(*problem);
-        return (gate(transaction, actor).*query)(std::get<QByteArray>(key));
+        return (gate(transaction, actor).*call)(std::get<QByteArray>(key));
     };
     submitWrite(request, m_authenticator.withAuthAndRateLimit(request, accountHeader, handler),
                 std::move(respond));

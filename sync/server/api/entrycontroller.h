@@ -27,14 +27,14 @@ public:
 
 private:
     using ResponseFactory = std::function<ServerResponse()>;
-    using GateQuery = ServerResponse (IdempotencyGate::*)(const QByteArray &);
+    using GateCall = ServerResponse (IdempotencyGate::*)(const QByteArray &);
 
     /// Responds with the result of \p makeResponse if \p request passes authentication and the rate limit.
     void respondIfAuthenticated(const ServerRequest &request, const ResponseFactory &makeResponse,
                                 ResponseCallback respond);
     void submitWrite(const ServerRequest &request, TransactionalHandler handler, ResponseCallback respond);
-    void queryGate(GateQuery query, AccountHeader accountHeader, const ServerRequest &request,
-                   ResponseCallback respond);
+    void submitGateCall(GateCall call, AccountHeader accountHeader, const ServerRequest &request,
+                        ResponseCallback respond);
     /// Marks the operations \p ids as in flight, and returns a callback that unmarks them, wakes long polls
     /// and calls \p respond. If all of them are already in flight, the request is a duplicate: it gets the
     /// response from \p inProgress unless it finishes within two seconds.

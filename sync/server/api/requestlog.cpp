@@ -67,7 +67,7 @@ struct RequestLogContext
 RequestLogContext makeLogContext(const ServerRequest &request)
 {
     RequestLogContext context;
-    context.peer = request.peerAddress;
+    context.peer = request.clientKey;
     const auto routed = route(request);
     if (const auto *matched = std::get_if<Route>(&routed))
         context.route = name(matched->endpoint);

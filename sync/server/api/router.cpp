@@ -88,7 +88,7 @@ QByteArray name(Endpoint endpoint)
     return routeName(*definition);
 }
 
-QByteArrayList allEndpoints()
+QByteArrayList allEndpointNames()
 {
     QByteArrayList names;
     for (const RouteDefinition &definition : routeTable)

@@ -45,6 +45,6 @@ std::variant<Route, ServerResponse> route(const ServerRequest &request);
 /// Returns the method and path as in openapi.json, such as `PUT /v1/entries/{clientEntryId}`.
 QByteArray name(Endpoint endpoint);
 /// Returns the name() of every endpoint.
-QByteArrayList allEndpoints();
+QByteArrayList allEndpointNames();
 
 } // namespace daybook::server

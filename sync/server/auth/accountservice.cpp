@@ -215,7 +215,7 @@ Result<void> AccountService::removeAccount(const QString &username)
     if (outcome == Outcome::Committed)
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("The account was only partly removed. Run the command again.")};
+                 QStringLiteral("The account could not be removed completely. Run the command again.")};
 }
 
 TransactionExecutor::Outcome AccountService::findAccount(const QString &username,

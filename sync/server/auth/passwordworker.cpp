@@ -21,8 +21,8 @@ PasswordWorker::PasswordWorker(const Clock &clock)
       m_rateLimiter(attemptBurst, attemptInterval),
       m_queue(maxQueuedAttempts),
       m_thread([this] {
-          for (auto attempt = m_queue.take(1); !attempt.empty(); attempt = m_queue.take(1))
-              attempt.front().respond(process(attempt.front()));
+          for (auto attempts = m_queue.take(1); !attempts.empty(); attempts = m_queue.take(1))
+              attempts.front().respond(process(attempts.front()));
       })
 {
 }
@@ -38,7 +38,7 @@ void PasswordWorker::stop()
 void PasswordWorker::enqueue(const QString &username, const ServerRequest &request, Check check,
                              ResponseCallback respond)
 {
-    const QByteArray address = '\n' + request.peerAddress.toUtf8();
+    const QByteArray address = '\n' + request.clientKey.toUtf8();
     const auto hasSameAddress = [&address](const Attempt &other) {
         return other.rateLimitKey.endsWith(address);
     };
@@ -50,7 +50,7 @@ void PasswordWorker::enqueue(const QString &username, const ServerRequest &reque
             m_queue.isClosed()
                 ? shuttingDownResponse()
                 : problemResponse({ProblemCode::RateLimited,
-                                   QStringLiteral("The server is handling too many sign-in requests.")}));
+                                   QStringLiteral("The server is handling too many password checks.")}));
 }
 
 /// Applies the rate limit here rather than in enqueue(), so that concurrent attempts count like sequential

@@ -121,10 +121,10 @@ void Metrics::recordOperation(OperationType type, const ServerResponse &response
 
 void Metrics::setConnectionCount(std::size_t count) { d->connections.Set(static_cast<double>(count)); }
 
-void Metrics::setOutboxStats(qint64 depth, std::chrono::duration<double> oldest)
+void Metrics::setOutboxStats(qint64 depth, std::chrono::duration<double> oldestAge)
 {
     d->outboxDepth.Set(static_cast<double>(depth));
-    d->outboxAge.Set(oldest.count());
+    d->outboxAge.Set(oldestAge.count());
 }
 
 QByteArray Metrics::serialize(const LoadStats &load) const

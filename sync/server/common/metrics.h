@@ -30,7 +30,7 @@ public:
     void recordOperation(OperationType type, const ServerResponse &response);
     void setConnectionCount(std::size_t count);
     /// Sets the number of undelivered webhook events and the age of the oldest.
-    void setOutboxStats(qint64 depth, std::chrono::duration<double> oldest);
+    void setOutboxStats(qint64 depth, std::chrono::duration<double> oldestAge);
 
     /// Returns all metrics in the Prometheus text format.
     QByteArray serialize(const LoadStats &load) const;

@@ -20,7 +20,7 @@ struct ServerRequest
     QByteArray target;                                ///< path and query, not decoded
     QList<std::pair<QByteArray, QByteArray>> headers; ///< in order; repeated headers are not joined
     QByteArray body;
-    QString peerAddress; ///< client key for rate limits and the access log
+    QString clientKey; ///< client key for rate limits and the access log
 
     /// Returns the values of all headers called \p name, ignoring case.
     QList<QByteArray> headerValues(const char *name) const;

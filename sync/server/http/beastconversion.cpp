@@ -37,7 +37,7 @@ ServerRequest toServerRequest(const http::request_header<> &header, const QStrin
     request.target = toBytes(originForm(header.target()));
     for (const auto &line : header)
         request.headers.append({toBytes(line.name_string()), toBytes(line.value())});
-    request.peerAddress = peerAddress.isEmpty() ? forwardedClient(request) : peerAddress;
+    request.clientKey = peerAddress.isEmpty() ? forwardedClient(request) : peerAddress;
     return request;
 }
 

@@ -79,7 +79,7 @@ void HttpConnection::abort()
 void HttpConnection::awaitRequest()
 {
     m_responseOptions = {};
-    m_client = m_peerAddress;
+    m_clientKey = m_peerAddress;
     m_phase = Phase::Idle;
     startDeadline(m_context->limits.idleTimeout);
     readHeader();
@@ -132,7 +132,7 @@ void HttpConnection::parseHeader()
 
     // Copy the headers before parsing the body, so that chunked trailers cannot add to them.
     m_request = toServerRequest(header, m_peerAddress);
-    m_client = m_request.peerAddress;
+    m_clientKey = m_request.clientKey;
     if (m_parser->is_done())
         return handle();
     if (!reserveBodyBuffer(maxBodySize))
@@ -152,7 +152,7 @@ bool HttpConnection::reserveBodyBuffer(std::size_t limit)
     const std::size_t smallBodyLimit = m_context->limits.maxBodyBytes;
     if (std::min<std::size_t>(limit, m_parser->content_length().value_or(limit)) <= smallBodyLimit)
         return true;
-    m_largeBodySlot = m_context->largeBodies.acquire(m_client);
+    m_largeBodySlot = m_context->largeBodies.acquire(m_clientKey);
     return m_largeBodySlot != nullptr;
 }
 
@@ -209,7 +209,7 @@ void HttpConnection::reject(const Problem &problem)
     m_responseOptions.keepAlive = false;
     m_parser.reset();
     if (m_context->requestRejected)
-        m_context->requestRejected(problem, m_client);
+        m_context->requestRejected(problem, m_clientKey);
     write(problemResponse(problem));
 }
 
@@ -219,7 +219,7 @@ bool HttpConnection::reserveResponseBuffer(const ServerResponse &response)
 {
     if (static_cast<std::size_t>(response.body.size()) <= m_context->limits.maxBodyBytes)
         return true;
-    m_largeResponseSlot = m_context->largeResponses.acquire(m_client);
+    m_largeResponseSlot = m_context->largeResponses.acquire(m_clientKey);
     return m_largeResponseSlot != nullptr;
 }
 
@@ -305,9 +305,9 @@ void HttpConnection::handleDeadline()
 {
     if (m_deadline.expiry() > net::steady_timer::clock_type::now())
         return;
-    const bool isCancelled = std::exchange(m_deadlineExpired, true);
+    const bool wasAlreadyExpired = std::exchange(m_deadlineExpired, true);
     error_code ignored;
-    if (m_phase == Phase::Writing || isCancelled) {
+    if (m_phase == Phase::Writing || wasAlreadyExpired) {
         m_socket.close(ignored);
         return;
     }

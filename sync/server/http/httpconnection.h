@@ -92,7 +92,7 @@ private:
     HttpStream::Socket &m_socket; // the TCP socket of m_stream
     boost::asio::steady_timer m_deadline;
     const QString m_peerAddress; ///< empty for a trusted proxy
-    QString m_client;            ///< client key of the current request
+    QString m_clientKey;         ///< client key of the current request
     boost::beast::flat_buffer m_buffer;
     std::optional<BodyParser> m_parser;
     ServerRequest m_request;

@@ -214,12 +214,12 @@ QString HttpServer::url() const
            formatEndpoint(d->endpoint);
 }
 
-void HttpServer::drain(std::chrono::milliseconds grace)
+void HttpServer::drain(std::chrono::milliseconds gracePeriod)
 {
     if (d->threads.empty())
         return;
     d->stopAccepting();
-    d->context->registry.waitUntilEmpty(grace);
+    d->context->registry.waitUntilEmpty(gracePeriod);
     for (const auto &connection : d->context->registry.connections())
         connection->abort();
     d->workGuard.reset();

@@ -70,9 +70,9 @@ public:
     /// Returns the URL with the bound port, such as `http://127.0.0.1:8640`.
     QString url() const;
 
-    /// Stops accepting connections, waits up to \p grace for active requests, and then closes all
+    /// Stops accepting connections, waits up to \p gracePeriod for active requests, and then closes all
     /// connections.
-    void drain(std::chrono::milliseconds grace);
+    void drain(std::chrono::milliseconds gracePeriod);
 
 private:
     struct Private;

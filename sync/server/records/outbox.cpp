@@ -91,7 +91,7 @@ std::vector<DeliveryBatch> Outbox::findDue(Instant now) const
                                .url = rows.text(1),
                                .secret = rows.text(2),
                                .isActive = rows.text(3) == "active"_L1,
-                               .lease = rows.integer(4),
+                               .leaseToken = rows.integer(4),
                                .failures = static_cast<int>(rows.integer(5))});
     }
     for (DeliveryBatch &batch : batches)
@@ -107,17 +107,17 @@ bool Outbox::lease(const DeliveryBatch &batch, Instant until)
 {
     return m_transaction
         .execute("UPDATE webhooks SET lease = lease + 1, free_at = ? WHERE webhook_id = ? AND lease = ?",
-                 {toEpochMilliseconds(until), batch.webhookId, batch.lease})
+                 {toEpochMilliseconds(until), batch.webhookId, batch.leaseToken})
         .hasAffectedRows();
 }
 
-void Outbox::commitResults(const DeliveryBatch &batch, int failures, Instant freeAt)
+void Outbox::commitResults(const DeliveryBatch &batch, int failures, Instant availableAt)
 {
     const bool isLeaseLost =
         !m_transaction
              .execute("UPDATE webhooks SET lease = lease + 1, free_at = ?, failures = ?"
                       " WHERE webhook_id = ? AND lease = ?",
-                      {toEpochMilliseconds(freeAt), failures, batch.webhookId, batch.lease + 1})
+                      {toEpochMilliseconds(availableAt), failures, batch.webhookId, batch.leaseToken + 1})
              .hasAffectedRows();
     if (isLeaseLost)
         return;

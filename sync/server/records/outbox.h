@@ -27,7 +27,7 @@ struct DeliveryBatch
     QString url;
     QString secret;
     bool isActive = true;              ///< false if the webhook is gone or removed; its events are discarded
-    qint64 lease = 0;                  ///< fencing token; lease() and commitResults() each increment it
+    qint64 leaseToken = 0;             ///< fencing token; lease() and commitResults() each increment it
     int failures = 0;                  ///< consecutive failed batches
     std::vector<OutboxEvent> events{}; ///< in order for each entry
 };
@@ -56,9 +56,9 @@ public:
     /// Leases \p batch until \p until. Returns false if another dispatcher has leased the webhook since
     /// findDue().
     bool lease(const DeliveryBatch &batch, Instant until);
-    /// Stores the delivery results of \p batch and makes the webhook available again at \p freeAt. Does
+    /// Stores the delivery results of \p batch and makes the webhook available again at \p availableAt. Does
     /// nothing if another dispatcher has taken over the lease.
-    void commitResults(const DeliveryBatch &batch, int failures, Instant freeAt);
+    void commitResults(const DeliveryBatch &batch, int failures, Instant availableAt);
 
     OutboxStats stats() const;
 

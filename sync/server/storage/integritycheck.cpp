@@ -71,7 +71,8 @@ Result<QStringList> checkIntegrity(const QString &location)
     if (database->beginRead().has_value())
         return unreadable;
     Transaction transaction(*database, Transaction::Access::Read);
-    QStringList violations = transaction.isShared() ? QStringList() : checkSqliteIntegrity(transaction);
+    QStringList violations =
+        transaction.hasConcurrentWriters() ? QStringList() : checkSqliteIntegrity(transaction);
     for (const IntegrityRule &rule : integrityRules) {
         Rows rows = transaction.execute(rule.countQuery);
         if (rows.next() && rows.integer(0) > 0)

@@ -12,12 +12,12 @@ namespace daybook::server {
 
 /// Runs tasks with the same `serialKey` one at a time, in arrival order, so that they occupy at most one
 /// thread. Tasks with an empty key are not serialized. Thread-safe.
-template<typename Work>
+template<typename Task>
 class KeyedSerialQueue
 {
 public:
     /// Returns \p task if it can run now. Otherwise queues it for takeNext() and returns nothing.
-    std::optional<Work> enqueue(Work task)
+    std::optional<Task> enqueue(Task task)
     {
         if (task.serialKey.isEmpty())
             return task;
@@ -33,7 +33,7 @@ public:
     }
 
     /// Call when a task with \p key has finished. Removes and returns the next task with that key, if any.
-    std::optional<Work> takeNext(const QByteArray &key)
+    std::optional<Task> takeNext(const QByteArray &key)
     {
         const std::lock_guard lock(m_mutex);
         const auto queue = m_queues.find(key);
@@ -43,7 +43,7 @@ public:
             m_queues.erase(queue);
             return std::nullopt;
         }
-        Work next = std::move(queue->front());
+        Task next = std::move(queue->front());
         queue->pop_front();
         --m_count;
         return next;
@@ -53,7 +53,7 @@ public:
 
 private:
     std::mutex m_mutex;
-    QHash<QByteArray, std::deque<Work>> m_queues; ///< has an entry for each key with a running task
+    QHash<QByteArray, std::deque<Task>> m_queues; ///< has an entry for each key with a running task
     std::atomic<std::size_t> m_count = 0;
 };
 

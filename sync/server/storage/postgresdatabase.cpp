@@ -34,11 +34,11 @@ constexpr std::array dialectReplacements = {
 
 /// Captures the user, password, host list, database and libpq options. An unescaped @ in any part fails the
 /// match; otherwise, part of a password could appear in an error message.
-QRegularExpressionMatch matchPostgresUrl(const QString &address)
+QRegularExpressionMatch matchPostgresUrl(const QString &url)
 {
     static const QRegularExpression pattern(QStringLiteral(
         R"(^postgres(?:ql)?://(?:([^:@/?]*)(?::([^@/?]*))?@)?([^@/?]*)(?:/([^@?]*))?(?:\?([^@]*))?$)"));
-    return pattern.match(address);
+    return pattern.match(url);
 }
 
 QString percentDecoded(const QString &part) { return QUrl::fromPercentEncoding(part.toUtf8()); }
@@ -66,9 +66,9 @@ QString hostOptions(const QString &hosts)
                                  connectOption(QStringLiteral("port"), ports.join(QLatin1Char(',')));
 }
 
-void configureConnection(QSqlDatabase &connection, const QString &address)
+void configureConnection(QSqlDatabase &connection, const QString &url)
 {
-    const auto parts = matchPostgresUrl(address);
+    const auto parts = matchPostgresUrl(url);
     connection.setUserName(percentDecoded(parts.captured(1)));
     connection.setPassword(percentDecoded(parts.captured(2)));
     connection.setDatabaseName(percentDecoded(parts.captured(4)));
@@ -92,14 +92,14 @@ QString withoutPassword(const QString &location)
            parts.captured(3) + QLatin1Char('/') + parts.captured(4);
 }
 
-Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &address)
+Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &url)
 {
     const auto error = [](const QString &detail) { return Error{ErrorKind::StoreUnavailable, detail}; };
     if (!QSqlDatabase::isDriverAvailable(QStringLiteral("QPSQL")))
         return error(
             QStringLiteral("The Qt PostgreSQL driver is not installed (Debian package libqt6sql6-psql)."));
     std::unique_ptr<PostgresDatabase> database(new PostgresDatabase);
-    configureConnection(database->m_database, address);
+    configureConnection(database->m_database, url);
     if (!database->m_database.open())
         return error(QStringLiteral("Cannot connect to PostgreSQL: %1")
                          .arg(database->m_database.lastError().databaseText().simplified()));

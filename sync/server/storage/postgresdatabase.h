@@ -13,7 +13,7 @@ QString withoutPassword(const QString &location);
 class PostgresDatabase final : public Database
 {
 public:
-    static Result<std::unique_ptr<PostgresDatabase>> open(const QString &address);
+    static Result<std::unique_ptr<PostgresDatabase>> open(const QString &url);
 
     std::optional<Failure> beginRead() override;
     std::optional<Failure> beginWrite() override;

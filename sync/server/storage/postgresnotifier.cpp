@@ -15,8 +15,8 @@ constexpr std::chrono::seconds reconnectInterval(1);
 
 } // namespace
 
-PostgresNotifier::PostgresNotifier(const QString &address, Listener listener)
-    : m_address(address),
+PostgresNotifier::PostgresNotifier(const QString &url, Listener listener)
+    : m_url(url),
       m_listener(std::move(listener))
 {
     m_timer.moveToThread(&m_thread);
@@ -73,7 +73,7 @@ void PostgresNotifier::reconnectAndFlush()
 
 void PostgresNotifier::listen()
 {
-    auto opened = PostgresDatabase::open(m_address);
+    auto opened = PostgresDatabase::open(m_url);
     if (!opened || !(*opened)->run("SET synchronous_commit = off"))
         return;
     QSqlDriver *driver = (*opened)->driver();

@@ -25,7 +25,7 @@ public:
     using Listener = std::function<void(const QByteArray &accountId)>;
 
     /// Calls \p listener on the notifier's thread for notifications from other processes.
-    PostgresNotifier(const QString &address, Listener listener);
+    PostgresNotifier(const QString &url, Listener listener);
     ~PostgresNotifier();
     Q_DISABLE_COPY_MOVE(PostgresNotifier)
 
@@ -43,7 +43,7 @@ private:
     QByteArrayList takePending();
     void dispatch(const QByteArray &accountIds);
 
-    const QString m_address;
+    const QString m_url;
     std::mutex m_mutex;
     std::set<QByteArray> m_pending;
     std::mutex m_listenerMutex; ///< held while the listener runs

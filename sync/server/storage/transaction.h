@@ -31,8 +31,8 @@ public:
     QByteArray bytes(int column) const { return m_query->value(column).toByteArray(); }
     /// Unwraps \p value, which was parsed from a column. If it is empty, fails the transaction and returns a
     /// default value.
-    template<typename Read>
-    auto required(const Read &value) const;
+    template<typename Parsed>
+    auto required(const Parsed &value) const;
 
 private:
     Transaction &m_transaction;
@@ -57,7 +57,7 @@ public:
     Rows execute(const char *sql, std::initializer_list<QVariant> values = {});
 
     /// Returns whether other write transactions can run concurrently, which is true for PostgreSQL.
-    bool isShared() const { return m_database.hasConcurrentWriters(); }
+    bool hasConcurrentWriters() const { return m_database.hasConcurrentWriters(); }
     /// Executes a locking SELECT and returns whether it found a row. Data that was read earlier may be stale.
     /// With a single writer, does nothing and returns true.
     bool lock(const char *sql, std::initializer_list<QVariant> values);
@@ -99,8 +99,8 @@ private:
     std::optional<Failure> m_failure;
 };
 
-template<typename Read>
-auto Rows::required(const Read &value) const
+template<typename Parsed>
+auto Rows::required(const Parsed &value) const
 {
     if (value)
         return *value;

@@ -159,9 +159,9 @@ bool WebhookDispatcher::commitResults(const Delivery &delivery)
     const int previousFailures = hasDelivered ? 0 : batch.failures;
     const int failures = hasFailed ? previousFailures + 1 : delivery.hasSent ? 0 : previousFailures;
     const Milliseconds backoff = hasFailed ? backoffDelay(failures, maxWebhookBackoff) : Milliseconds(0);
-    const Instant freeAt = m_clock.now() + std::max(backoff, delivery.retryAfter);
+    const Instant availableAt = m_clock.now() + std::max(backoff, delivery.retryAfter);
     const auto outcome = m_executor.writeBlocking(
-        [&](Transaction &transaction) { Outbox(transaction).commitResults(batch, failures, freeAt); });
+        [&](Transaction &transaction) { Outbox(transaction).commitResults(batch, failures, availableAt); });
     if (outcome != TransactionExecutor::Outcome::Committed)
         return false;
     if (!delivery.lastFailure.isEmpty())

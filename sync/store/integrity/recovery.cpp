@@ -32,7 +32,7 @@ Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path, int
 }
 
 /// Returns true if \p error is caused by the damaged source, so that recovery can continue.
-bool isCorruptionError(const Error &error)
+bool canContinueAfter(const Error &error)
 {
     return error.kind != ErrorKind::DiskFull && error.kind != ErrorKind::StoreBusy &&
            error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew;
@@ -65,7 +65,7 @@ Result<void> scavengeRows(Connection &connection, const RecoveryTable &table, BT
                                  .arg(name, QStringList(columns.first(row.size())).join(QLatin1Char(',')),
                                       QStringLiteral(", ?").repeated(row.size() - 1)));
             insert.bind(row);
-            if (const auto inserted = insert.run(); !inserted && !isCorruptionError(inserted.error()))
+            if (const auto inserted = insert.run(); !inserted && !canContinueAfter(inserted.error()))
                 written = inserted.error();
         });
         return written;
@@ -92,7 +92,7 @@ Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &tabl
         QStringLiteral("INSERT OR IGNORE INTO main.%1 SELECT * FROM damaged.%1 NOT INDEXED").arg(name));
     if (copied && source.isSchemaIntact)
         return LostRowCount(0);
-    if (!copied && !isCorruptionError(copied.error()))
+    if (!copied && !canContinueAfter(copied.error()))
         return copied.error();
     TRY(scavengeRows(connection, table, source.scanner));
     const auto index = selectFirst(
@@ -117,7 +117,7 @@ Result<void> copyAttempts(Connection &connection)
     const QString copy = QStringLiteral("INSERT OR IGNORE INTO main.operation_attempts "
                                         "SELECT * FROM damaged.operation_attempts");
     const auto copied = execute(connection, copy);
-    if (copied || !isCorruptionError(copied.error()))
+    if (copied || !canContinueAfter(copied.error()))
         return copied;
     const auto readId = [](const Statement &row) -> Result<OperationId> { return row.id<OperationId>(0); };
     TRY_ASSIGN(
@@ -125,7 +125,7 @@ Result<void> copyAttempts(Connection &connection)
         selectAll(connection, QStringLiteral("SELECT operation_id FROM main.offline_operations"), readId));
     for (const OperationId &id : operations)
         if (const auto done = execute(connection, copy + QLatin1StringView(" WHERE operation_id = ?"), id);
-            !done && !isCorruptionError(done.error()))
+            !done && !canContinueAfter(done.error()))
             return done;
     return {};
 }
@@ -143,7 +143,7 @@ Result<void> copyAccounts(Connection &connection, RecoverySource &source)
           "INSERT OR REPLACE INTO main.meta SELECT * FROM damaged.meta",
           "UPDATE main.accounts SET change_cursor = ''"})
         if (const auto done = execute(connection, QString::fromLatin1(statement));
-            !done && !isCorruptionError(done.error()))
+            !done && !canContinueAfter(done.error()))
             return done;
     return {};
 }
@@ -276,12 +276,12 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
 Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged)
 {
     auto copied = copyReadable(directory.filePath(QStringLiteral("first")), damaged, true);
-    if (copied || !isCorruptionError(copied.error()))
+    if (copied || !canContinueAfter(copied.error()))
         return copied;
     const QString copyPath = directory.filePath(QStringLiteral("copy"));
     TRY(copyWithRebuiltSchema(damaged, copyPath));
     copied = copyReadable(directory.filePath(QStringLiteral("second")), copyPath, false);
-    if (copied || !isCorruptionError(copied.error()))
+    if (copied || !canContinueAfter(copied.error()))
         return copied;
     const QString emptyPath = directory.filePath(QStringLiteral("empty"));
     TRY_ASSIGN(auto empty, createEmptyDatabase(emptyPath, latestSchemaVersion()));

@@ -7,7 +7,8 @@
 
 namespace daybook {
 
-/// Applies pages of the server's change feed to the local tables. Use it only in the thread of its context.
+/// Applies pages of the server's change feed to the local tables. Use it only in the thread that owns its
+/// StoreContext.
 ///
 /// A page never overwrites unsynced local changes. Only a tombstone deletes an entry; absence from the feed
 /// does not.

@@ -62,8 +62,8 @@ Result<void> FailedOperations::retry(Transaction &transaction, const ClientEntry
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
-Result<bool> FailedOperations::retryRejected(Transaction &transaction, const ClientEntryId &id,
-                                             const QString &errorCode)
+Result<bool> FailedOperations::retryIfErrorIs(Transaction &transaction, const ClientEntryId &id,
+                                              const QString &errorCode)
 {
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
     if (!head || !isRetryable(*head) || head->lastErrorCode != errorCode)
@@ -84,7 +84,7 @@ Result<void> FailedOperations::discard(Transaction &transaction, const ClientEnt
     // delivers the change.
     if (pending.mayHaveArrived && !pending.isQuarantined() && !isMutant(Mutant::DiscardWithoutReceipt))
         return discardPossiblyDelivered(transaction, head, *entry);
-    TRY(m_context.queue.closeAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now()));
+    TRY(m_context.queue.finishAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now()));
     const auto lost = lostMergeBase(head, *entry);
     if (!lost)
         return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
@@ -138,7 +138,7 @@ Result<void> FailedOperations::replaceCanceled(Transaction &transaction, const C
     return pending.operations.size() > 1 ? sendAsNew(transaction, id) : discard(transaction, id);
 }
 
-Result<void> FailedOperations::cancelIfSuperseded(Transaction &transaction, const ClientEntryId &id)
+Result<void> FailedOperations::cancelIfHasSuccessor(Transaction &transaction, const ClientEntryId &id)
 {
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     if (operations.size() < 2 || operations.first().cancelRequested)

@@ -6,8 +6,8 @@ namespace daybook {
 
 /// Retries, discards or replaces operations that are rejected, backing off, in conflict or quarantined.
 ///
-/// The corresponding EntryStore functions document the behavior. Use this class only in the thread of its
-/// context.
+/// The corresponding EntryStore functions document the behavior. Use this class only in the thread that owns
+/// its StoreContext.
 class FailedOperations
 {
 public:
@@ -15,7 +15,7 @@ public:
 
     Result<void> retry(Transaction &transaction, const ClientEntryId &id);
     /// Retries the entry's operation if its last error is still \p errorCode; otherwise returns false.
-    Result<bool> retryRejected(Transaction &transaction, const ClientEntryId &id, const QString &errorCode);
+    Result<bool> retryIfErrorIs(Transaction &transaction, const ClientEntryId &id, const QString &errorCode);
     Result<void> discard(Transaction &transaction, const ClientEntryId &id);
     Result<void> sendAsNew(Transaction &transaction, const ClientEntryId &id);
     /// Returns true if the entry's first operation may have been executed without the client receiving a
@@ -25,7 +25,7 @@ public:
     /// operation supersedes all of them; otherwise the operation is discarded.
     Result<void> replaceCanceled(Transaction &transaction, const ClientEntryId &id);
     /// Requests cancellation of the entry's first operation if a successor is queued behind it. See queue.md.
-    Result<void> cancelIfSuperseded(Transaction &transaction, const ClientEntryId &id);
+    Result<void> cancelIfHasSuccessor(Transaction &transaction, const ClientEntryId &id);
     /// Cancels the failed first operation of an entry if a deletion is queued behind it. See queue.md.
     Result<void> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
     /// Requeues quarantined operations that have become readable, and unblocks deletions.

@@ -141,14 +141,14 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry
     const bool isResolution = overridesConflict(mutation, pending);
     if (isResolution && existsOnServer(before.server) && before.server->fields != mutation.fields) {
         const Entry remote{before.id, before.server->fields, false, before.server, {}};
-        TRY(m_context.history.append(transaction, remote, RevisionReason::ConflictResolved, now));
+        TRY(m_context.revisions.append(transaction, remote, RevisionReason::ConflictResolved, now));
     }
     if (before.deleted || mutation.fields == before.fields)
         return {};
     const RevisionReason reason = mutation.isDeletion() ? RevisionReason::Deleted
                                   : isResolution        ? RevisionReason::ConflictResolved
                                                         : RevisionReason::Edited;
-    return m_context.history.append(transaction, before, reason, now);
+    return m_context.revisions.append(transaction, before, reason, now);
 }
 
 Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &before, const Mutation &mutation,

@@ -13,7 +13,7 @@ std::optional<qint64> serverVersion(const Entry &entry);
 /// Writes a mutation to the entry, its revisions and its operation queue. The local-only account has no
 /// operations.
 ///
-/// Use it only in the thread of its context.
+/// Use it only in the thread that owns its StoreContext.
 class MutationWriter
 {
 public:

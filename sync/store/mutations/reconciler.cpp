@@ -278,7 +278,7 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (mergeResult.fields == remote)
         return m_context.replaceOperations(transaction, entry.id, nullptr);
     if (mergeResult.fields != entry.fields) {
-        TRY(m_context.history.append(transaction, entry, RevisionReason::Merged, m_context.clock.now()));
+        TRY(m_context.revisions.append(transaction, entry, RevisionReason::Merged, m_context.clock.now()));
         TRY(m_context.entries.updateLocalState(transaction, entry.id, mergeResult.fields, false));
     }
     const Operation merged =

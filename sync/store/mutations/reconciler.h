@@ -8,8 +8,8 @@ namespace daybook {
 
 struct Acknowledgment;
 
-/// Applies the server's responses to the entries and the operation queue. Use it only in the thread of its
-/// context.
+/// Applies the server's responses to the entries and the operation queue. Use it only in the thread that owns
+/// its StoreContext.
 class Reconciler
 {
 public:

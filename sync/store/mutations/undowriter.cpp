@@ -11,7 +11,7 @@ namespace daybook {
 namespace {
 
 /// Returns true if the queued deletion may have reached the server.
-bool isDeletionInFlight(const Mutation &mutation, const PendingOperations &pending)
+bool mayDeletionHaveArrived(const Mutation &mutation, const PendingOperations &pending)
 {
     const Operation &last = pending.operations.last();
     return last.state != OperationState::Quarantined && !isUnsent(last) &&
@@ -128,7 +128,7 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryCha
         if (pending.hasConflict())
             return acceptServerState(transaction, deletion, entry, pending, result);
         // If the first operation is rejected, MutationWriter::write() requests its cancellation.
-        if (isDeletionInFlight(mutation, pending) && !pending.isRejected())
+        if (mayDeletionHaveArrived(mutation, pending) && !pending.isRejected())
             TRY(m_writer.requestCancel(transaction, pending.operations.last()));
     }
     TRY(m_writer.write(transaction, entry, mutation, pending));

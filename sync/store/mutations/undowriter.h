@@ -21,7 +21,7 @@ struct UndoResult
 
 /// Reverts changes by writing their inverse as a new mutation. See "Undo and redo" in queue.md.
 ///
-/// Use it only in the thread of its context.
+/// Use it only in the thread that owns its StoreContext.
 class UndoWriter
 {
 public:

@@ -120,15 +120,15 @@ void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
     const ImportReport report = runImport(paths(), file);
     QCOMPARE(report.added, 3);
     QCOMPARE(report.preview, preview.preview);
-    QStringList stored;
+    QStringList storedRows;
     for (const EntryFields &fields : storedFields(paths()))
-        stored += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value.toString();
-    QCOMPARE(stored, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
-                                  QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
-                                  QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
-    const ImportReport again = runImport(paths(), file);
-    QCOMPARE(again.added, 0);
-    QCOMPARE(again.duplicates, 3);
+        storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value.toString();
+    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
+                                      QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
+                                      QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
+    const ImportReport secondReport = runImport(paths(), file);
+    QCOMPARE(secondReport.added, 0);
+    QCOMPARE(secondReport.duplicates, 3);
 }
 
 void TestImporter::reportsAmbiguousDateOrder()
@@ -145,14 +145,14 @@ void TestImporter::resumesAfterCancel()
 {
     const int count = testSize(2100, 3000); // Several batches.
     const QString file = write(csvWithRows(count));
-    const ImportReport stopped =
+    const ImportReport canceledReport =
         runImport(paths(), file, true, [](const ImportReport &partial, double fraction) {
             return partial.added == 0 || fraction == 1; // Cancel after the first batch.
         });
-    QVERIFY(stopped.added > 0 && stopped.added < count);
-    QCOMPARE(storedFields(paths()).size(), stopped.added);
-    const ImportReport resumed = runImport(paths(), file);
-    QCOMPARE(resumed.added + stopped.added, count);
+    QVERIFY(canceledReport.added > 0 && canceledReport.added < count);
+    QCOMPARE(storedFields(paths()).size(), canceledReport.added);
+    const ImportReport resumedReport = runImport(paths(), file);
+    QCOMPARE(resumedReport.added + canceledReport.added, count);
     QCOMPARE(storedFields(paths()).size(), count);
 }
 
@@ -183,7 +183,7 @@ void TestImporter::exportRoundTrips()
         RC_ASSERT(QDir().mkpath(folder.path()) && QFile::copy(paths().databasePath(), folder.databasePath()));
         return folder;
     };
-    const bool passed = rc::check([&] {
+    const bool hasPassed = rc::check([&] {
         const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(arbitraryFields()));
         const ProfilePaths from = newFolder();
         SystemClock clock;
@@ -193,23 +193,23 @@ void TestImporter::exportRoundTrips()
             RC_ASSERT(store->addEntry(fields).has_value());
         for (const char *suffix : {".csv", ".json"}) {
             const QString file = from.path() + QLatin1String(suffix);
-            const auto written = exportAll(from, file);
-            RC_ASSERT(written.has_value() && *written == static_cast<qint64>(entries.size()));
+            const auto exportedCount = exportAll(from, file);
+            RC_ASSERT(exportedCount.has_value() && *exportedCount == static_cast<qint64>(entries.size()));
             const ProfilePaths to = newFolder();
             RC_ASSERT(runImport(to, file).invalid == 0);
             RC_ASSERT(storedFields(to) == storedFields(from));
             RC_ASSERT(runImport(to, file).added == 0);
         }
     });
-    QVERIFY(passed);
+    QVERIFY(hasPassed);
 }
 
 void TestImporter::jsonPreservesEntryIds()
 {
     QCOMPARE(runImport(paths(), write("2026-04-03,1,a\n2026-04-03,1,a\n2026-04-04,2,b\n")).added, 3);
     const QString file = path("all.json");
-    const auto exported = exportAll(paths(), file);
-    QCOMPARE(*exported, 3);
+    const auto exportedCount = exportAll(paths(), file);
+    QCOMPARE(*exportedCount, 3);
     QCOMPARE(runImport(paths(), file).duplicates, 3);
     QCOMPARE(runImport(paths("other"), file).added, 3);
     QCOMPARE(runImport(paths("other"), file).duplicates, 3);
@@ -244,9 +244,9 @@ void TestImporter::restoresChangesExportedAtSignOut()
     unwrap(fixture.edit(id, fieldsWith(130)));
     const auto erase =
         unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsynced = unwrap(erase->unsyncedEntries());
-    unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
-    QCOMPARE(unwrap(erase->discard(unsynced)), 1);
+    const QList<Entry> unsyncedEntries = unwrap(erase->unsyncedEntries());
+    unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
+    QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
     QCOMPARE(runImport(paths(), file).changed, 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(130)});
@@ -266,10 +266,10 @@ void TestImporter::keepsServerStateOfExportedConflict()
     unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
     const auto erase =
         unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsynced = unwrap(erase->unsyncedEntries());
+    const QList<Entry> unsyncedEntries = unwrap(erase->unsyncedEntries());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
-    unwrap(writeEntries(file, unsynced, ExistingFile::Fail));
-    unwrap(erase->discard(unsynced));
+    unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
+    unwrap(erase->discard(unsyncedEntries));
     QCOMPARE(runImport(paths(), file).added, 1);
     QCOMPARE(unwrap(fixture.store->entry(id)).fields, serverFields);
     QCOMPARE(storedFields(paths()).size(), 2);
@@ -282,14 +282,14 @@ void TestImporter::reportsBadRows_data()
     QTest::addColumn<QList<qint64>>("badLines");
     const auto row = [](const char *label, const QByteArray &text, qint64 added,
                         const QList<qint64> &badLines) { QTest::newRow(label) << text << added << badLines; };
-    const QByteArray good = R"({"value":1.5,"recordedAt":"2026-04-03T10:00:00Z","note":"}\"]"})";
-    row("JSON", "\xEF\xBB\xBF {\"entries\": [\n" + good + ",\n" + good + "\n]}", 2, {});
-    row("top-level array", "[" + good + "]", 1, {});
-    row("invalid entry", "[" + good + ",\n{\"value\":\"x\"},\n" + good + "]", 2, {2});
-    row("truncated JSON", "[" + good + ",\n" + good.left(20), 1, {2});
+    const QByteArray validRow = R"({"value":1.5,"recordedAt":"2026-04-03T10:00:00Z","note":"}\"]"})";
+    row("JSON", "\xEF\xBB\xBF {\"entries\": [\n" + validRow + ",\n" + validRow + "\n]}", 2, {});
+    row("top-level array", "[" + validRow + "]", 1, {});
+    row("invalid entry", "[" + validRow + ",\n{\"value\":\"x\"},\n" + validRow + "]", 2, {2});
+    row("truncated JSON", "[" + validRow + ",\n" + validRow.left(20), 1, {2});
     row("JSON without entries", "{}", 0, {1});
     row("unterminated quote", "2026-04-03,1,a\n2026-04-04,2,\"b\n2026-04-05,3,c\n", 1, {2});
-    row("deleted entry", "[{\"change\":\"deleted\"," + good.mid(1) + "]", 0, {1});
+    row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
     row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
     row("empty", "", 0, {});
 }
@@ -316,7 +316,7 @@ void TestImporter::reportsUnavailableDatabase()
     const QString file = write("03.04.2026;1,5\n");
     const ImportReport report =
         importFile(ProfilePaths(file), accountOf(paths()), {file, {}, true, true}, alwaysContinue);
-    QVERIFY(report.error && report.isWritten);
+    QVERIFY(report.error && report.isWriteRequested);
 }
 
 void TestImporter::diskFullLosesNoData()
@@ -327,13 +327,13 @@ void TestImporter::diskFullLosesNoData()
     const AccountId account = accountOf(paths());
     const auto connection = *Connection::open(paths().databasePath());
     {
-        const FullDisk full;
+        const FullDisk fullDisk;
         const ImportReport report = importFile(paths(), account, {file, {}, true, true}, alwaysContinue);
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
-        const auto exported = exportEntries(paths(), account, path("all.csv"), ExistingFile::Replace,
-                                            [](qint64) { return true; });
-        QVERIFY(!exported && exported.error().detail.contains(path("all.csv")));
+        const auto exportResult = exportEntries(paths(), account, path("all.csv"), ExistingFile::Replace,
+                                                [](qint64) { return true; });
+        QVERIFY(!exportResult && exportResult.error().detail.contains(path("all.csv")));
     }
     QCOMPARE(read("all.csv"), QByteArray("earlier"));
     QCOMPARE(storedFields(paths()).size(), 10);

@@ -173,14 +173,15 @@ void TestBulkEdits::undoesLatestQueuedDeletionFirst()
         ids.append(entry.id);
     {
         // The write lock keeps the first deletion pending, so the rows do not move before the second one.
-        const auto other = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
-        QVERIFY(other);
-        const auto lock = Transaction::begin(**other);
+        const auto otherConnection =
+            Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
+        QVERIFY(otherConnection);
+        const auto lock = Transaction::begin(**otherConnection);
         QVERIFY(lock);
         const QAbstractItemModel &model = *table().model();
         for (const int first : {0, count / 2}) {
-            const QItemSelection half(model.index(first, 0), model.index(first + count / 2 - 1, 0));
-            table().selectionModel()->select(half,
+            const QItemSelection halfSelection(model.index(first, 0), model.index(first + count / 2 - 1, 0));
+            table().selectionModel()->select(halfSelection,
                                              QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
             driver().deleteSelectedEntries();
         }
@@ -224,16 +225,16 @@ void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()
 
 void TestBulkEdits::quitDuringImportPrompts()
 {
-    QSignalSpy closed(&window(), &MainWindow::closed);
+    QSignalSpy closedSpy(&window(), &MainWindow::closed);
     startImport(testSize(1'500, 20'000));
     QVERIFY(!window().close());
     QVERIFY(messageBox() && messageBox()->text().contains(window().importExport().pendingWorkWarning()));
     messageBox()->reject();
     WAIT_VERIFY(!messageBox());
-    QVERIFY(dialog()->isImporting() && closed.isEmpty());
+    QVERIFY(dialog()->isImporting() && closedSpy.isEmpty());
     window().close();
     acceptPrompt();
-    QCOMPARE(closed.size(), 1);
+    QCOMPARE(closedSpy.size(), 1);
 }
 
 void TestBulkEdits::quitPromptClosesWhenImportFinishes()

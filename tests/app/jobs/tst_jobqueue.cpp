@@ -88,12 +88,12 @@ private Q_SLOTS:
         WAIT_COMPARE(m_log, QByteArrayList{"3"});
     }
 
-    void flushCallsEachHandlerOnce()
+    void waitAndFinishAllCallsEachHandlerOnce()
     {
         JobQueue queue;
         queue.run(returning(1), logResult());
         queue.run(returning(2), logResult());
-        queue.flush();
+        queue.waitAndFinishAll();
         QCOMPARE(m_log, (QByteArrayList{"1", "2"}));
         queue.run(returning(3), logResult());
         WAIT_COMPARE(m_log, (QByteArrayList{"1", "2", "3"}));

@@ -151,15 +151,15 @@ void InProcessSystem::advanceTime(Milliseconds length)
 
 std::optional<Instant> InProcessSystem::nextEventAt() const
 {
-    std::optional<Instant> next;
+    std::optional<Instant> nextEventTime;
     if (const auto pending = client.timer->remainingTime())
-        next = client.clock.now() + *pending;
+        nextEventTime = client.clock.now() + *pending;
     for (const auto &[request, pending] : m_inFlight) {
         // A response can be overdue after sleep().
         const Instant at = std::max(pending.at, client.clock.now());
-        next = next ? std::min(*next, at) : at;
+        nextEventTime = nextEventTime ? std::min(*nextEventTime, at) : at;
     }
-    return next;
+    return nextEventTime;
 }
 
 qsizetype InProcessSystem::sentCount(const QByteArray &key) const
@@ -174,12 +174,12 @@ QStringList InProcessSystem::violations() const
     if (!client.passesIntegrityCheck())
         violations += QStringLiteral("The client's database fails its integrity check");
     // Each operation creates one version, so a duplicate execution would create an extra version.
-    const QString executed =
+    const QString executedCount =
         server.querySql(QStringLiteral("SELECT count(DISTINCT client_entry_id || ' ' || resource_version) "
                                        "FROM idempotency_records WHERE response_status < 300"));
     const QString versions = server.querySql(QStringLiteral("SELECT ifnull(sum(version), 0) FROM entries"));
-    if (executed != versions)
-        violations += QStringLiteral("%1 operations created %2 versions").arg(executed, versions);
+    if (executedCount != versions)
+        violations += QStringLiteral("%1 operations created %2 versions").arg(executedCount, versions);
     return violations;
 }
 
@@ -200,23 +200,23 @@ QStringList InProcessSystem::requestViolations() const
 
 QStringList InProcessSystem::entryViolations() const
 {
-    QStringList synced;
+    QStringList syncedRows;
     const QList<Entry> entries = client.store->entriesAfter({}, {}, 1'000'000).value();
     for (const Entry &entry : entries) {
         if (entry.sync.state == SyncState::Synced)
-            synced += QStringLiteral("%1 %2 %3")
-                          .arg(entry.id.toString())
-                          .arg(entry.server->version)
-                          .arg(entry.fields.value.thousandths());
+            syncedRows += QStringLiteral("%1 %2 %3")
+                              .arg(entry.id.toString())
+                              .arg(entry.server->version)
+                              .arg(entry.fields.value.thousandths());
     }
-    const QStringList stored =
+    const QStringList serverRows =
         server
             .querySql(QStringLiteral("SELECT client_entry_id, version, value FROM entries "
                                      "WHERE NOT deleted"))
             .split(QStringLiteral("; "));
     QStringList violations;
-    const QSet<QString> serverState(stored.begin(), stored.end());
-    for (const QString &entry : synced) {
+    const QSet<QString> serverState(serverRows.begin(), serverRows.end());
+    for (const QString &entry : syncedRows) {
         if (!serverState.contains(entry))
             violations += QStringLiteral("Synced, but not on the server: ") + entry;
     }

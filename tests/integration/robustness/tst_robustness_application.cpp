@@ -156,7 +156,7 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
     auto *value = window().findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
     value->setText(QStringLiteral("72.4"));
     {
-        const FullDisk full;
+        const FullDisk fullDisk;
         QTest::keyClick(value, Qt::Key_Return);
         const Error diskFull{ErrorKind::DiskFull, {}};
         QVERIFY(driver().showsText(errorText(diskFull)));
@@ -166,7 +166,7 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
         QVERIFY(editor);
         editor->reject();
         m_server->resume();
-        WAIT_VERIFY(driver().showsText(serviceErrorText(diskFull)));
+        WAIT_VERIFY(driver().showsText(syncErrorText(diskFull)));
         QCOMPARE(notes(), QStringList{QStringLiteral("on its way")});
     }
     QTest::keyClick(value, Qt::Key_Return);
@@ -193,12 +193,12 @@ void TestRobustnessApplication::r26_recoversCorruptDatabaseAtStartup()
     file.close();
 
     Application application(paths());
-    const auto started = application.start();
-    QVERIFY(!started);
-    QCOMPARE(started.error().kind, ErrorKind::StoreCorrupt);
+    const auto startResult = application.start();
+    QVERIFY(!startResult);
+    QCOMPARE(startResult.error().kind, ErrorKind::StoreCorrupt);
     const MessageBoxResponder responder({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
-    QVERIFY(handleDatabaseError(started.error(), paths()));
-    QCOMPARE(responder.texts().first(), fullText(DatabaseErrorDialog(started.error(), paths().path())));
+    QVERIFY(handleDatabaseError(startResult.error(), paths()));
+    QCOMPARE(responder.texts().first(), fullText(DatabaseErrorDialog(startResult.error(), paths().path())));
     QVERIFY(responder.texts().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
     start();
     QCOMPARE(notes().size(), 3);
@@ -242,13 +242,13 @@ void TestRobustnessApplication::explainsUnusableDatabase()
     if (!isNewer)
         QVERIFY(QFile::setPermissions(path, readable) && QFile::setPermissions(paths().path(), traversable));
     {
-        std::optional<UnprivilegedScope> unprivileged;
+        std::optional<UnprivilegedScope> unprivilegedScope;
         if (!isNewer)
-            unprivileged.emplace();
-        const auto opened = Connection::open(path);
-        QVERIFY(!opened);
+            unprivilegedScope.emplace();
+        const auto openResult = Connection::open(path);
+        QVERIFY(!openResult);
         const MessageBoxResponder responder({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
-        QCOMPARE(handleDatabaseError(opened.error(), paths()), !isNewer);
+        QCOMPARE(handleDatabaseError(openResult.error(), paths()), !isNewer);
         QCOMPARE(responder.texts().first(), explanation);
     }
     QCOMPARE(QFileInfo(path).lastModified(), before);

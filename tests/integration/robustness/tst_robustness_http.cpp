@@ -329,13 +329,13 @@ void TestRobustnessHttp::r09_retryAfterSurvivesRestart()
     m_system->start();
     QVERIFY(run(1min));
     m_system->restoreServer();
-    const qsizetype sent = m_system->proxy.requests().size();
+    const qsizetype sentCount = m_system->proxy.requests().size();
     for (int restart = 0; restart < 3; ++restart) {
         m_system->start();
         QVERIFY(run(1min));
-        QCOMPARE(m_system->proxy.requests().size(), sent);
+        QCOMPARE(m_system->proxy.requests().size(), sentCount);
     }
-    QVERIFY(m_system->runUntil([&] { return m_system->proxy.requests().size() > sent; }));
+    QVERIFY(m_system->runUntil([&] { return m_system->proxy.requests().size() > sentCount; }));
     QVERIFY(m_system->client.clock.now() - limitedAt >= 10min);
     QVERIFY(m_system->client.clock.now() - limitedAt <= 11min);
     QVERIFY(m_system->runUntilSynced());
@@ -355,18 +355,18 @@ void TestRobustnessHttp::r29_survivesClosedConnections()
     QFETCH(const bool, closesAll);
     const int count = testSize(60, 200);
     m_system->client.addEntries(count);
-    int served = 0;
+    int servedCount = 0;
     m_system->handler = [&](const QByteArray &request) {
         ResponseStep step = m_system->forward(request);
-        ++served;
-        step.closeConnection = served % 10 == 0;
-        step.closeListener = served == count / 2;
+        ++servedCount;
+        step.closeConnection = servedCount % 10 == 0;
+        step.closeListener = servedCount == count / 2;
         if (step.closeListener || (closesAll && step.closeConnection))
             m_system->proxy.closeConnections();
         return step;
     };
     m_system->start();
-    QVERIFY(m_system->runUntil([&] { return served >= count / 2 && !m_system->client.status.isBusy; }));
+    QVERIFY(m_system->runUntil([&] { return servedCount >= count / 2 && !m_system->client.status.isBusy; }));
     QVERIFY(serverCount() < count);
     m_system->proxy.resumeListening();
     QVERIFY(m_system->runUntilSynced());

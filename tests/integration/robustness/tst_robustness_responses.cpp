@@ -371,10 +371,10 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange()
         applyLocalChange(localChange, id, note);
     }
     applyRemoteChange(remoteChange, id);
-    const OperationId sent = m_system->client.operation(id).id;
+    const OperationId sentOperationId = m_system->client.operation(id).id;
     m_system->start();
     QVERIFY(m_system->runUntil(isQueueIdle));
-    QTEST(m_system->client.store->attempts(sent).value().first().httpStatus, "status");
+    QTEST(m_system->client.store->attempts(sentOperationId).value().first().httpStatus, "status");
     QTEST(serverState(id), "server");
     const auto entry = m_system->client.store->entry(id);
     QTEST(entry ? std::optional(entry->sync.state) : std::nullopt, "badge");

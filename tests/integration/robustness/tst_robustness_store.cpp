@@ -108,9 +108,9 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
     QTest::newRow("WAL missing") << intact << false << true << syncedCount << false;
 
     QHash<QString, int> rootPages;
-    const QByteArray checkpointed = checkpointedFile(rootPages);
-    const auto withCorruptPage = [&checkpointed](int page) {
-        return QByteArray(checkpointed)
+    const QByteArray checkpointedBytes = checkpointedFile(rootPages);
+    const auto withCorruptPage = [&checkpointedBytes](int page) {
+        return QByteArray(checkpointedBytes)
             .replace((page - 1) * pageSize, pageSize, QByteArray(pageSize, '\x55'));
     };
     QTest::newRow("first page corrupt")
@@ -120,8 +120,8 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
         QTest::addRow("root page of %s corrupt", name)
             << withCorruptPage(rootPages.value(QString::fromLatin1(name))) << false << false
             << syncedCount + unsentCount << true;
-    for (int page = 1; page <= checkpointed.size() / pageSize; ++page)
-        if (checkpointed.mid((page - 1) * pageSize, pageSize).contains("unsent"))
+    for (int page = 1; page <= checkpointedBytes.size() / pageSize; ++page)
+        if (checkpointedBytes.mid((page - 1) * pageSize, pageSize).contains("unsent"))
             QTest::addRow("page %d with unsent entries corrupt", page)
                 << withCorruptPage(page) << false << false << -1 << false;
 }
@@ -160,11 +160,11 @@ void TestRobustnessStore::r26_recoversCorruptFile()
 void TestRobustnessStore::r26_reportsLostEntries()
 {
     QHash<QString, int> rootPages;
-    const QByteArray checkpointed = checkpointedFile(rootPages);
-    for (qsizetype pages = checkpointed.size() / pageSize - 1; pages > 1; pages -= 5) {
+    const QByteArray checkpointedBytes = checkpointedFile(rootPages);
+    for (qsizetype pages = checkpointedBytes.size() / pageSize - 1; pages > 1; pages -= 5) {
         const QTemporaryDir folder;
         const QString path = copyCrashedDatabase(folder);
-        QVERIFY(overwriteFile(path, checkpointed.first(pages * pageSize)) &&
+        QVERIFY(overwriteFile(path, checkpointedBytes.first(pages * pageSize)) &&
                 QFile::remove(path + QStringLiteral("-wal")));
         const RecoveryReport report = unwrap(recoverDatabase(path, m_clock, m_random));
         if (report.lostCount)
@@ -181,7 +181,7 @@ void TestRobustnessStore::r26_keepsOriginalIfDiskIsFull()
     const QString path = copyCrashedDatabase(folder);
     QVERIFY(overwriteFile(path, file) && QFile::remove(path + QStringLiteral("-wal")));
     {
-        const FullDisk full(file.size() - pageSize); // Enough space for an empty database.
+        const FullDisk fullDisk(file.size() - pageSize); // Enough space for an empty database.
         const auto report = recoverDatabase(path, m_clock, m_random);
         QVERIFY(!report);
         QCOMPARE(report.error().kind, ErrorKind::DiskFull);
@@ -212,14 +212,14 @@ void TestRobustnessStore::r26_resyncsAfterRecovery()
         if (entry.server)
             remoteEntries.append({entry.id, *entry.server});
     QCOMPARE(remoteEntries.size(), syncedCount);
-    const ClientEntryId lost = remoteEntries.takeLast().id; // The server has lost this entry.
+    const ClientEntryId lostEntryId = remoteEntries.takeLast().id; // The server has lost this entry.
     const QString cursor = QStringLiteral("next");
     while (!unwrap(after.syncStore->applyChanges(unwrap(after.syncStore->pullCheckpoint()), remoteEntries,
                                                  cursor, true))
                 .isUpToDate) {
     }
     QCOMPARE(unwrap(after.store->entryCounts()).needAttention, 1);
-    QCOMPARE(unwrap(after.store->entry(lost)).sync.errorCode, QString(clientcode::lostByServer));
+    QCOMPARE(unwrap(after.store->entry(lostEntryId)).sync.errorCode, QString(clientcode::lostByServer));
 }
 
 DAYBOOK_TEST(TestRobustnessStore)

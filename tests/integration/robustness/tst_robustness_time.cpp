@@ -268,13 +268,13 @@ void TestRobustnessTime::r09_respectsRateLimits()
     m_system->server.clock.advance(7min); // Retry-After dates refer to the server's clock.
     qint64 second = 0;
     int requestsThisSecond = 0;
-    int executed = 0;
-    bool overloaded = false;
+    int executedCount = 0;
+    bool isOverloaded = false;
     Instant overloadedUntil;
     m_system->network = [&](const TransportRequest &request) {
         const Instant now = m_system->server.clock.now();
-        if (executed == count / 2 && !overloaded) {
-            overloaded = true;
+        if (executedCount == count / 2 && !isOverloaded) {
+            isOverloaded = true;
             overloadedUntil = now + 90s;
         }
         if (now < overloadedUntil)
@@ -285,7 +285,7 @@ void TestRobustnessTime::r09_respectsRateLimits()
             requestsThisSecond = 0;
         if (++requestsThisSecond > 10)
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "2"}});
-        ++executed;
+        ++executedCount;
         return m_system->forward(request);
     };
     m_system->start();
@@ -294,7 +294,7 @@ void TestRobustnessTime::r09_respectsRateLimits()
         QCOMPARE(m_system->client.summary().needAttention(), 0);
     }
     QCOMPARE(serverCount(), count);
-    QVERIFY(overloaded);
+    QVERIFY(isOverloaded);
     QCOMPARE(requestsTooEarly(), 0);
 }
 
@@ -412,9 +412,10 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
         QVERIFY(m_system->client.clock.now() < m_system->exchanges().front().sentAt + 1min);
     }
     QCOMPARE(serverState(id), QStringLiteral("2 72000")); // The value 71 was coalesced and never sent.
-    const auto &last = m_system->exchanges().back();
-    QCOMPARE(last.reply.status, 200);
-    QVERIFY(m_system->client.clock.now() - last.respondedAt < 100ms); // Synced only after the last response.
+    const auto &lastExchange = m_system->exchanges().back();
+    QCOMPARE(lastExchange.reply.status, 200);
+    QVERIFY(m_system->client.clock.now() - lastExchange.respondedAt <
+            100ms); // Synced only after the last response.
     QCOMPARE(m_system->client.store->entry(id).value().fields.value.thousandths(), 72'000);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
@@ -431,23 +432,23 @@ void TestRobustnessTime::r25_continuousEditingWhileSyncing()
     };
     m_system->start();
     QList<ClientEntryId> ids;
-    std::map<ClientEntryId, qint64> saved;
+    std::map<ClientEntryId, qint64> savedValues;
     for (int save = 0; save < testSize(1, 10) * 1min / 300ms; ++save) {
         if (save % 20 == 0) {
             ids += m_system->client.store->addEntry(fieldsAt(save, m_system->client.clock.now())).value();
             m_system->client.worker->wake(AttemptTrigger::NewOperation);
-            saved[ids.last()] = save;
+            savedValues[ids.last()] = save;
         } else {
             const ClientEntryId &id = ids[save * 7 % ids.size()];
             edit(id, save);
-            saved[id] = save;
+            savedValues[id] = save;
         }
         m_system->run(300ms);
     }
     m_system->run(maxRetryInterval);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
     QCOMPARE(serverCount(), ids.size());
-    for (const auto &[id, thousandths] : saved)
+    for (const auto &[id, thousandths] : savedValues)
         QCOMPARE(serverState(id).section(u' ', 1), QString::number(thousandths));
 }
 

@@ -131,8 +131,8 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
     QTest::keyClick(&value, Qt::Key_Return);
 
     for (const char *note : {"", "after a run"}) { // Save unchanged, then with an edited note.
-        const Entry stored = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
-        QCOMPARE(stored.fields.value.thousandths(), 93'500);
+        const Entry storedEntry = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
+        QCOMPARE(storedEntry.fields.value.thousandths(), 93'500);
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
         table().setFocus();
         select(0);
@@ -145,9 +145,9 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         WAIT_VERIFY(!m_window->findChild<QDialog *>());
         activate();
     }
-    const Entry stored = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
-    QCOMPARE(stored.fields.value.thousandths(), 93'500);
-    QCOMPARE(stored.fields.note, QStringLiteral("after a run"));
+    const Entry finalEntry = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
+    QCOMPARE(finalEntry.fields.value.thousandths(), 93'500);
+    QCOMPARE(finalEntry.fields.note, QStringLiteral("after a run"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
 }
 
@@ -162,28 +162,28 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
     // Clicking the header must not change the order.
     QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton);
     select(20);
-    const int scrolled = 15 * table().rowHeight(0) + 7;
-    table().verticalScrollBar()->setValue(scrolled);
+    const int scrollPosition = 15 * table().rowHeight(0) + 7;
+    table().verticalScrollBar()->setValue(scrollPosition);
     QLineEdit &note = field("Note");
     note.setFocus();
 
-    QString typed;
+    QString typedText;
     for (int second = 0; second < 50; ++second) {
         const QString text = QStringLiteral("forty characters are typed each second, ");
         QTest::keyClicks(&note, text);
-        typed += text;
+        typedText += text;
         m_fixture->clock.advance(1s);
         const Lease lease = m_fixture->lease();
-        const Entry sent = unwrap(m_fixture->store->entry(lease.operation.entryId));
-        m_fixture->acknowledge(lease, makeServerState(1, sent.fields));
-        m_model->entriesChanged({sent.id});
+        const Entry sentEntry = unwrap(m_fixture->store->entry(lease.operation.entryId));
+        m_fixture->acknowledge(lease, makeServerState(1, sentEntry.fields));
+        m_model->entriesChanged({sentEntry.id});
         QCoreApplication::processEvents();
         QVERIFY(note.hasFocus());
-        QCOMPARE(note.text(), typed);
-        QCOMPARE(note.cursorPosition(), typed.size());
+        QCOMPARE(note.text(), typedText);
+        QCOMPARE(note.cursorPosition(), typedText.size());
         QCOMPARE(table().selectedCount(), 1);
         QCOMPARE(table().selectedEntries().first().id, before[20]);
-        QCOMPARE(table().verticalScrollBar()->value(), scrolled);
+        QCOMPARE(table().verticalScrollBar()->value(), scrollPosition);
         QCOMPARE(order(), before);
     }
     QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, 0);

@@ -62,7 +62,7 @@ void TestCsv::detectsEncoding()
     EncodingDetector detector;
     for (const char byte : bytes) // Chunk boundaries must not matter.
         detector.add(QByteArrayView(&byte, 1));
-    QCOMPARE(detector.encoding(), encoding);
+    QCOMPARE(detector.finish(), encoding);
     TextDecoder decoder(encoding);
     QString text;
     for (const char byte : bytes)
@@ -75,7 +75,7 @@ void TestCsv::truncatedCharacterIsStillUtf8()
 {
     EncodingDetector detector;
     detector.add("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30));
-    QCOMPARE(detector.encoding(), TextEncoding::Utf8);
+    QCOMPARE(detector.finish(), TextEncoding::Utf8);
 }
 
 void TestCsv::splitsRows_data()
@@ -107,11 +107,11 @@ void TestCsv::splitsRows()
     QList<CsvRow> rows = singleChunk.read(text);
     rows += singleChunk.finish();
     QTEST(rows, "rows");
-    CsvReader chunked(QLatin1Char(','));
+    CsvReader chunkedReader(QLatin1Char(','));
     rows.clear();
     for (const QChar c : text)
-        rows += chunked.read(QStringView(&c, 1));
-    rows += chunked.finish();
+        rows += chunkedReader.read(QStringView(&c, 1));
+    rows += chunkedReader.finish();
     QTEST(rows, "rows");
 }
 
@@ -208,8 +208,9 @@ void TestCsv::parsesTimes()
 {
     QFETCH(QString, text);
     QFETCH(DateOrder, order);
-    const auto parsed = ParsedDateTime::parse(text);
-    const auto dateTime = parsed ? parsed->toOffsetDateTime(order) : Error{ErrorKind::InvalidTime, {}};
+    const auto parsedTime = ParsedDateTime::parse(text);
+    const auto dateTime =
+        parsedTime ? parsedTime->toOffsetDateTime(order) : Error{ErrorKind::InvalidTime, {}};
     QTEST(dateTime ? dateTime->toRfc3339() : QString(), "time");
 }
 
@@ -397,9 +398,10 @@ void TestCsv::resolvesAmbiguousDstTimeFromPreviousRow()
 void TestCsv::formulaEscapingRoundTrips()
 {
     for (const char *text : {"=1+1", "-5", "+x", "@x", "\tx", "'=1", "''-", "'a", "a=1", "", "'"}) {
-        const QString escaped = escapeFormula(QString::fromLatin1(text));
-        QVERIFY2(!QByteArray("=+-@\t").contains(escaped.toLatin1().left(1)) || escaped.isEmpty(), text);
-        QCOMPARE(unescapeFormula(escaped), QString::fromLatin1(text));
+        const QString escapedText = escapeFormula(QString::fromLatin1(text));
+        QVERIFY2(!QByteArray("=+-@\t").contains(escapedText.toLatin1().left(1)) || escapedText.isEmpty(),
+                 text);
+        QCOMPARE(unescapeFormula(escapedText), QString::fromLatin1(text));
     }
 }
 

@@ -221,14 +221,14 @@ private Q_SLOTS:
         const int scrolled = testSize(2 * capacity, 50'000);
         for (int row = 0; row < scrolled; ++row) {
             QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
-            QVERIFY(table.model.loadedRows() <= capacity);
+            QVERIFY(table.model.cachedRowCount() <= capacity);
         }
         QCOMPARE(table.source.skipCount, 0); // Each page continues from the last key of the previous page.
         QVERIFY(table.source.fetchedCount <= scrolled + 2 * EntryPageCache::pageSize);
 
         for (const int row : {million - 1, million / 2, 0, million / 3})
             QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
-        QVERIFY(table.model.loadedRows() <= capacity);
+        QVERIFY(table.model.cachedRowCount() <= capacity);
         QVERIFY(table.source.fetchedCount <= scrolled + 6 * EntryPageCache::pageSize);
     }
 
@@ -456,7 +456,7 @@ private Q_SLOTS:
         QVERIFY(table.rows() < 300); // The remaining rows are read in later iterations.
         WAIT_COMPARE(table.rows(), count);
         QVERIFY(table.inserted.size() < 30);
-        QVERIFY(table.model.loadedRows() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
+        QVERIFY(table.model.cachedRowCount() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
         QVERIFY(table.matchesSource(0, count));
     }
 
@@ -608,7 +608,7 @@ private Q_SLOTS:
                 selected.insert(entry->id, table.model.index(row, 0));
             if (step % 7 == 0)
                 QCoreApplication::processEvents();
-            QVERIFY(table.model.loadedRows() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
+            QVERIFY(table.model.cachedRowCount() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
         }
         table.model.refresh();
         const int rows = static_cast<int>(table.source.count());

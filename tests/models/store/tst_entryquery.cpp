@@ -82,22 +82,22 @@ void TestEntryQuery::pagesCoverAllEntries()
         return a.fields.recordedAt.instant > b.fields.recordedAt.instant;
     }));
 
-    QList<Entry> paged;
+    QList<Entry> pagedEntries;
     std::optional<EntryKey> after;
     for (;;) {
         const QList<Entry> page = unwrap(m_query->entriesAfter({}, after, pageSize));
         if (page.isEmpty())
             break;
         if (after) {
-            const EntryRange above{paged.size(), after};
-            QCOMPARE(unwrap(m_query->countRange({}, {}, paged.size())), above);
+            const EntryRange above{pagedEntries.size(), after};
+            QCOMPARE(unwrap(m_query->countRange({}, {}, pagedEntries.size())), above);
             QCOMPARE(unwrap(m_query->countRange({}, {}, entries, after)), above);
         }
-        QCOMPARE(unwrap(m_query->entriesAfter({}, {}, pageSize, paged.size())), page);
-        paged += page;
+        QCOMPARE(unwrap(m_query->entriesAfter({}, {}, pageSize, pagedEntries.size())), page);
+        pagedEntries += page;
         after = keyOf(page.last());
     }
-    QCOMPARE(paged, allEntries);
+    QCOMPARE(pagedEntries, allEntries);
     QCOMPARE(unwrap(m_query->countRange({}, {}, 100)).count, entries);
     QCOMPARE(unwrap(m_query->countRange({}, after, 100)), EntryRange());
 }
@@ -162,8 +162,8 @@ void TestEntryQuery::filtersEntries()
                                              makeServerState(2, remote)));
     add(3, "Weight", "", 3);
     unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("VALIDATION_FAILED")));
-    const ClientEntryId deleted = addSynced(4, "Weight", "", 4);
-    unwrap(fixture.store->deleteEntries({deleted}));
+    const ClientEntryId deletedEntryId = addSynced(4, "Weight", "", 4);
+    unwrap(fixture.store->deleteEntries({deletedEntryId}));
     unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("FORBIDDEN")));
     add(5, "", "100% a_b c\\d", 5);
 
@@ -171,19 +171,19 @@ void TestEntryQuery::filtersEntries()
     QCOMPARE(values(unwrap(m_query->entriesAfter(filter, EntryKey{std::numeric_limits<qint64>::max()}, 100))),
              expected);
     QCOMPARE(unwrap(m_query->countRange(filter, {}, 100)).count, expected.size());
-    QList<ClientEntryId> all;
+    QList<ClientEntryId> allEntryIds;
     for (const EntryFilter::Sync sync : {EntryFilter::Sync::All, EntryFilter::Sync::NeedsAttention})
         for (const Entry &entry : unwrap(m_query->entriesAfter({sync, {}, {}}, {}, 100)))
-            if (!all.contains(entry.id))
-                all.append(entry.id);
-    QList<qint64> actual = values(unwrap(m_query->entriesById(filter, all)));
+            if (!allEntryIds.contains(entry.id))
+                allEntryIds.append(entry.id);
+    QList<qint64> actual = values(unwrap(m_query->entriesById(filter, allEntryIds)));
     std::sort(actual.begin(), actual.end(), std::greater<>());
     QCOMPARE(actual, expected);
 
     QCOMPARE(unwrap(m_query->counts()), (EntryCounts{4, 2, 1}));
     const QList<FailureGroup> causes = {{QStringLiteral("FORBIDDEN"), 1},
                                         {QStringLiteral("VALIDATION_FAILED"), 1}};
-    QCOMPARE(unwrap(m_query->attentionCauses()), causes);
+    QCOMPARE(unwrap(m_query->failureGroups()), causes);
 }
 
 void TestEntryQuery::matchesSearchText_data()
@@ -306,9 +306,9 @@ void TestEntryQuery::searchIndexFollowsLocalState()
     QCOMPARE(matchCount("after weight"), 1);
     unwrap(m_fixture->store->deleteEntries({id}));
     QCOMPARE(matchCount("after"), 0);
-    const Account other = m_fixture->signIn(QStringLiteral("a-2"));
+    const Account otherAccount = m_fixture->signIn(QStringLiteral("a-2"));
     const auto otherStore =
-        unwrap(EntryStore::open(m_fixture->path, other.id, m_fixture->clock, m_fixture->random));
+        unwrap(EntryStore::open(m_fixture->path, otherAccount.id, m_fixture->clock, m_fixture->random));
     unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
     QCOMPARE(matchCount("theirs"), 0);
     QVERIFY(unwrap(checkIntegrity(*m_fixture->connection)).isClean());
@@ -334,9 +334,9 @@ void TestEntryQuery::combinesSearchWithLargeSyncFilter()
     for (int i = 0; i < 40; ++i)
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fieldsWith(i)));
     QCOMPARE(unwrap(m_query->counts()).notSynced, entries - 40);
-    EntryFilter all = waiting;
-    all.sync = EntryFilter::Sync::All;
-    QList<Entry> expected = unwrap(m_query->entriesAfter(all, {}, entries));
+    EntryFilter anySyncStateFilter = waiting;
+    anySyncStateFilter.sync = EntryFilter::Sync::All;
+    QList<Entry> expected = unwrap(m_query->entriesAfter(anySyncStateFilter, {}, entries));
     expected.removeIf([](const Entry &entry) { return entry.sync.state == SyncState::Synced; });
     QVERIFY(!expected.isEmpty());
     QCOMPARE(unwrap(m_query->entriesAfter(waiting, {}, entries)), expected);
@@ -366,10 +366,10 @@ void TestEntryQuery::listsUsedCategories()
     unwrap(m_fixture->store->deleteEntries({add(6, "Gone", "", 6)}));
     add(7, "Planned", "", 7);
     add(8, "Glucose", "", 8);
-    const QStringList used{QStringLiteral("Weight"), QStringLiteral("Glucose"), QStringLiteral("Meter"),
-                           QStringLiteral("Planned")};
-    QCOMPARE(unwrap(m_query->categories(10, now)), used);
-    QCOMPARE(unwrap(m_query->categories(1, now)), used.first(1));
+    const QStringList expectedCategories{QStringLiteral("Weight"), QStringLiteral("Glucose"),
+                                         QStringLiteral("Meter"), QStringLiteral("Planned")};
+    QCOMPARE(unwrap(m_query->categories(10, now)), expectedCategories);
+    QCOMPARE(unwrap(m_query->categories(1, now)), expectedCategories.first(1));
 }
 
 /// Simulates an import of bank transactions with one category per payee.

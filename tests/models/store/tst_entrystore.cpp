@@ -88,9 +88,9 @@ void TestEntryStore::storesFieldsLosslessly()
     QVERIFY(unwrap(fixture().store->entry(id)).fields == fields);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fields));
     QVERIFY(unwrap(fixture().store->entry(id)).server == makeServerState(1, fields));
-    EntryFields edited = fields;
-    edited.note += QLatin1Char('!');
-    unwrap(fixture().edit(id, edited));
+    EntryFields editedFields = fields;
+    editedFields.note += QLatin1Char('!');
+    unwrap(fixture().edit(id, editedFields));
     QVERIFY(fixture().lastOperation(id).base == fields);
 }
 
@@ -143,8 +143,8 @@ void TestEntryStore::localOnlyAccountQueuesNoOperations()
 {
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
     const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
-    QSignalSpy queued(store.get(), &EntryStore::operationQueued);
-    QSignalSpy changed(store.get(), &EntryStore::entriesChanged);
+    QSignalSpy queuedSpy(store.get(), &EntryStore::operationQueued);
+    QSignalSpy changedSpy(store.get(), &EntryStore::entriesChanged);
     const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
     unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
     QCOMPARE(unwrap(store->entry(id)).sync.state, SyncState::LocalOnly);
@@ -153,23 +153,24 @@ void TestEntryStore::localOnlyAccountQueuesNoOperations()
     QCOMPARE(store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(historyOf(*fixture().connection, local.id, id).size(), 2);
     QCOMPARE(store->discardChange(id).error().kind, ErrorKind::Stale);
-    QCOMPARE(changed.size(), 3);
-    QVERIFY(queued.isEmpty());
+    QCOMPARE(changedSpy.size(), 3);
+    QVERIFY(queuedSpy.isEmpty());
 }
 
 void TestEntryStore::accountsAreIsolated()
 {
     const ClientEntryId id = fixture().add(70);
-    const Account other = fixture().signIn(QStringLiteral("b-2"));
-    const auto store = unwrap(EntryStore::open(fixture().path, other.id, fixture().clock, fixture().random));
+    const Account otherAccount = fixture().signIn(QStringLiteral("b-2"));
+    const auto store =
+        unwrap(EntryStore::open(fixture().path, otherAccount.id, fixture().clock, fixture().random));
     QCOMPARE(unwrap(store->countRange({}, {}, 1000)).count, 0);
     QCOMPARE(store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(store->deleteEntries({id}).error().kind, ErrorKind::NotFound);
     QCOMPARE(store->retryChange(id).error().kind, ErrorKind::Stale);
     QVERIFY(unwrap(store->operations(id)).isEmpty());
     QCOMPARE(unwrap(store->queueSummary()), QueueSummary());
-    const auto syncStore = unwrap(
-        SyncStore::open(fixture().path, other.id, QStringLiteral("x"), fixture().clock, fixture().random));
+    const auto syncStore = unwrap(SyncStore::open(fixture().path, otherAccount.id, QStringLiteral("x"),
+                                                  fixture().clock, fixture().random));
     QVERIFY(unwrap(syncStore->lease(6, AttemptTrigger::Start)).leases.isEmpty());
 }
 
@@ -185,9 +186,9 @@ void TestEntryStore::failedSaveIsRolledBack()
     unwrap(execute(*fixture().connection, QStringLiteral("CREATE TRIGGER fail_write %1 BEGIN "
                                                          "SELECT raise(ABORT, 'no'); END")
                                               .arg(trigger)));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
     QVERIFY(!fixture().store->addEntry(fieldsWith(1)).has_value());
-    QVERIFY(changed.isEmpty());
+    QVERIFY(changedSpy.isEmpty());
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 0);
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
@@ -202,12 +203,12 @@ void TestEntryStore::openFailsForUnknownAccount()
 
 void TestEntryStore::emitsSignalsAfterSave()
 {
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
-    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy queuedSpy(fixture().store.get(), &EntryStore::operationQueued);
     const ClientEntryId id = fixture().add(1);
-    QCOMPARE(changed.size(), 1);
-    QCOMPARE(changed.first().first().value<QList<ClientEntryId>>(), QList<ClientEntryId>{id});
-    QCOMPARE(queued.size(), 1);
+    QCOMPARE(changedSpy.size(), 1);
+    QCOMPARE(changedSpy.first().first().value<QList<ClientEntryId>>(), QList<ClientEntryId>{id});
+    QCOMPARE(queuedSpy.size(), 1);
 }
 
 void TestEntryStore::deletesMultipleEntries()
@@ -215,18 +216,18 @@ void TestEntryStore::deletesMultipleEntries()
     QList<ClientEntryId> ids;
     for (int i = 0; i < 120; ++i) // more than one batch
         ids.append(fixture().add(i));
-    const ClientEntryId kept = fixture().add(1);
+    const ClientEntryId keptEntryId = fixture().add(1);
     unwrap(fixture().store->deleteEntries({ids[7]}));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
-    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy queuedSpy(fixture().store.get(), &EntryStore::operationQueued);
     unwrap(fixture().store->deleteEntries(ids)); // One entry is already deleted.
     QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 1);
-    QVERIFY(fixture().store->entry(kept).has_value());
-    QCOMPARE(changed.size(), 1);
-    QCOMPARE(changed.first().first().value<QList<ClientEntryId>>(), ids);
-    QCOMPARE(queued.size(), 1);
+    QVERIFY(fixture().store->entry(keptEntryId).has_value());
+    QCOMPARE(changedSpy.size(), 1);
+    QCOMPARE(changedSpy.first().first().value<QList<ClientEntryId>>(), ids);
+    QCOMPARE(queuedSpy.size(), 1);
     unwrap(fixture().store->deleteEntries({}));
-    QCOMPARE(changed.size(), 1);
+    QCOMPARE(changedSpy.size(), 1);
 }
 
 void TestEntryStore::keepsCommittedBatchesAfterError()
@@ -239,13 +240,13 @@ void TestEntryStore::keepsCommittedBatchesAfterError()
                 QStringLiteral("CREATE TRIGGER fail_write BEFORE INSERT ON entry_history WHEN new.local_id = "
                                "x'%1' BEGIN SELECT raise(ABORT, 'no'); END")
                     .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
     QVERIFY(!fixture().store->deleteEntries(ids).has_value());
-    QCOMPARE(changed.size(), 1);
-    const auto deleted = changed.first().first().value<QList<ClientEntryId>>();
-    QVERIFY(!deleted.isEmpty());
+    QCOMPARE(changedSpy.size(), 1);
+    const auto deletedEntryIds = changedSpy.first().first().value<QList<ClientEntryId>>();
+    QVERIFY(!deletedEntryIds.isEmpty());
     QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count,
-             ids.size() - deleted.size()); // Each batch is atomic.
+             ids.size() - deletedEntryIds.size()); // Each batch is atomic.
 }
 
 DAYBOOK_TEST(TestEntryStore)

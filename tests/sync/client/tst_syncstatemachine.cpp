@@ -76,17 +76,17 @@ private Q_SLOTS:
         SyncStateMachine machine(m_random);
         machine.handleThrottled(60s, QStringLiteral("RATE_LIMITED"), m_now);
         machine.handleThrottled(10s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
-        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 60s}));
-        QCOMPARE(machine.backoffState().blockedReason, QStringLiteral("RATE_LIMITED"));
+        QCOMPARE(machine.backoffState().throttle, std::optional(BackoffPeriod{m_now, 60s}));
+        QCOMPARE(machine.backoffState().throttleReason, QStringLiteral("RATE_LIMITED"));
         QCOMPARE(machine.backoffState().probeStep, 1);
         machine.handleThrottled(90s, QStringLiteral("STORAGE_UNAVAILABLE"), m_now);
-        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 90s}));
+        QCOMPARE(machine.backoffState().throttle, std::optional(BackoffPeriod{m_now, 90s}));
         machine.handleSuccess(); // A late success does not end the throttle.
         QCOMPARE(machine.phase(), SyncPhase::Throttled);
-        QVERIFY(machine.backoffState().block.has_value());
+        QVERIFY(machine.backoffState().throttle.has_value());
         machine.handleTimeout(m_now + 90s);
         QCOMPARE(machine.phase(), SyncPhase::Probing);
-        QVERIFY(!machine.backoffState().block);
+        QVERIFY(!machine.backoffState().throttle);
     }
 
     void restoresOnlyActiveThrottle_data()
@@ -107,8 +107,8 @@ private Q_SLOTS:
                                m_now);
         QCOMPARE(machine.backoffState().probeStep, 3);
         QCOMPARE(machine.phase(), remaining > 0 ? SyncPhase::Throttled : SyncPhase::Idle);
-        QCOMPARE(machine.backoffState().block.has_value(), remaining > 0);
-        QCOMPARE(machine.backoffState().blockedReason.isEmpty(), remaining == 0);
+        QCOMPARE(machine.backoffState().throttle.has_value(), remaining > 0);
+        QCOMPARE(machine.backoffState().throttleReason.isEmpty(), remaining == 0);
         if (remaining > 0)
             QCOMPARE(machine.backoffEndsAt(), m_now + std::chrono::seconds(remaining));
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
         SyncStateMachine machine(m_random);
         machine.handleThrottled(60s, {}, m_now + 24h * 365);
         machine.handleThrottled(30s, {}, m_now);
-        QCOMPARE(machine.backoffState().block, std::optional(BackoffPeriod{m_now, 30s}));
+        QCOMPARE(machine.backoffState().throttle, std::optional(BackoffPeriod{m_now, 30s}));
         machine.handleTimeout(m_now + 29s);
         QCOMPARE(machine.phase(), SyncPhase::Throttled);
     }

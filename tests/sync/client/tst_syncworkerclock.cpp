@@ -67,9 +67,10 @@ void leasedByDeadProcess(SyncFixture &fixture)
     fixture.start();
     const auto account = fixture.store->account().id;
     fixture.worker.reset();
-    const auto dead =
+    const auto deadProcessStore =
         SyncStore::open(fixture.path(), account, QStringLiteral("dead"), fixture.clock, fixture.random);
-    QCOMPARE(dead.value()->lease(entryCount, AttemptTrigger::Start).value().leases.size(), entryCount);
+    QCOMPARE(deadProcessStore.value()->lease(entryCount, AttemptTrigger::Start).value().leases.size(),
+             entryCount);
 }
 
 constexpr char inProgress[] = "OPERATION_IN_PROGRESS";

@@ -186,9 +186,9 @@ void TestDecimal::userTextRoundTripsInEveryLocale()
     QVERIFY(locales.size() > 300);
     for (const QLocale &locale : locales) {
         for (const qint64 thousandths : {0LL, 1LL, -1LL, 93500LL, 1234LL, -1234567LL, 999999999999999LL}) {
-            const QString formatted = Decimal::fromThousandths(thousandths)->toUserText(locale);
-            const auto candidates = Decimal::parseCandidates(formatted, locale);
-            QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formatted));
+            const QString formattedText = Decimal::fromThousandths(thousandths)->toUserText(locale);
+            const auto candidates = Decimal::parseCandidates(formattedText, locale);
+            QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formattedText));
             QCOMPARE(candidates.first().thousandths(), thousandths);
         }
     }
@@ -200,9 +200,9 @@ void TestDecimal::parsesDigitGroupingOfEveryLocale()
 {
     for (const QLocale &locale :
          QLocale::matchingLocales(QLocale::AnyLanguage, QLocale::AnyScript, QLocale::AnyTerritory)) {
-        const QString formatted = locale.toString(123456789012LL);
-        const auto candidates = Decimal::parseCandidates(formatted, locale);
-        QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formatted));
+        const QString formattedText = locale.toString(123456789012LL);
+        const auto candidates = Decimal::parseCandidates(formattedText, locale);
+        QVERIFY2(candidates.size() == 1, qPrintable(locale.name() + u' ' + formattedText));
         QCOMPARE(candidates.first().toString(), QStringLiteral("123456789012"));
     }
 }
@@ -217,8 +217,8 @@ void TestDecimal::suggestsValueForDecimalComma()
     QCOMPARE(suggestion("-1.234,5"), QStringLiteral("-1234.5"));
     QCOMPARE(suggestion("72,4,1"), QString());
     QCOMPARE(suggestion("72,4567"), QString());
-    const auto rejected = Decimal::fromUserText(QStringLiteral("72,4"), QLocale::c());
-    QVERIFY2(!rejected && rejected.error().detail.endsWith(QLatin1String("comma: 72.4")),
+    const auto parseResult = Decimal::fromUserText(QStringLiteral("72,4"), QLocale::c());
+    QVERIFY2(!parseResult && parseResult.error().detail.endsWith(QLatin1String("comma: 72.4")),
              "the value must be suggested, not accepted");
 }
 

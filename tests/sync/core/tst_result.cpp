@@ -15,14 +15,14 @@ private Q_SLOTS:
 
 void TestResult::valueOutlivesTemporaryResult()
 {
-    const auto shared = std::make_shared<int>(7);
-    const auto makeResult = [&shared] { return Result<std::shared_ptr<int>>(shared); };
+    const auto sharedValue = std::make_shared<int>(7);
+    const auto makeResult = [&sharedValue] { return Result<std::shared_ptr<int>>(sharedValue); };
     // A range-based for loop binds its range in the same way.
-    const auto &dereferenced = *makeResult();
-    QCOMPARE(shared.use_count(), 2);
+    const auto &dereferencedValue = *makeResult();
+    QCOMPARE(sharedValue.use_count(), 2);
     const auto &value = makeResult().value();
-    QCOMPARE(shared.use_count(), 3);
-    QCOMPARE(*dereferenced + *value, 14);
+    QCOMPARE(sharedValue.use_count(), 3);
+    QCOMPARE(*dereferencedValue + *value, 14);
 }
 
 DAYBOOK_TEST(TestResult)

@@ -48,11 +48,11 @@ void TestText::validatesText()
     QFETCH(QString, text);
     QFETCH(bool, isValid);
     QFETCH(QString, cleaned);
-    const auto checked = checkText(text, 4, QLatin1StringView("note"));
-    QCOMPARE(checked.has_value(), isValid);
+    const auto checkResult = checkText(text, 4, QLatin1StringView("note"));
+    QCOMPARE(checkResult.has_value(), isValid);
     if (!isValid) {
-        QCOMPARE(checked.error().kind, ErrorKind::InvalidText);
-        QVERIFY(checked.error().detail.contains(QStringLiteral("note")));
+        QCOMPARE(checkResult.error().kind, ErrorKind::InvalidText);
+        QVERIFY(checkResult.error().detail.contains(QStringLiteral("note")));
     }
     QCOMPARE(removeUnstorableCharacters(text), cleaned);
 }

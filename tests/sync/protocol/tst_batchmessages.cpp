@@ -18,19 +18,20 @@ private Q_SLOTS:
 
 void TestBatchMessages::batchRoundTrips()
 {
-    const std::vector<BatchOperation> sent = {{QStringLiteral("k1"),
-                                               "POST",
-                                               "/v1/entries",
-                                               {},
-                                               R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
-                                              {QStringLiteral("k2"), "DELETE", "/v1/entries/1", "\"3\"", {}}};
-    const auto decoded = decodeBatch(encodeBatch(sent));
-    const auto *elements = std::get_if<std::vector<BatchElement>>(&decoded);
+    const std::vector<BatchOperation> sentOperations = {
+        {QStringLiteral("k1"),
+         "POST",
+         "/v1/entries",
+         {},
+         R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
+        {QStringLiteral("k2"), "DELETE", "/v1/entries/1", "\"3\"", {}}};
+    const auto decodedBatch = decodeBatch(encodeBatch(sentOperations));
+    const auto *elements = std::get_if<std::vector<BatchElement>>(&decodedBatch);
     QVERIFY(elements);
-    QCOMPARE(elements->size(), sent.size());
-    for (size_t i = 0; i < sent.size(); ++i) {
+    QCOMPARE(elements->size(), sentOperations.size());
+    for (size_t i = 0; i < sentOperations.size(); ++i) {
         QVERIFY(!elements->at(i).problem);
-        QVERIFY(elements->at(i).operation == sent[i]);
+        QVERIFY(elements->at(i).operation == sentOperations[i]);
     }
 }
 
@@ -38,22 +39,23 @@ void TestBatchMessages::extractsEntryIdFromInvalidBody()
 {
     const QByteArray body =
         R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
-    const auto decoded = decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", "/v1/entries", {}, body}}));
-    const BatchElement &element = std::get<std::vector<BatchElement>>(decoded).front();
+    const auto decodedBatch =
+        decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", "/v1/entries", {}, body}}));
+    const BatchElement &element = std::get<std::vector<BatchElement>>(decodedBatch).front();
     QCOMPARE(element.entryId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     QCOMPARE(element.operation.body, body);
 }
 
 void TestBatchMessages::resultsRoundTrip()
 {
-    const std::vector<BatchResult> sent = {{QStringLiteral("k1"),
-                                            201,
-                                            {{"ETag", "\"1\""}, {"Content-Type", "application/json"}},
-                                            R"({"value":1.5})"},
-                                           {{}, 204, {}, {}}};
-    const auto decoded = decodeBatchResults(encodeBatchResults(sent));
-    QVERIFY(decoded && *decoded == sent);
-    QVERIFY(decoded->back().operationId.isNull());
+    const std::vector<BatchResult> sentResults = {{QStringLiteral("k1"),
+                                                   201,
+                                                   {{"ETag", "\"1\""}, {"Content-Type", "application/json"}},
+                                                   R"({"value":1.5})"},
+                                                  {{}, 204, {}, {}}};
+    const auto decodedResults = decodeBatchResults(encodeBatchResults(sentResults));
+    QVERIFY(decodedResults && *decodedResults == sentResults);
+    QVERIFY(decodedResults->back().operationId.isNull());
     QVERIFY(!decodeBatchResults(R"({"results":[{"operationId":"k"}]})"));
     QVERIFY(!decodeBatchResults("<html>Sign in</html>"));
 }
@@ -63,12 +65,12 @@ void TestBatchMessages::changePageRoundTrips()
     const auto id = ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
     const Instant now = fromEpochMilliseconds(1'768'291'200'000);
     const EntryFields fields{{}, {now, std::chrono::hours(9)}, {}, QStringLiteral("a note")};
-    const ChangePage sent{
+    const ChangePage sentPage{
         {{{QStringLiteral("e1"), id, 3, fields, now, now}, false}, {{{}, id, 4, {}, {}, {}}, true}},
         QStringLiteral("a.b.4"),
         true};
-    const QByteArray body = encodeChangePage(sent);
-    QVERIFY(decodeChangePage(body) == sent);
+    const QByteArray body = encodeChangePage(sentPage);
+    QVERIFY(decodeChangePage(body) == sentPage);
     QVERIFY(body.contains(
         R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":4,"deleted":true})"));
     QVERIFY(!decodeChangePage(QByteArray(body).replace("\"version\":4", "\"version\":0")));

@@ -103,12 +103,12 @@ void TestFingerprint::ignoresJsonFormatting_data()
 void TestFingerprint::ignoresJsonFormatting()
 {
     QFETCH(QByteArray, members);
-    const auto decoded = decodeUpdateEntry(R"({"schemaVersion":1,)" + members + '}');
-    const auto *request = std::get_if<EntryRequest>(&decoded);
+    const auto decodedRequest = decodeUpdateEntry(R"({"schemaVersion":1,)" + members + '}');
+    const auto *request = std::get_if<EntryRequest>(&decodedRequest);
     QVERIFY(request);
-    const EntryFields plain = fields("1.5", "2026-01-13T07:10:00Z", {}, {});
+    const EntryFields plainFields = fields("1.5", "2026-01-13T07:10:00Z", {}, {});
     QCOMPARE(fingerprint(OperationType::UpdateEntry, entryId(), &request->fields),
-             fingerprint(OperationType::UpdateEntry, entryId(), &plain));
+             fingerprint(OperationType::UpdateEntry, entryId(), &plainFields));
 }
 
 void TestFingerprint::dependsOnContent_data()
@@ -127,9 +127,9 @@ void TestFingerprint::dependsOnContent_data()
 void TestFingerprint::dependsOnContent()
 {
     QFETCH(EntryFields, content);
-    const EntryFields other = sampleFields();
+    const EntryFields otherFields = sampleFields();
     QVERIFY(fingerprint(OperationType::CreateEntry, entryId(), &content) !=
-            fingerprint(OperationType::CreateEntry, entryId(), &other));
+            fingerprint(OperationType::CreateEntry, entryId(), &otherFields));
 }
 
 void TestFingerprint::dependsOnTypeAndEntryId()

@@ -115,8 +115,8 @@ void TestMessages::entryRequestsRoundTrip()
 void TestMessages::absentAndNullStringsAreEmpty()
 {
     for (const char *texts : {"", R"(,"category":null,"note":null)", R"(,"category":"","note":"")"}) {
-        const auto decoded = decodeCreateEntry(createBody(sampleMembers() + texts));
-        const auto *request = std::get_if<EntryRequest>(&decoded);
+        const auto decodedRequest = decodeCreateEntry(createBody(sampleMembers() + texts));
+        const auto *request = std::get_if<EntryRequest>(&decodedRequest);
         QVERIFY(request);
         QCOMPARE(request->fields.category, QString());
         QCOMPARE(request->fields.note, QString());
@@ -233,16 +233,16 @@ void TestMessages::rejectsInvalidEntryRequests()
     QFETCH(QByteArray, body);
     QFETCH(ProblemCode, code);
     QFETCH(QStringList, pointers);
-    const auto decoded = decodeCreateEntry(body);
-    QCOMPARE(problemCode(decoded), std::optional(code));
-    QCOMPARE(errorPointers(decoded), pointers);
+    const auto decodeResult = decodeCreateEntry(body);
+    QCOMPARE(problemCode(decodeResult), std::optional(code));
+    QCOMPARE(errorPointers(decodeResult), pointers);
 }
 
 void TestMessages::reportsAllValidationErrors()
 {
-    const auto decoded =
+    const auto decodeResult =
         decodeCreateEntry(R"({"schemaVersion":1,"value":"x","recordedAt":1,"note":2,"more":3})");
-    QCOMPARE(errorPointers(decoded),
+    QCOMPARE(errorPointers(decodeResult),
              QStringList({u"/clientEntryId"_s, u"/value"_s, u"/recordedAt"_s, u"/note"_s, u"/more"_s}));
 }
 
@@ -320,14 +320,14 @@ void TestMessages::receiptsRoundTrip()
         QCOMPARE(decodeReceipt(encodeReceipt(receipt)), std::optional(receipt));
     }
     // The receipt of a rejected operation has version 0.
-    const Receipt rejected{404, OperationType::DeleteEntry,      entryId(),
-                           0,   instant("2026-01-13T00:10:01Z"), Instant()};
-    QCOMPARE(decodeReceipt(encodeReceipt(rejected)), std::optional(rejected));
+    const Receipt rejectionReceipt{404, OperationType::DeleteEntry,      entryId(),
+                                   0,   instant("2026-01-13T00:10:01Z"), Instant()};
+    QCOMPARE(decodeReceipt(encodeReceipt(rejectionReceipt)), std::optional(rejectionReceipt));
     const QByteArray expected =
         R"({"state":"completed","status":404,"operationType":"DELETE_ENTRY",)"
         R"("clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":0,)"
         R"("completedAt":"2026-01-13T00:10:01Z","responseExpiresAt":"1970-01-01T00:00:00Z"})";
-    QCOMPARE(encodeReceipt(rejected), expected);
+    QCOMPARE(encodeReceipt(rejectionReceipt), expected);
 }
 
 void TestMessages::rejectsInvalidReceipts_data()
@@ -472,13 +472,15 @@ void TestMessages::configRoundTrips()
 
 void TestMessages::responsesMayContainUnknownMembers()
 {
-    const auto newer = [](QByteArray body) { return body.replace(0, 1, R"({"new":[{"x":1.23456789}],)"); };
-    QVERIFY(decodeEntry(newer(encodeEntry(sampleEntry()))));
-    QVERIFY(decodeAccount(newer(encodeAccount({u"1"_s, u"a"_s, {}}))));
-    QVERIFY(decodeSession(newer(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
-    QVERIFY(decodeConfig(newer(encodeConfig({}))));
-    QVERIFY(decodeReceipt(
-        newer(encodeReceipt({200, OperationType::UpdateEntry, entryId(), 2, Instant(), Instant()}))));
+    const auto withUnknownMember = [](QByteArray body) {
+        return body.replace(0, 1, R"({"new":[{"x":1.23456789}],)");
+    };
+    QVERIFY(decodeEntry(withUnknownMember(encodeEntry(sampleEntry()))));
+    QVERIFY(decodeAccount(withUnknownMember(encodeAccount({u"1"_s, u"a"_s, {}}))));
+    QVERIFY(decodeSession(withUnknownMember(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
+    QVERIFY(decodeConfig(withUnknownMember(encodeConfig({}))));
+    QVERIFY(decodeReceipt(withUnknownMember(
+        encodeReceipt({200, OperationType::UpdateEntry, entryId(), 2, Instant(), Instant()}))));
 }
 
 DAYBOOK_TEST(TestMessages)

@@ -83,10 +83,10 @@ void TestProtocolProperties::requestsRoundTrip()
     const bool holds = rc::check("a create request round-trips", [] {
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
-        const auto decoded = decodeCreateEntry(encodeCreateEntry(id, fields));
-        RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
-        RC_ASSERT((std::get<EntryRequest>(decoded) == EntryRequest{id, fields}));
-        RC_ASSERT(encodeCreateEntry(id, std::get<EntryRequest>(decoded).fields) ==
+        const auto decodedRequest = decodeCreateEntry(encodeCreateEntry(id, fields));
+        RC_ASSERT(std::holds_alternative<EntryRequest>(decodedRequest));
+        RC_ASSERT((std::get<EntryRequest>(decodedRequest) == EntryRequest{id, fields}));
+        RC_ASSERT(encodeCreateEntry(id, std::get<EntryRequest>(decodedRequest).fields) ==
                   encodeCreateEntry(id, fields));
     });
     QVERIFY(holds);
@@ -111,9 +111,9 @@ void TestProtocolProperties::equalFingerprintsMeanEqualContent()
 {
     const bool holds = rc::check("fingerprints are equal if and only if the stored content is equal", [] {
         const Request a = *requests();
-        const Request other = *requests();
-        const Request b{*gen::element(a.type, other.type), *gen::element(a.id, other.id),
-                        *gen::element(a.fields, other.fields)};
+        const Request otherRequest = *requests();
+        const Request b{*gen::element(a.type, otherRequest.type), *gen::element(a.id, otherRequest.id),
+                        *gen::element(a.fields, otherRequest.fields)};
         RC_CLASSIFY(a.isEquivalentTo(b), "alike");
         RC_ASSERT((a.canonicalBytes() == b.canonicalBytes()) == a.isEquivalentTo(b));
         RC_ASSERT((a.digest() == b.digest()) == a.isEquivalentTo(b));
@@ -127,10 +127,10 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
         const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
-        const auto decoded = decodeUpdateEntry(body);
+        const auto decodedRequest = decodeUpdateEntry(body);
         RC_LOG() << body.toStdString();
-        RC_ASSERT(std::holds_alternative<EntryRequest>(decoded));
-        const auto &decodedFields = std::get<EntryRequest>(decoded).fields;
+        RC_ASSERT(std::holds_alternative<EntryRequest>(decodedRequest));
+        const auto &decodedFields = std::get<EntryRequest>(decodedRequest).fields;
         RC_ASSERT(isSameContent(decodedFields, fields));
         RC_ASSERT(fingerprint(OperationType::UpdateEntry, id, &decodedFields) ==
                   fingerprint(OperationType::UpdateEntry, id, &fields));
@@ -143,12 +143,12 @@ void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
     const bool holds = rc::check("a body with one changed byte is rejected or round-trips", [] {
         QByteArray body = encodeUpdateEntry(*arbitraryFields());
         body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
-        const auto decoded = decodeUpdateEntry(body);
-        if (const auto *problem = std::get_if<Problem>(&decoded)) {
+        const auto decodeResult = decodeUpdateEntry(body);
+        if (const auto *problem = std::get_if<Problem>(&decodeResult)) {
             RC_ASSERT(problem->status() == 400 || problem->status() == 422);
             return;
         }
-        const auto &request = std::get<EntryRequest>(decoded);
+        const auto &request = std::get<EntryRequest>(decodeResult);
         RC_ASSERT(std::get<EntryRequest>(decodeUpdateEntry(encodeUpdateEntry(request.fields))) == request);
     });
     QVERIFY(holds);

@@ -62,15 +62,16 @@ void TestOperationQueue::transitionRequiresExpectedState()
     QFETCH(QString, assignment);
     QFETCH(bool, succeeds);
     fixture().add(1);
-    const Operation leased = fixture().lease().operation;
+    const Operation leasedOperation = fixture().lease().operation;
     if (!assignment.isEmpty())
         unwrap(execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET ") + assignment));
-    const Operation before = unwrap(m_queue->find(leased.id)).value();
+    const Operation before = unwrap(m_queue->find(leasedOperation.id)).value();
     auto transaction = begin();
-    QCOMPARE(unwrap(m_queue->transition(transaction, leased, withState(leased, OperationState::Done))),
+    QCOMPARE(unwrap(m_queue->transition(transaction, leasedOperation,
+                                        withState(leasedOperation, OperationState::Done))),
              succeeds);
-    const Operation after = unwrap(m_queue->find(leased.id)).value();
-    QCOMPARE(after, succeeds ? withState(leased, OperationState::Done) : before);
+    const Operation after = unwrap(m_queue->find(leasedOperation.id)).value();
+    QCOMPARE(after, succeeds ? withState(leasedOperation, OperationState::Done) : before);
 }
 
 void TestOperationQueue::closeAllFollowsStateTable_data()
@@ -87,9 +88,9 @@ void TestOperationQueue::closeAllFollowsStateTable()
     for (const OperationState to : {OperationState::Superseded, OperationState::Discarded}) {
         auto transaction = begin();
         setState(operation, from);
-        unwrap(m_queue->closeAll(transaction, id, to, {}, fixture().clock.now()));
-        const bool allowed = isUnfinished(from) && canTransition(from, to);
-        QCOMPARE(unwrap(m_queue->find(operation))->state, allowed ? to : from);
+        unwrap(m_queue->finishAll(transaction, id, to, {}, fixture().clock.now()));
+        const bool isAllowed = isUnfinished(from) && canTransition(from, to);
+        QCOMPARE(unwrap(m_queue->find(operation))->state, isAllowed ? to : from);
     }
 }
 
@@ -192,9 +193,9 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.backingOff(now, 10));
         unwrap(queue.supersedeUnsent(transaction, operation.id, {}, now));
         unwrap(queue.discardUnsent(transaction, id, now));
-        unwrap(queue.closeAll(transaction, id, OperationState::Superseded, {}, now));
+        unwrap(queue.finishAll(transaction, id, OperationState::Superseded, {}, now));
         unwrap(entries.find(id));
-        unwrap(entries.rejectedWith(QStringLiteral("FORBIDDEN")));
+        unwrap(entries.needingAttentionFor(QStringLiteral("FORBIDDEN")));
         unwrap(entries.updateLocalState(transaction, id, fields, true));
         unwrap(entries.setStatus(transaction, id, {}));
         unwrap(entries.clearServerState(transaction, id));
@@ -267,7 +268,7 @@ void TestOperationQueue::reportsSummaryAndMetrics()
     QCOMPARE(metrics.permanentFailures, (QMap<QString, qint64>{{QStringLiteral("VALIDATION_FAILED"), 1}}));
     QCOMPARE(metrics.replays, 0);
     QCOMPARE(metrics.leaseRecoveries, 0);
-    QCOMPARE(metrics.oldestWaitingAt, expected.oldestQueuedAt);
+    QCOMPARE(metrics.oldestQueuedAt, expected.oldestQueuedAt);
     QCOMPARE(metrics.databaseBytes,
              QFileInfo(fixture().path).size() + QFileInfo(fixture().path + QLatin1String("-wal")).size());
     QVERIFY(metrics.databaseBytes > 4096);

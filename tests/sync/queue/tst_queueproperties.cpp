@@ -217,18 +217,19 @@ private Q_SLOTS:
 void TestQueueProperties::operationsFollowStateTable()
 {
     using Steps = std::vector<std::tuple<int, size_t, int>>;
-    const bool passed = rc::check("operations follow the state table and the database stays consistent", [] {
-        RandomScenario scenario;
-        const auto stepGenerator =
-            gen::tuple(gen::inRange(0, 20), gen::inRange<size_t>(0, 60), gen::inRange(0, 8));
-        for (const auto &[action, target, variant] : *gen::container<Steps>(stepGenerator)) {
-            scenario.step(action, target, variant);
-            RC_ASSERT(scenario.violations().toStdString() == "");
-            RC_ASSERT(scenario.blockedDeletionCount() == 0);
-        }
-        RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
-    });
-    QVERIFY(passed);
+    const bool hasPassed =
+        rc::check("operations follow the state table and the database stays consistent", [] {
+            RandomScenario scenario;
+            const auto stepGenerator =
+                gen::tuple(gen::inRange(0, 20), gen::inRange<size_t>(0, 60), gen::inRange(0, 8));
+            for (const auto &[action, target, variant] : *gen::container<Steps>(stepGenerator)) {
+                scenario.step(action, target, variant);
+                RC_ASSERT(scenario.violations().toStdString() == "");
+                RC_ASSERT(scenario.blockedDeletionCount() == 0);
+            }
+            RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
+        });
+    QVERIFY(hasPassed);
 }
 
 DAYBOOK_TEST(TestQueueProperties)

@@ -71,7 +71,7 @@ void TestRetention::fill(int count)
 {
     RecordTable entries(*fixture().connection, fixture().account.id);
     OperationQueue queue(*fixture().connection, fixture().account.id);
-    const qint64 last =
+    const qint64 lastSequenceNumber =
         fixture().queryNumber(QStringLiteral("SELECT ifnull(max(seq), 0) FROM offline_operations"));
     auto transaction = unwrap(Transaction::begin(*fixture().connection));
     for (int i = 0; i < count; ++i) {
@@ -84,7 +84,7 @@ void TestRetention::fill(int count)
     }
     unwrap(execute(*fixture().connection,
                    QStringLiteral("UPDATE offline_operations SET state = 6, completed_at = ? WHERE seq > ?"),
-                   fixture().clock.now(), last));
+                   fixture().clock.now(), lastSequenceNumber));
     unwrap(transaction.commit());
 }
 
@@ -225,22 +225,22 @@ void TestRetention::purgesEntryOperationsInOrder()
 /// With the clock a year ahead, finished operations are purged early, but unfinished operations are kept.
 void TestRetention::clockJumpKeepsUnfinishedOperations()
 {
-    const ClientEntryId finished = fixture().addSynced(1);
-    const ClientEntryId unfinished = fixture().addSynced(2);
-    play(fixture(), unfinished, QStringLiteral("edit lease timeout"));
-    const ClientEntryId last = fixture().addSynced(3);
+    const ClientEntryId finishedEntryId = fixture().addSynced(1);
+    const ClientEntryId unfinishedEntryId = fixture().addSynced(2);
+    play(fixture(), unfinishedEntryId, QStringLiteral("edit lease timeout"));
+    const ClientEntryId lastEntryId = fixture().addSynced(3);
     fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
-    QCOMPARE(fixture().operations(finished), QString());
-    QCOMPARE(fixture().operations(unfinished), QStringLiteral("C:done U:retry_waiting"));
-    QCOMPARE(fixture().operations(last), QStringLiteral("C:done"));
+    QCOMPARE(fixture().operations(finishedEntryId), QString());
+    QCOMPARE(fixture().operations(unfinishedEntryId), QStringLiteral("C:done U:retry_waiting"));
+    QCOMPARE(fixture().operations(lastEntryId), QStringLiteral("C:done"));
 
     // With the clock a year behind, no operation is old enough.
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
     fixture().addSynced(4);
     purge();
-    QCOMPARE(fixture().operations(last), QStringLiteral("C:done"));
+    QCOMPARE(fixture().operations(lastEntryId), QStringLiteral("C:done"));
 }
 
 void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation_data()
@@ -258,7 +258,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
     QFETCH(QString, operations);
     const ClientEntryId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
-    const Lease lost = fixture().openSyncStore("two")->lease(1, AttemptTrigger::Start)->leases.first();
+    const Lease lostLease = fixture().openSyncStore("two")->lease(1, AttemptTrigger::Start)->leases.first();
     fixture().clock.advance(leaseDuration + 1s);
     unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
     unwrap(fixture().edit(id, fieldsWith(3)));
@@ -272,7 +272,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
     QCOMPARE(fixture().operations(id), QString());
 
     unwrap(fixture().openSyncStore("two")->recordAcknowledged(
-        {{lost, attemptOutcome(AttemptResult::Acknowledged), makeServerState(version, fieldsWith(2))}}));
+        {{lostLease, attemptOutcome(AttemptResult::Acknowledged), makeServerState(version, fieldsWith(2))}}));
     QCOMPARE(fixture().operations(id), operations);
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(3));
 }
@@ -296,7 +296,7 @@ void TestRetention::undoOfPurgedDeletionUsesNewId()
 void TestRetention::ignoresOtherAccounts()
 {
     const ClientEntryId first = fixture().addSynced(1);
-    const ClientEntryId latest = fixture().addSynced(2);
+    const ClientEntryId latestEntryId = fixture().addSynced(2);
     const Account firstAccount = fixture().account;
     fixture().account = fixture().signIn(QStringLiteral("a-2"));
     fixture().store =
@@ -310,15 +310,15 @@ void TestRetention::ignoresOtherAccounts()
     const auto firstStore =
         unwrap(EntryStore::open(fixture().path, firstAccount.id, fixture().clock, fixture().random));
     QCOMPARE(unwrap(firstStore->operations(first)).size(), 1);
-    QCOMPARE(unwrap(firstStore->operations(latest)).size(), 1);
+    QCOMPARE(unwrap(firstStore->operations(latestEntryId)).size(), 1);
 }
 
 void TestRetention::purgesInSmallSteps()
 {
     for (int i = 0; i < 20; ++i)
         fixture().addSynced(i);
-    const ClientEntryId retried = fixture().add(1);
-    play(fixture(), retried,
+    const ClientEntryId retriedEntryId = fixture().add(1);
+    play(fixture(), retriedEntryId,
          QStringLiteral("lease unreachable lease unreachable lease unreachable lease unreachable lease "
                         "unreachable lease ack"));
     fixture().addSynced(2);

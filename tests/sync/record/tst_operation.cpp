@@ -22,7 +22,7 @@ private Q_SLOTS:
 void TestOperation::transitionsMatchTable_data()
 {
     // An independent copy of the transition table. All other transitions must be rejected.
-    static const std::map<OperationState, std::set<OperationState>> allowed = {
+    static const std::map<OperationState, std::set<OperationState>> allowedTransitions = {
         {Pending, {Sending, Superseded, Discarded, Quarantined}},
         {Sending, {Sending, Done, RetryWaiting, Pending, PermanentFailed, Conflict}},
         {RetryWaiting, {Sending, Pending, Superseded, Discarded, Quarantined, Done}},
@@ -39,7 +39,7 @@ void TestOperation::transitionsMatchTable_data()
     for (const OperationState from : allOperationStates) {
         for (const OperationState to : allOperationStates) {
             const QByteArray row = QByteArray(name(from).data()) + " to " + name(to).data();
-            QTest::newRow(row.constData()) << from << to << allowed.at(from).contains(to);
+            QTest::newRow(row.constData()) << from << to << allowedTransitions.at(from).contains(to);
         }
     }
 }

@@ -59,10 +59,10 @@ ServiceFixture::~ServiceFixture() = default;
 
 void ServiceFixture::start()
 {
-    auto opened = Service::open(options, clock);
-    if (!opened)
-        qFatal("%s", qUtf8Printable(opened.error().detail));
-    m_service = std::move(opened).value();
+    auto openResult = Service::open(options, clock);
+    if (!openResult)
+        qFatal("%s", qUtf8Printable(openResult.error().detail));
+    m_service = std::move(openResult).value();
 }
 
 void ServiceFixture::stop() { m_service.reset(); }

@@ -74,7 +74,7 @@ void TestService::fullDiskReturns503WithoutRecord()
     m_service->runSteps({read().expect(404, "ENTRY_NOT_FOUND")}); // Records the first use of the token.
     QList<ServerResponse> responses;
     {
-        const FullDisk full;
+        const FullDisk fullDisk;
         std::vector<std::future<ServerResponse>> futures;
         for (const Step &step : steps)
             futures.push_back(m_service->sendAsync(m_service->request(step)));
@@ -95,22 +95,22 @@ void TestService::fullDiskReturns503WithoutRecord()
 
 void TestService::blockPasswordWorker(std::promise<void> &release)
 {
-    std::promise<void> started;
+    std::promise<void> startPromise;
     m_service->service().handle(signInRequest(),
-                                [&started, held = release.get_future().share()](ServerResponse) {
-                                    started.set_value();
+                                [&startPromise, held = release.get_future().share()](ServerResponse) {
+                                    startPromise.set_value();
                                     held.wait();
                                 });
-    started.get_future().wait();
+    startPromise.get_future().wait();
 }
 
 void TestService::rejectsSignInWhenQueueIsFull()
 {
     std::promise<void> release;
     blockPasswordWorker(release);
-    std::vector<std::future<ServerResponse>> queued;
+    std::vector<std::future<ServerResponse>> queuedSignIns;
     for (int i = 0; i < 64; ++i)
-        queued.push_back(m_service->sendAsync(signInRequest()));
+        queuedSignIns.push_back(m_service->sendAsync(signInRequest()));
     auto excess = m_service->sendAsync(signInRequest());
     const bool respondedImmediately = excess.wait_for(0s) == std::future_status::ready;
     release.set_value();
@@ -119,20 +119,20 @@ void TestService::rejectsSignInWhenQueueIsFull()
     QCOMPARE(response.status, 429);
     QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
-    QCOMPARE(queued.front().get().status, 401);
+    QCOMPARE(queuedSignIns.front().get().status, 401);
 }
 
 void TestService::shutdownRejectsQueuedSignIns()
 {
     std::promise<void> release;
     blockPasswordWorker(release);
-    auto queued = m_service->sendAsync(signInRequest());
+    auto queuedSignIn = m_service->sendAsync(signInRequest());
     auto shutdown = std::async(std::launch::async, [this] { m_service->stop(); });
     const bool respondedImmediately =
-        queued.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
+        queuedSignIn.wait_for(Milliseconds(testTimeoutMs)) == std::future_status::ready;
     release.set_value();
     QVERIFY(respondedImmediately);
-    const ServerResponse response = queued.get();
+    const ServerResponse response = queuedSignIn.get();
     QCOMPARE(response.status, 503);
     QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
@@ -142,21 +142,21 @@ void TestService::shutdownRejectsQueuedSignIns()
 /// 409.
 void TestService::duplicateTimesOutAsInProgress()
 {
-    std::promise<void> started;
+    std::promise<void> startPromise;
     std::promise<void> release;
     m_service->service().handle(m_service->request(create("k0", "9", entryTwo)),
-                                [&started, held = release.get_future().share()](ServerResponse) {
-                                    started.set_value();
+                                [&startPromise, held = release.get_future().share()](ServerResponse) {
+                                    startPromise.set_value();
                                     held.wait();
                                 });
-    started.get_future().wait();
+    startPromise.get_future().wait();
     const Step step = create("k1", "1.5");
-    const Step other = create("k2", "2", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
+    const Step otherStep = create("k2", "2", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
     const TestAccount &ann = m_seed.accounts[Ann];
     auto first = m_service->sendAsync(m_service->request(step));
-    auto mixed = m_service->sendAsync(makeBatchRequest({step, other}, ann));
+    auto mixedBatchResponse = m_service->sendAsync(makeBatchRequest({step, otherStep}, ann));
     auto duplicate = m_service->sendAsync(m_service->request(step));
-    auto unauthenticated = m_service->sendAsync(makeRequest(step, {ann.accountId, "nonsense", {}}));
+    auto unauthenticatedResponse = m_service->sendAsync(makeRequest(step, {ann.accountId, "nonsense", {}}));
     auto batch = m_service->sendAsync(makeBatchRequest({step}, ann));
 
     QCOMPARE(duplicate.wait_for(100ms), std::future_status::timeout); // the duplicate waits for the original
@@ -164,13 +164,13 @@ void TestService::duplicateTimesOutAsInProgress()
     QCOMPARE(problemCode(timedOut), QStringLiteral("OPERATION_IN_PROGRESS"));
     QVERIFY(headerValue(timedOut, "Retry-After").toInt() > 0);
     QVERIFY(headerValue(timedOut, "Idempotent-Replayed").isEmpty());
-    QCOMPARE(unauthenticated.get().status, 401);
+    QCOMPARE(unauthenticatedResponse.get().status, 401);
     QCOMPARE(problemCode(batchResponses(batch.get()).at(0)), QStringLiteral("OPERATION_IN_PROGRESS"));
     QVERIFY(first.wait_for(0s) != std::future_status::ready);
 
     release.set_value();
     QCOMPARE(headerValue(first.get(), "Idempotent-Replayed"), QByteArray("false"));
-    const auto responses = batchResponses(mixed.get());
+    const auto responses = batchResponses(mixedBatchResponse.get());
     QCOMPARE(headerValue(responses.at(0), "Idempotent-Replayed"), QByteArray("true"));
     QCOMPARE(headerValue(responses.at(1), "Idempotent-Replayed"), QByteArray("false"));
     m_service->runSteps({step.expect(201, "\"1\"", "true")});
@@ -181,7 +181,7 @@ void TestService::rateLimitsRequestsPerAccount()
     m_service->stop();
     m_service->options.requestsPerMinute = 6;
     m_service->start();
-    const QString limited = QStringLiteral("RATE_LIMITED");
+    const QString rateLimitedCode = QStringLiteral("RATE_LIMITED");
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"), read().expect(200, "\"1\""),
                          create("k 1", "1.5").expect(400, "IDEMPOTENCY_KEY_INVALID")});
     m_service->runBatch({create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
@@ -189,7 +189,7 @@ void TestService::rateLimitsRequestsPerAccount()
                          update("k4", "\"2\"", "4").expect(200, "\"3\"", "false"),
                          update("k5", "\"3\"", "5").expect(429, "RATE_LIMITED")});
     const ServerResponse response = m_service->send(m_service->request(create("k 1", "nonsense")));
-    QCOMPARE(problemCode(response), limited);
+    QCOMPARE(problemCode(response), rateLimitedCode);
     QCOMPARE(headerValue(response, "Retry-After"), QByteArray("10"));
     m_service->runSteps({read().by(Bob).expect(404, "ENTRY_NOT_FOUND"),
                          update("k4", "\"2\"", "4").expect(429, "RATE_LIMITED")});
@@ -262,12 +262,12 @@ void TestService::routesByMethodAndPath()
 
 void TestService::databaseFilesAreOwnerOnly()
 {
-    ServiceFixture fresh;
-    fresh.start();
-    signUp(fresh, QStringLiteral("ann"));
+    ServiceFixture freshFixture;
+    freshFixture.start();
+    signUp(freshFixture, QStringLiteral("ann"));
     for (const char *suffix : {"", "-wal", "-shm"}) {
         struct stat file = {};
-        QCOMPARE(stat(fresh.databasePath().toUtf8() + suffix, &file), 0);
+        QCOMPARE(stat(freshFixture.databasePath().toUtf8() + suffix, &file), 0);
         QCOMPARE(file.st_mode & 0777U, 0600U);
     }
 }

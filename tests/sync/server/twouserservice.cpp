@@ -152,7 +152,7 @@ QString TwoUserService::entries() const
 
 void TwoUserServiceTest::cleanup()
 {
-    QCOMPARE(m_service->service().check().value(), QStringList());
+    QCOMPARE(m_service->service().checkIntegrity().value(), QStringList());
     m_service.reset();
 }
 

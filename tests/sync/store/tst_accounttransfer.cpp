@@ -28,10 +28,10 @@ private Q_SLOTS:
         const ClientEntryId first = unwrap(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
         unwrap(m_local->editEntry({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
         const ClientEntryId second = unwrap(m_local->addEntry(fieldsWith(3)));
-        QCOMPARE(unwrap(accounts().localEntryCount()), 2);
+        QCOMPARE(unwrap(accounts().transferableEntryCount()), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch()), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
-        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
+        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
         QCOMPARE(m_local->entry(first).error().kind, ErrorKind::NotFound);
         QCOMPARE(describeEntry(*m_fixture, first), QStringLiteral("2 waiting"));
         QCOMPARE(m_fixture->history(first).size(), 1);
@@ -50,7 +50,8 @@ private Q_SLOTS:
         while (const qint64 batchSize = unwrap(m_transfer->transferBatch())) {
             moved += batchSize;
             QVERIFY(batchSize <= entriesPerTransaction);
-            QCOMPARE(unwrap(accounts().localEntryCount()), count - moved); // No entry is lost or duplicated.
+            QCOMPARE(unwrap(accounts().transferableEntryCount()),
+                     count - moved); // No entry is lost or duplicated.
             QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, moved);
         }
         QCOMPARE(moved, count);
@@ -115,7 +116,7 @@ private Q_SLOTS:
                                                   {{id, makeServerState(1, fieldsWith(1))}},
                                                   QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
+        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
         QCOMPARE(unwrap(m_fixture->store->entriesAfter({}, {}, 10)).size(), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 synced"));
         QCOMPARE(m_fixture->history(id).size(), 1);
@@ -132,7 +133,7 @@ private Q_SLOTS:
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
         QVERIFY(unwrap(accounts().unsyncedSummaries())
                     .isEmpty()); // The replaced account can never sign in again.
-        QCOMPARE(unwrap(accounts().localEntryCount()), 3);
+        QCOMPARE(unwrap(accounts().transferableEntryCount()), 3);
 
         const auto transfer =
             unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock, m_fixture->random));
@@ -156,7 +157,7 @@ private Q_SLOTS:
         unwrap(accounts().signOut(transaction, m_fixture->account.id));
         unwrap(transaction.commit());
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
-        QCOMPARE(unwrap(accounts().localEntryCount()), 0);
+        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
         QCOMPARE(unwrap(unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock,
                                                      m_fixture->random))
                             ->transferBatch()),

@@ -206,14 +206,15 @@ void TestConcurrentMutations::edit(const ClientEntryId &id)
 
 void TestConcurrentMutations::revert(Step step)
 {
-    QList<ClientEntryId> changed;
-    const auto connection = connect(m_fixture.store.get(), &EntryStore::entriesChanged, this,
-                                    [&changed](const QList<ClientEntryId> &ids) { changed = ids; });
-    const auto done = (m_fixture.store.get()->*step)();
+    QList<ClientEntryId> changedEntryIds;
+    const auto connection =
+        connect(m_fixture.store.get(), &EntryStore::entriesChanged, this,
+                [&changedEntryIds](const QList<ClientEntryId> &ids) { changedEntryIds = ids; });
+    const auto stepResult = (m_fixture.store.get()->*step)();
     disconnect(connection);
-    if (!done)
-        QCOMPARE(done.error().kind, ErrorKind::Stale);
-    for (const ClientEntryId &id : std::as_const(changed))
+    if (!stepResult)
+        QCOMPARE(stepResult.error().kind, ErrorKind::Stale);
+    for (const ClientEntryId &id : std::as_const(changedEntryIds))
         m_expected[id] = localValue(id);
 }
 

@@ -132,16 +132,16 @@ void TestSyncStore::reclaimsExpiredLeases()
     QFETCH(int, seconds);
     QFETCH(bool, reclaimed);
     fixture().add(1);
-    const Lease lost = fixture().lease();
-    const auto other = fixture().openSyncStore("two");
+    const Lease lostLease = fixture().lease();
+    const auto otherSyncStore = fixture().openSyncStore("two");
     fixture().clock.setNow(fixture().clock.now() + std::chrono::seconds(seconds));
-    const auto leases = unwrap(other->lease(6, AttemptTrigger::Start)).leases;
+    const auto leases = unwrap(otherSyncStore->lease(6, AttemptTrigger::Start)).leases;
     QCOMPARE(!leases.isEmpty(), reclaimed);
     if (!reclaimed)
         return;
-    QCOMPARE(leases.first().operation.id, lost.operation.id);
-    QVERIFY(leases.first().operation.leaseOwner != lost.operation.leaseOwner);
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
+    QCOMPARE(leases.first().operation.id, lostLease.operation.id);
+    QVERIFY(leases.first().operation.leaseOwner != lostLease.operation.leaseOwner);
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
     QCOMPARE(attempts.size(), 2);
     QCOMPARE(attempts[0].result, std::optional(AttemptResult::LeaseExpired));
     QVERIFY(attempts[0].finishedAt && !attempts[0].countsTowardBackoff);
@@ -151,15 +151,15 @@ void TestSyncStore::reclaimsExpiredLeases()
 void TestSyncStore::pausedAccountLeasesNothing()
 {
     fixture().add(1);
-    const auto blocked = [this](Milliseconds ahead) {
+    const auto isBlockedByBackoff = [this](Milliseconds ahead) {
         fixture().setBackoffState(
             {BackoffPeriod{fixture().clock.now(), ahead}, QStringLiteral("RATE_LIMITED"), 3});
         return leaseAll().isEmpty();
     };
-    QVERIFY(blocked(tenSeconds));
-    QVERIFY(blocked(std::chrono::hours(24)));
+    QVERIFY(isBlockedByBackoff(tenSeconds));
+    QVERIFY(isBlockedByBackoff(std::chrono::hours(24)));
     QCOMPARE(unwrap(fixture().syncStore->backoffState()).probeStep, 3);
-    QCOMPARE(unwrap(fixture().syncStore->summary()).blockedUntil,
+    QCOMPARE(unwrap(fixture().syncStore->summary()).throttledUntil,
              std::optional(fixture().clock.now() + std::chrono::hours(24)));
 
     auto transaction = unwrap(Transaction::begin(*fixture().connection));
@@ -169,31 +169,31 @@ void TestSyncStore::pausedAccountLeasesNothing()
     QVERIFY(leaseAll().isEmpty());
     QVERIFY(!unwrap(fixture().syncStore->nextReadyAt()));
     fixture().signIn(fixture().account.serverAccountId);
-    QVERIFY(blocked(tenSeconds));
+    QVERIFY(isBlockedByBackoff(tenSeconds));
     fixture().clock.setNow(fixture().clock.now() -
                            std::chrono::hours(1)); // Setting the clock back ends the backoff.
-    QVERIFY(!unwrap(fixture().syncStore->summary()).blockedUntil);
+    QVERIFY(!unwrap(fixture().syncStore->summary()).throttledUntil);
     QVERIFY(!leaseAll().isEmpty());
 }
 
 void TestSyncStore::rejectedEntryDoesNotBlockOthers()
 {
-    const ClientEntryId rejected = fixture().add(1);
+    const ClientEntryId rejectedEntryId = fixture().add(1);
     const Lease lease = fixture().lease();
-    unwrap(fixture().edit(rejected, fieldsWith(2)));
+    unwrap(fixture().edit(rejectedEntryId, fieldsWith(2)));
     unwrap(fixture().syncStore->recordRejected(
         lease, attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"))));
     const ClientEntryId healthy = fixture().add(3);
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
     QCOMPARE(leases.first().operation.entryId, healthy);
-    QCOMPARE(fixture().operations(rejected), QStringLiteral("C:permanent_failed U:pending"));
+    QCOMPARE(fixture().operations(rejectedEntryId), QStringLiteral("C:permanent_failed U:pending"));
 }
 
 void TestSyncStore::unknownPayloadIsQuarantined()
 {
-    const ClientEntryId newer = fixture().addSynced(1);
-    unwrap(fixture().edit(newer, fieldsWith(2)));
+    const ClientEntryId newerPayloadEntryId = fixture().addSynced(1);
+    unwrap(fixture().edit(newerPayloadEntryId, fieldsWith(2)));
     unwrap(
         execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET payload_version = 9, "
                                                       "payload_json = x'00', base_json = x'00', "
@@ -202,13 +202,13 @@ void TestSyncStore::unknownPayloadIsQuarantined()
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
     QCOMPARE(leases.first().operation.entryId, healthy);
-    QCOMPARE(fixture().operations(newer), QStringLiteral("C:done U:quarantined"));
-    QCOMPARE(entry(newer).sync.state, SyncState::NeedsAttention);
-    QCOMPARE(fixture().lastOperation(newer).payload, QByteArray(1, '\0'));
-    QCOMPARE(fixture().lastOperation(newer).lastErrorCode, QString());
-    QCOMPARE(fixture().store->retryChange(newer).error().kind, ErrorKind::Stale);
-    unwrap(fixture().edit(newer, fieldsWith(4)));
-    QCOMPARE(fixture().operations(newer), QStringLiteral("C:done U:quarantined U:pending"));
+    QCOMPARE(fixture().operations(newerPayloadEntryId), QStringLiteral("C:done U:quarantined"));
+    QCOMPARE(entry(newerPayloadEntryId).sync.state, SyncState::NeedsAttention);
+    QCOMPARE(fixture().lastOperation(newerPayloadEntryId).payload, QByteArray(1, '\0'));
+    QCOMPARE(fixture().lastOperation(newerPayloadEntryId).lastErrorCode, QString());
+    QCOMPARE(fixture().store->retryChange(newerPayloadEntryId).error().kind, ErrorKind::Stale);
+    unwrap(fixture().edit(newerPayloadEntryId, fieldsWith(4)));
+    QCOMPARE(fixture().operations(newerPayloadEntryId), QStringLiteral("C:done U:quarantined U:pending"));
     QVERIFY(leaseAll().isEmpty());
 }
 
@@ -223,21 +223,21 @@ void TestSyncStore::unreadableRowIsQuarantined_data()
 void TestSyncStore::unreadableRowIsQuarantined()
 {
     QFETCH(QString, column);
-    const ClientEntryId damaged = fixture().addSynced(1);
-    unwrap(fixture().edit(damaged, fieldsWith(2)));
-    const QByteArray before = fixture().lastOperation(damaged).payload;
+    const ClientEntryId damagedEntryId = fixture().addSynced(1);
+    unwrap(fixture().edit(damagedEntryId, fieldsWith(2)));
+    const QByteArray before = fixture().lastOperation(damagedEntryId).payload;
     unwrap(execute(*fixture().connection,
                    QStringLiteral("UPDATE offline_operations SET %1 = x'00' WHERE state = 0").arg(column)));
     const ClientEntryId healthy = fixture().add(3);
-    const LeaseResult leased = unwrap(fixture().syncStore->lease(6, AttemptTrigger::Start));
-    QCOMPARE(leased.leases.size(), 1);
-    QCOMPARE(leased.leases.first().operation.entryId, healthy);
-    QCOMPARE(QSet<ClientEntryId>(leased.changed.begin(), leased.changed.end()),
-             (QSet<ClientEntryId>{damaged, healthy}));
-    QCOMPARE(fixture().operations(damaged), QStringLiteral("C:done U:quarantined"));
-    QCOMPARE(entry(damaged).sync.state, SyncState::NeedsAttention);
-    unwrap(fixture().edit(damaged, fieldsWith(4)));
-    QCOMPARE(fixture().operations(damaged), QStringLiteral("C:done U:quarantined U:pending"));
+    const LeaseResult leaseResult = unwrap(fixture().syncStore->lease(6, AttemptTrigger::Start));
+    QCOMPARE(leaseResult.leases.size(), 1);
+    QCOMPARE(leaseResult.leases.first().operation.entryId, healthy);
+    QCOMPARE(QSet<ClientEntryId>(leaseResult.changed.begin(), leaseResult.changed.end()),
+             (QSet<ClientEntryId>{damagedEntryId, healthy}));
+    QCOMPARE(fixture().operations(damagedEntryId), QStringLiteral("C:done U:quarantined"));
+    QCOMPARE(entry(damagedEntryId).sync.state, SyncState::NeedsAttention);
+    unwrap(fixture().edit(damagedEntryId, fieldsWith(4)));
+    QCOMPARE(fixture().operations(damagedEntryId), QStringLiteral("C:done U:quarantined U:pending"));
     unwrap(execute(*fixture().connection, // Repair the row for the integrity check.
                    QStringLiteral("UPDATE offline_operations SET payload_json = ? WHERE state = 5"), before));
 }
@@ -247,10 +247,10 @@ void TestSyncStore::reportsReclaimedEntriesAsChanged()
     const QList<ClientEntryId> ids = {fixture().add(1), fixture().add(2)};
     QCOMPARE(leaseAll().size(), 2);
     fixture().clock.advance(leaseDuration);
-    const LeaseResult leased = unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
-    QCOMPARE(leased.leases.size(), 1);
-    QCOMPARE(leased.changed.size(), 2);
-    QVERIFY(leased.changed.contains(ids[0]) && leased.changed.contains(ids[1]));
+    const LeaseResult leaseResult = unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
+    QCOMPARE(leaseResult.leases.size(), 1);
+    QCOMPARE(leaseResult.changed.size(), 2);
+    QVERIFY(leaseResult.changed.contains(ids[0]) && leaseResult.changed.contains(ids[1]));
     QCOMPARE(entry(ids[1]).sync.state, SyncState::AwaitingReply);
 }
 
@@ -277,14 +277,14 @@ void TestSyncStore::concurrentWorkersLeaseDistinctOperations()
         });
     for (std::thread &thread : threads)
         thread.join();
-    QSet<OperationId> all;
+    QSet<OperationId> allOperationIds;
     qsizetype leases = 0;
     for (const auto &ids : leasedIds) {
         leases += ids.size();
-        all.unite(QSet<OperationId>(ids.begin(), ids.end()));
+        allOperationIds.unite(QSet<OperationId>(ids.begin(), ids.end()));
     }
     QCOMPARE(leases, entries);
-    QCOMPARE(all.size(), entries);
+    QCOMPARE(allOperationIds.size(), entries);
 }
 
 // --- Outcomes --------------------------------------------------------------------------------------------
@@ -312,11 +312,11 @@ void TestSyncStore::recordsOutcome()
     outcome.httpStatus = 503;
     outcome.errorDetail = QStringLiteral("some detail");
     fixture().clock.advance(std::chrono::seconds(1));
-    const auto changed =
+    const auto recordResult =
         kind == QLatin1String("retry")      ? fixture().syncStore->recordRetry(lease, outcome, tenSeconds)
         : kind == QLatin1String("rejected") ? fixture().syncStore->recordRejected(lease, outcome)
                                             : fixture().syncStore->recordImmediateRetry(lease, outcome);
-    QCOMPARE(unwrap(changed), ChangedEntries{id});
+    QCOMPARE(unwrap(recordResult), ChangedEntries{id});
     const Operation operation = fixture().lastOperation(id);
     QCOMPARE(operation.state, state);
     QCOMPARE(operation.lastErrorCode, QStringLiteral("SOME_CODE"));
@@ -377,25 +377,26 @@ void TestSyncStore::ignoresOutcomeOfLostLease()
 {
     QFETCH(QString, holder);
     const ClientEntryId id = fixture().add(1);
-    const Lease lost = fixture().lease();
+    const Lease lostLease = fixture().lease();
     fixture().clock.advance(leaseDuration);
-    const auto other = fixture().openSyncStore("two");
+    const auto otherSyncStore = fixture().openSyncStore("two");
     if (holder == QLatin1String("two"))
-        QCOMPARE(unwrap(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
+        QCOMPARE(unwrap(otherSyncStore->lease(1, AttemptTrigger::Start)).leases.size(), 1);
     else if (holder == QLatin1String("one"))
         QCOMPARE(leaseAll().size(), 1);
     else
         unwrap(fixture().syncStore->releaseLeases());
 
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
-    QVERIFY(unwrap(fixture().syncStore->recordRetry(lost, noResponse(), tenSeconds)).isEmpty());
-    QVERIFY(unwrap(fixture().syncStore->recordImmediateRetry(lost, noResponse())).isEmpty());
-    QVERIFY(unwrap(fixture().syncStore->recordRejected(lost, noResponse())).isEmpty());
-    QVERIFY(unwrap(fixture().syncStore->recordConflict(lost, noResponse(), makeServerState(9, fieldsWith(9))))
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
+    QVERIFY(unwrap(fixture().syncStore->recordRetry(lostLease, noResponse(), tenSeconds)).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordImmediateRetry(lostLease, noResponse())).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordRejected(lostLease, noResponse())).isEmpty());
+    QVERIFY(unwrap(fixture().syncStore->recordConflict(lostLease, noResponse(),
+                                                       makeServerState(9, fieldsWith(9))))
                 .isEmpty());
     QCOMPARE(unwrap(fixture().store->operations(id)), operations);
-    QCOMPARE(unwrap(fixture().store->attempts(lost.operation.id)), attempts);
+    QCOMPARE(unwrap(fixture().store->attempts(lostLease.operation.id)), attempts);
 }
 
 DAYBOOK_TEST(TestSyncStore)

@@ -57,8 +57,9 @@ void TestSyncStoreBackoff::clearBackoffMakesRetriesDue()
     QCOMPARE(unwrap(fixture().syncStore->clearBackoff()).size(), entries);
     QCOMPARE(unwrap(fixture().syncStore->backoffState()).probeStep, 0);
     QCOMPARE(unwrap(fixture().syncStore->summary()).retryWaiting, entries);
-    const ClientEntryId unsent = fixture().add(entries);
-    QCOMPARE(fixture().lease().operation.entryId, unsent); // Failed operations stay behind unsent operations.
+    const ClientEntryId unsentEntryId = fixture().add(entries);
+    QCOMPARE(fixture().lease().operation.entryId,
+             unsentEntryId); // Failed operations stay behind unsent operations.
     QCOMPARE(unwrap(fixture().syncStore->lease(entries, AttemptTrigger::Manual)).leases.size(), entries);
 }
 
@@ -67,8 +68,8 @@ void TestSyncStoreBackoff::releasesOnlyOwnLeases()
     const ClientEntryId ownEntry = fixture().add(1);
     const Lease lease = fixture().lease();
     const ClientEntryId otherEntry = fixture().add(2);
-    const auto other = fixture().openSyncStore("two");
-    QCOMPARE(unwrap(other->lease(1, AttemptTrigger::Start)).leases.size(), 1);
+    const auto otherSyncStore = fixture().openSyncStore("two");
+    QCOMPARE(unwrap(otherSyncStore->lease(1, AttemptTrigger::Start)).leases.size(), 1);
     QCOMPARE(unwrap(fixture().syncStore->releaseLeases()), ChangedEntries{ownEntry});
     QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending"));
     QCOMPARE(fixture().operations(otherEntry), QStringLiteral("C:sending"));
@@ -153,7 +154,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention_data()
     QTest::newRow("twelve attempts in 23 hours") << 12 << 0 << 23 << SyncState::RetryWaiting;
 }
 
-/// The operation is still retried automatically, and retryRejected() includes it.
+/// The operation is still retried automatically, and retryRejectedChanges() includes it.
 void TestSyncStoreBackoff::persistentFailureNeedsAttention()
 {
     QFETCH(int, backoffAttempts);
@@ -176,7 +177,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention()
     const bool needsAttention = unwrap(fixture().store->entry(id)).sync.state == SyncState::NeedsAttention;
     QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, needsAttention ? 1 : 0);
     QCOMPARE(fixture().integrityViolations(), QString());
-    QCOMPARE(unwrap(fixture().store->retryRejected(code)), needsAttention ? 1 : 0);
+    QCOMPARE(unwrap(fixture().store->retryRejectedChanges(code)), needsAttention ? 1 : 0);
     fixture().clock.advance(tenSeconds);
     fixture().lease();
 }
@@ -185,12 +186,12 @@ void TestSyncStoreBackoff::keepsBackoffSetByOtherProcess()
 {
     const BackoffState probing{{}, {}, 2};
     fixture().setBackoffState(probing);
-    const BackoffState blocked{BackoffPeriod{fixture().clock.now(), tenSeconds},
-                               QStringLiteral("RATE_LIMITED"), 3};
-    QVERIFY(unwrap(fixture().openSyncStore("two")->setBackoffState(probing, blocked)));
+    const BackoffState rateLimitBackoff{BackoffPeriod{fixture().clock.now(), tenSeconds},
+                                        QStringLiteral("RATE_LIMITED"), 3};
+    QVERIFY(unwrap(fixture().openSyncStore("two")->setBackoffState(probing, rateLimitBackoff)));
     QVERIFY(!unwrap(fixture().syncStore->setBackoffState(probing, {})));
-    QCOMPARE(unwrap(fixture().syncStore->backoffState()), blocked);
-    QVERIFY(unwrap(fixture().syncStore->setBackoffState(blocked, {})));
+    QCOMPARE(unwrap(fixture().syncStore->backoffState()), rateLimitBackoff);
+    QVERIFY(unwrap(fixture().syncStore->setBackoffState(rateLimitBackoff, {})));
     QCOMPARE(unwrap(fixture().syncStore->backoffState()), BackoffState());
 }
 

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(!button->isVisible());
 
         ViewState state = WindowFixture::signedInState();
-        state.connection = ViewState::Connection::SignInAgain;
+        state.connection = ViewState::Connection::SignInNeeded;
         const QWidget *focus = fixture.window.focusWidget();
         fixture.window.setViewState(state);
         QVERIFY(button->isVisible());

@@ -108,13 +108,14 @@ private Q_SLOTS:
         QCOMPARE(verify.size(), 1);
         QVERIFY(busy->isVisible());
         QVERIFY(areDistinct({idleText, visibleText(*m_dialog, "outcomeLabel")}));
-        m_dialog->setVerificationResult({false,
-                                         QStringLiteral("Two findings."),
-                                         {QStringLiteral("Rule 1: a"), QStringLiteral("Rule 2: b")}});
+        m_dialog->setVerificationResult(
+            {false,
+             QStringLiteral("Two findings."),
+             {QStringLiteral("Invariant 1: a"), QStringLiteral("Invariant 2: b")}});
         QVERIFY(!busy->isVisible());
         QCOMPARE(visibleText(*m_dialog, "outcomeLabel"), QStringLiteral("Two findings."));
         QVERIFY(violations->isVisible());
-        QCOMPARE(violations->toPlainText(), QStringLiteral("Rule 1: a\nRule 2: b"));
+        QCOMPARE(violations->toPlainText(), QStringLiteral("Invariant 1: a\nInvariant 2: b"));
         click("verifyButton");
         QVERIFY(!violations->isVisible());
         m_dialog->setVerificationResult({true, QStringLiteral("All is well."), {}});
@@ -168,7 +169,7 @@ private Q_SLOTS:
 
     void controlsHaveNamesAndUniqueMnemonics()
     {
-        m_dialog->setVerificationResult({false, QStringLiteral("One."), {QStringLiteral("Rule 1: a")}});
+        m_dialog->setVerificationResult({false, QStringLiteral("One."), {QStringLiteral("Invariant 1: a")}});
         QSet<QString> keys;
         for (QWidget *widget : m_dialog->findChildren<QWidget *>()) {
             if (!(widget->focusPolicy() & Qt::TabFocus) || qobject_cast<QScrollBar *>(widget))

@@ -38,7 +38,7 @@ private Q_SLOTS:
     void filtersBySyncState()
     {
         ViewState viewState = WindowFixture::signedInState();
-        viewState.causes = {{QStringLiteral("VALIDATION_FAILED"), 1}};
+        viewState.failureGroups = {{QStringLiteral("VALIDATION_FAILED"), 1}};
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(rowCount(), 3);
@@ -402,7 +402,8 @@ private Q_SLOTS:
         m_fixture->putEntry(entrySource(), other);
         ViewState viewState = WindowFixture::signedInState();
         viewState.entryCounts = {4, 2, 1};
-        viewState.causes = {{QStringLiteral("FORBIDDEN"), 1}, {QStringLiteral("VALIDATION_FAILED"), 1}};
+        viewState.failureGroups = {{QStringLiteral("FORBIDDEN"), 1},
+                                   {QStringLiteral("VALIDATION_FAILED"), 1}};
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(rowCount(), 2);

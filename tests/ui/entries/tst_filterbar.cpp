@@ -97,7 +97,7 @@ private Q_SLOTS:
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("wei"));
         QCOMPARE(m_filterSpy->size(), 1);
         QTest::keyClick(searchEdit(), Qt::Key_Space);
-        // Enter applies the search, but trailing spaces do not change it.
+        // Enter applies the search text. Adding trailing spaces afterward does not change the filter.
         QTest::keyClick(searchEdit(), Qt::Key_Return);
         QCOMPARE(m_filterSpy->size(), 1);
         QTest::keyClick(searchEdit(), Qt::Key_A);

@@ -92,7 +92,7 @@ private Q_SLOTS:
         QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
         QTest::keyClicks(m_dialog->findChild<QLineEdit *>(), QStringLiteral("Rent"));
         QCOMPARE(m_requests.last().format.category, QStringLiteral("Rent"));
-        button("skipKnownCheckBox")->click();
+        button("skipDuplicatesCheckBox")->click();
         QVERIFY(!m_requests.last().skipDuplicates);
         selectItem("separatorCombo", QChar(u'\t')); // A new separator resets the column overrides.
         QCOMPARE(m_requests.last().format.separator, QLatin1Char('\t'));
@@ -259,7 +259,7 @@ private:
     }
     static ImportReport written(ImportReport report)
     {
-        report.isWritten = true;
+        report.isWriteRequested = true;
         return report;
     }
     QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }

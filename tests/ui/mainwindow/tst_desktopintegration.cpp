@@ -131,7 +131,7 @@ private Q_SLOTS:
         }
         QCOMPARE(notificationSpy.size(), 1);
         QCOMPARE(notificationSpy.first().first().value<Notification>(), Notification::Conflict);
-        viewState.connection = ViewState::Connection::SignInAgain;
+        viewState.connection = ViewState::Connection::SignInNeeded;
         window().setViewState(viewState);
         QCOMPARE(notificationSpy.size(), 2);
         viewState.queue.conflict = 0;
@@ -170,7 +170,7 @@ private Q_SLOTS:
         const QStringList pending = toolTipLines();
         QCOMPARE(pending, (QStringList{synced.first(), status("queueLabel")}));
         QVERIFY(pending.last().contains(u'2') && pending.last() != synced.last());
-        viewState.connection = ViewState::Connection::SignInAgain;
+        viewState.connection = ViewState::Connection::SignInNeeded;
         viewState.queue = {};
         viewState.queue.conflict = viewState.entryCounts.conflicts = 1;
         const QStringList expired = toolTipLines();

@@ -75,7 +75,7 @@ private Q_SLOTS:
     void closingSignInDialogCancelsRequest()
     {
         window().setViewState({});
-        QSignalSpy cancelSpy(&window(), &MainWindow::signInCancelled);
+        QSignalSpy cancelSpy(&window(), &MainWindow::signInCanceled);
         m_fixture->action("signInAction").trigger();
         signInDialog()->reject();
         QCOMPARE(cancelSpy.size(), 1);
@@ -124,7 +124,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!signInDialog());
 
         ViewState sessionExpired = WindowFixture::signedInState();
-        sessionExpired.connection = ViewState::Connection::SignInAgain;
+        sessionExpired.connection = ViewState::Connection::SignInNeeded;
         window().setViewState(sessionExpired);
         // The user may sign in to another account.
         QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("12"));

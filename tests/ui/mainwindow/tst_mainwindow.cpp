@@ -351,7 +351,7 @@ private Q_SLOTS:
         viewState.connection = ViewState::Connection::WorkingOffline;
         window().setViewState(viewState);
         QCOMPARE(offlineSpy.size(), 1); // The setter does not emit the signal.
-        viewState.connection = ViewState::Connection::SignInAgain;
+        viewState.connection = ViewState::Connection::SignInNeeded;
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 1);
@@ -377,7 +377,7 @@ private Q_SLOTS:
         m_fixture->action("syncDetailsAction").trigger(); // Any action clears the message.
         QVERIFY(!message()->isVisible());
         window().syncFailed({ErrorKind::DiskFull, {}});
-        QCOMPARE(message()->text(), serviceErrorText({ErrorKind::DiskFull, {}}));
+        QCOMPARE(message()->text(), syncErrorText({ErrorKind::DiskFull, {}}));
         ViewState viewState = WindowFixture::signedInState();
         viewState.connection = ViewState::Connection::Paused;
         window().setViewState(viewState);

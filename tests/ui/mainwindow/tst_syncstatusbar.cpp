@@ -157,7 +157,7 @@ private Q_SLOTS:
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), offline.reason.toLower(),
                         offline.advice.toLower());
         m_viewState.connection = ViewState::Connection::Online;
-        m_viewState.queue.blockedUntil = m_clock.now() + 1min;
+        m_viewState.queue.throttledUntil = m_clock.now() + 1min;
         applyState();
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(),
                         syncBlockerFor(m_viewState).reason.toLower());
@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(takeAnnouncement(), labelText("attentionLabel"));
         applyState();
         QCOMPARE(takeAnnouncement(), QString());
-        m_viewState.connection = ViewState::Connection::SignInAgain;
+        m_viewState.connection = ViewState::Connection::SignInNeeded;
         applyState();
         QVERIFY(label("connectionLabel")->isVisible());
         QCOMPARE(takeAnnouncement(), labelText("connectionLabel"));

@@ -160,12 +160,12 @@ private Q_SLOTS:
         const Instant now = m_clock.now();
         using Connection = ViewState::Connection;
         const auto row = [](const char *name, Connection connection, std::optional<Instant> nextAttemptAt,
-                            std::optional<Instant> blockedUntil, const char *errorCode, bool isBlocked,
+                            std::optional<Instant> throttledUntil, const char *errorCode, bool isBlocked,
                             const char *cause, const char *seconds) {
             ViewState viewState;
             viewState.connection = connection;
             viewState.nextAttemptAt = nextAttemptAt;
-            viewState.queue.blockedUntil = blockedUntil;
+            viewState.queue.throttledUntil = throttledUntil;
             viewState.lastErrorCode = QString::fromLatin1(errorCode);
             QTest::newRow(name) << viewState << isBlocked << QString::fromLatin1(cause)
                                 << QString::fromLatin1(seconds);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         row("online", Connection::Online, now + 3s, {}, "", false, "", "");
         row("local only", Connection::NoAccount, {}, {}, "", false, "", "");
         row("working offline", Connection::WorkingOffline, {}, now + 4s, "", true, "", "");
-        row("signed out", Connection::SignInAgain, {}, {}, "TOKEN_EXPIRED", true, "", "");
+        row("signed out", Connection::SignInNeeded, {}, {}, "TOKEN_EXPIRED", true, "", "");
         row("account mismatch", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
         row("database error", Connection::Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
         row("database error with requests in flight", Connection::Paused, {}, {}, "", true, "STORE_FAILED",
@@ -216,10 +216,10 @@ private Q_SLOTS:
     {
         using Connection = ViewState::Connection;
         ViewState viewState;
-        viewState.queue.blockedUntil = m_clock.now() + 40s;
+        viewState.queue.throttledUntil = m_clock.now() + 40s;
         QStringList reasons;
         for (const Connection connection :
-             {Connection::Online, Connection::SignInAgain, Connection::Paused, Connection::WorkingOffline}) {
+             {Connection::Online, Connection::SignInNeeded, Connection::Paused, Connection::WorkingOffline}) {
             viewState.connection = connection;
             reasons << syncBlockerFor(viewState).reason;
         }
@@ -363,12 +363,12 @@ private Q_SLOTS:
         QStringList texts;
         for (int kind = 0; kind <= static_cast<int>(ErrorKind::Internal); ++kind) {
             const Error error{static_cast<ErrorKind>(kind), {}};
-            const QString text = serviceErrorText(error);
+            const QString text = syncErrorText(error);
             QVERIFY2(text.endsWith(QLatin1Char('.')), qPrintable(text));
             QVERIFY2(text != errorText(error), qPrintable(text));
             texts << text;
         }
-        QCOMPARE(texts.count(serviceErrorText({ErrorKind::DiskFull, {}})), 1);
+        QCOMPARE(texts.count(syncErrorText({ErrorKind::DiskFull, {}})), 1);
     }
 
 private:

@@ -93,15 +93,15 @@ void TestAuthClient::signOutReportsResult_data()
     using Replies = QList<TransportReply>;
     QTest::addColumn<Replies>("replies");
     QTest::addColumn<bool>("isRevoked");
-    const TransportReply rejected = problemReply(401, "UNAUTHENTICATED");
-    const TransportReply refreshed = serverReply(200, sessionReply().body);
+    const TransportReply rejectedReply = problemReply(401, "UNAUTHENTICATED");
+    const TransportReply refreshReply = serverReply(200, sessionReply().body);
     QTest::newRow("valid token") << Replies{serverReply(204)} << true;
-    QTest::newRow("expired token") << Replies{rejected, refreshed, serverReply(204)} << true;
-    QTest::newRow("already revoked") << Replies{rejected, rejected} << true;
+    QTest::newRow("expired token") << Replies{rejectedReply, refreshReply, serverReply(204)} << true;
+    QTest::newRow("already revoked") << Replies{rejectedReply, rejectedReply} << true;
     QTest::newRow("no response") << Replies{TransportReply()} << false;
-    QTest::newRow("no response to refresh") << Replies{rejected, TransportReply()} << false;
-    QTest::newRow("proxy rejects refresh") << Replies{rejected, foreignReply(401, {})} << false;
-    QTest::newRow("new token rejected") << Replies{rejected, refreshed, rejected} << false;
+    QTest::newRow("no response to refresh") << Replies{rejectedReply, TransportReply()} << false;
+    QTest::newRow("proxy rejects refresh") << Replies{rejectedReply, foreignReply(401, {})} << false;
+    QTest::newRow("new token rejected") << Replies{rejectedReply, refreshReply, rejectedReply} << false;
 }
 
 void TestAuthClient::signOutReportsResult()

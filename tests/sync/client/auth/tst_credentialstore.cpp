@@ -146,8 +146,8 @@ void TestCredentialStore::storesTokensInPrivateFileIfAllowed()
     QCOMPARE(QFileInfo(file.absolutePath()).permissions() &
                  (QFile::ExeGroup | QFile::ReadGroup | QFile::ReadOther | QFile::ExeOther),
              QFile::Permissions());
-    CredentialStore later(scope("a", false));
-    QCOMPARE(load(later), firstTokens);
+    CredentialStore reopenedStore(scope("a", false));
+    QCOMPARE(load(reopenedStore), firstTokens);
 }
 
 void TestCredentialStore::reusesExistingTokenFile()
@@ -157,8 +157,8 @@ void TestCredentialStore::reusesExistingTokenFile()
     CredentialStore refreshing(scope("a", false)); // An existing file implies the user's consent.
     QVERIFY(save(refreshing, secondTokens));
     QVERIFY(refreshing.isPersistent());
-    CredentialStore later(scope("a", false));
-    QCOMPARE(load(later), secondTokens);
+    CredentialStore laterStore(scope("a", false));
+    QCOMPARE(load(laterStore), secondTokens);
 }
 
 void TestCredentialStore::isolatesAccounts()
@@ -180,8 +180,8 @@ void TestCredentialStore::ignoresTokensOfOtherAccount()
     const QString fileA = files().first();
     CredentialStore b(scope("b", true));
     QVERIFY(save(b, secondTokens));
-    const QStringList both = files();
-    const QString fileB = both.first() == fileA ? both.last() : both.first();
+    const QStringList bothFileNames = files();
+    const QString fileB = bothFileNames.first() == fileA ? bothFileNames.last() : bothFileNames.first();
     QVERIFY(QFile::remove(fileB) && QFile::copy(fileA, fileB));
     QCOMPARE(load(b), std::nullopt);
     QCOMPARE(load(a), firstTokens);
@@ -215,14 +215,14 @@ void TestCredentialStore::clearFailsUntilKeychainIsUnlocked()
     }
 
     keychain.isLocked = true;
-    CredentialStore restarted(keychain.attachTo(scope("a", false)));
-    QCOMPARE(load(restarted), std::nullopt);
-    QVERIFY(!clear(restarted));
-    QVERIFY(!clear(restarted));
+    CredentialStore restartedStore(keychain.attachTo(scope("a", false)));
+    QCOMPARE(load(restartedStore), std::nullopt);
+    QVERIFY(!clear(restartedStore));
+    QVERIFY(!clear(restartedStore));
 
     keychain.isLocked = false;
-    QCOMPARE(load(restarted), firstTokens);
-    QVERIFY(clear(restarted));
+    QCOMPARE(load(restartedStore), firstTokens);
+    QVERIFY(clear(restartedStore));
     QVERIFY(keychain.secrets.isEmpty());
     QVERIFY(files().isEmpty());
 }
@@ -249,14 +249,14 @@ void TestCredentialStore::clearIgnoresLockedKeychainThatWasNeverUsed()
 
 void TestCredentialStore::reportsUnwritableTokenFile()
 {
-    QFile blocked(m_home->filePath(QStringLiteral("daybook"))); // A file blocks the path of the folder.
-    QVERIFY(blocked.open(QIODevice::WriteOnly));
+    QFile blockingFile(m_home->filePath(QStringLiteral("daybook"))); // A file blocks the path of the folder.
+    QVERIFY(blockingFile.open(QIODevice::WriteOnly));
     CredentialStore store(scope("a", true));
-    const auto stored = save(store, firstTokens);
-    QVERIFY(!stored);
-    QCOMPARE(stored.error().kind, ErrorKind::Credentials);
-    QVERIFY(stored.error().detail.contains(m_home->path()));
-    QVERIFY(!stored.error().detail.contains(firstTokens.accessToken));
+    const auto saveResult = save(store, firstTokens);
+    QVERIFY(!saveResult);
+    QCOMPARE(saveResult.error().kind, ErrorKind::Credentials);
+    QVERIFY(saveResult.error().detail.contains(m_home->path()));
+    QVERIFY(!saveResult.error().detail.contains(firstTokens.accessToken));
 }
 
 void TestCredentialStore::supportsConcurrentLoads()

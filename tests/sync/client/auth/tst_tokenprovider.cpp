@@ -321,15 +321,15 @@ void TestTokenProvider::reportsTokenStoreFailure()
 {
     TokenFixture fixture;
     const auto provider = fixture.createProvider();
-    const Error locked{ErrorKind::Credentials, QStringLiteral("the keychain is locked")};
-    fixture.storage->error = locked;
+    const Error keychainLockedError{ErrorKind::Credentials, QStringLiteral("the keychain is locked")};
+    fixture.storage->error = keychainLockedError;
     fixture.requestToken(*provider);
-    QCOMPARE(fixture.results.last(), (TokenResult{Kind::StoreFailed, {}, {}, locked}));
+    QCOMPARE(fixture.results.last(), (TokenResult{Kind::StoreFailed, {}, {}, keychainLockedError}));
 
     fixture.storage->error.reset();
     fixture.requestToken(*provider);
     fixture.rejectToken(*provider, oldPair.accessToken);
-    fixture.storage->error = locked;
+    fixture.storage->error = keychainLockedError;
     fixture.transport.respondToLast(refreshReply(newPair));
     // The provider must not use new tokens that it failed to store.
     QCOMPARE(fixture.results.last().kind, Kind::StoreFailed);
@@ -347,8 +347,8 @@ void TestTokenProvider::waitsForRefreshLock()
     const auto provider = fixture.createProvider();
     fixture.requestToken(*provider);
     {
-        QLockFile other(fixture.storage->lockPath);
-        QVERIFY(other.tryLock());
+        QLockFile otherProcessLock(fixture.storage->lockPath);
+        QVERIFY(otherProcessLock.tryLock());
         fixture.rejectToken(*provider, oldPair.accessToken);
         for (int i = 0; i < 3; ++i) {
             QVERIFY(fixture.timer->remainingTime() > Milliseconds(0));

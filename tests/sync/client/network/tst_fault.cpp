@@ -46,9 +46,9 @@ void TestFault::parsesFault_data()
 void TestFault::parsesFault()
 {
     QFETCH(const Fault, expected);
-    const Result<Fault> parsed = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
-    QVERIFY2(parsed, parsed ? "" : qPrintable(parsed.error().detail));
-    QCOMPARE(*parsed, expected);
+    const Result<Fault> parseResult = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY2(parseResult, parseResult ? "" : qPrintable(parseResult.error().detail));
+    QCOMPARE(*parseResult, expected);
 }
 
 void TestFault::roundTripsThroughText()
@@ -72,9 +72,9 @@ void TestFault::roundTripsThroughText()
         if (randomBelow(2) == 0)
             fault.seed = random.next64() >> 1U;
         const QString text = fault.toText();
-        const Result<Fault> parsed = Fault::fromText(text);
-        QVERIFY2(parsed && *parsed == fault, qPrintable(text));
-        QCOMPARE(parsed->toText(), text);
+        const Result<Fault> parseResult = Fault::fromText(text);
+        QVERIFY2(parseResult && *parseResult == fault, qPrintable(text));
+        QCOMPARE(parseResult->toText(), text);
     }
 }
 
@@ -118,10 +118,10 @@ void TestFault::rejectsInvalidFault_data()
 void TestFault::rejectsInvalidFault()
 {
     QFETCH(const QString, expectedInError);
-    const Result<Fault> parsed = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
-    QVERIFY(!parsed);
-    QCOMPARE(parsed.error().kind, ErrorKind::InvalidArgument);
-    QVERIFY2(parsed.error().detail.contains(expectedInError), qPrintable(parsed.error().detail));
+    const Result<Fault> parseResult = Fault::fromText(QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY(!parseResult);
+    QCOMPARE(parseResult.error().kind, ErrorKind::InvalidArgument);
+    QVERIFY2(parseResult.error().detail.contains(expectedInError), qPrintable(parseResult.error().detail));
 }
 
 DAYBOOK_TEST(TestFault)

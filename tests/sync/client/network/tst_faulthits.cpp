@@ -106,13 +106,13 @@ void TestFaultHits::mixInjectsEveryKind()
     FaultFixture fixture({parseFault("mix")});
     for (int i = 0; i < 200; ++i)
         fixture.send();
-    const QStringList all = fixture.hitFaults();
-    QCOMPARE(all.size(), 200);
-    const QSet<QString> kinds(all.begin(), all.end());
+    const QStringList allHitFaults = fixture.hitFaults();
+    QCOMPARE(allHitFaults.size(), 200);
+    const QSet<QString> kinds(allHitFaults.begin(), allHitFaults.end());
     for (const char *kind : {"lose-request", "lose-reply", "cut-reply", "html", "status=500",
                              "status=503,retry-after=1", "status=429,retry-after=1"})
         QVERIFY2(kinds.contains(QString::fromLatin1(kind)), kind);
-    QVERIFY(!all.filter(QStringLiteral("latency=")).isEmpty());
+    QVERIFY(!allHitFaults.filter(QStringLiteral("latency=")).isEmpty());
 }
 
 void TestFaultHits::reportsEveryHit()
@@ -122,11 +122,11 @@ void TestFaultHits::reportsEveryHit()
     TransportRequest request = requestTo(QStringLiteral("/v1/entries"));
     request.headers = {{"Idempotency-Key", "an-operation"}};
     fixture.send(request);
-    const FaultHit delayed{fixture.clock.now(), QStringLiteral("latency=5"),
-                           QStringLiteral("POST /v1/entries"), QStringLiteral("an-operation")};
-    FaultHit lost = delayed;
-    lost.fault = QStringLiteral("lose-reply");
-    QCOMPARE(fixture.hits, QList({delayed, lost}));
+    const FaultHit latencyHit{fixture.clock.now(), QStringLiteral("latency=5"),
+                              QStringLiteral("POST /v1/entries"), QStringLiteral("an-operation")};
+    FaultHit lostHit = latencyHit;
+    lostHit.fault = QStringLiteral("lose-reply");
+    QCOMPARE(fixture.hits, QList({latencyHit, lostHit}));
     const QList<Fault> remaining = {parseFault("latency=5"), parseFault("status=403,times=2")};
     QCOMPARE(fixture.remaining, remaining); // The exhausted fault is removed.
 

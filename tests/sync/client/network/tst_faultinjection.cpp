@@ -160,8 +160,9 @@ void TestFaultInjection::corruptsIfMatch()
     update.headers = {{"If-Match", "\"3\""}, {"Idempotency-Key", "k"}};
     fixture.send(update);
     QCOMPARE(fixture.hits.size(), 1);
-    const QList<std::pair<QByteArray, QByteArray>> sent = {{"If-Match", "\"0\""}, {"Idempotency-Key", "k"}};
-    QCOMPARE(fixture.network.lastRequest().headers, sent);
+    const QList<std::pair<QByteArray, QByteArray>> sentHeaders = {{"If-Match", "\"0\""},
+                                                                  {"Idempotency-Key", "k"}};
+    QCOMPARE(fixture.network.lastRequest().headers, sentHeaders);
     fixture.network.respondToLast(problemReply(412, "VERSION_CONFLICT")); // The server sends the 412 itself.
     WAIT_COMPARE(fixture.replies.size(), 1);
     QCOMPARE(fixture.replies[0].status, 412);
@@ -244,10 +245,10 @@ void TestFaultInjection::destroyingCallCancelsDelivery()
     fixture.send(); // Reaches the network.
     fixture.calls.clear();
     QVERIFY(!fixture.network.isInFlight(0));
-    FaultFixture later({parseFault("latency=20")});
-    later.send();
-    later.network.respondToLast(problemReply(403, "FORBIDDEN"));
-    WAIT_COMPARE(later.replies.size(), 1); // The canceled replies would have arrived earlier.
+    FaultFixture laterFixture({parseFault("latency=20")});
+    laterFixture.send();
+    laterFixture.network.respondToLast(problemReply(403, "FORBIDDEN"));
+    WAIT_COMPARE(laterFixture.replies.size(), 1); // The canceled replies would have arrived earlier.
     QVERIFY(fixture.replies.isEmpty());
 }
 

@@ -81,8 +81,8 @@ void TestHttpJob::reportsCompletion_data()
     const auto response = [](int status, const QByteArray &body, const QByteArray &headers = {}) {
         return ScriptedServer::reply(status, body, headers);
     };
-    const QByteArray truncated = "HTTP/1.1 201 Created\r\nContent-Length: 100\r\n\r\n{\"entryId\":";
-    const QByteArray big(maximumReplyBytes, 'x');
+    const QByteArray truncatedResponse = "HTTP/1.1 201 Created\r\nContent-Length: 100\r\n\r\n{\"entryId\":";
+    const QByteArray maxSizeBody(maximumReplyBytes, 'x');
 
     QTest::newRow("201") << response(201, "{}") << false << Completion::Complete << 201 << qsizetype(2);
     QTest::newRow("204") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5\"\r\n\r\n") << false
@@ -110,11 +110,13 @@ void TestHttpJob::reportsCompletion_data()
         << QByteArray("HTTP/1.1 20") << true << Completion::NoReply << 0 << qsizetype(0);
     QTest::newRow("truncated headers") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"5") << true
                                        << Completion::NoReply << 0 << qsizetype(0);
-    QTest::newRow("truncated body") << truncated << true << Completion::NoReply << 201 << qsizetype(0);
+    QTest::newRow("truncated body") << truncatedResponse << true << Completion::NoReply << 201
+                                    << qsizetype(0);
     QTest::newRow("not HTTP") << QByteArray("SSH-2.0-server\r\n\r\n") << true << Completion::NoReply << 0
                               << qsizetype(0);
-    QTest::newRow("1 MiB") << response(200, big) << false << Completion::Complete << 200 << big.size();
-    QTest::newRow("over 1 MiB") << response(200, big + 'x') << false << Completion::NoReply << 200
+    QTest::newRow("1 MiB") << response(200, maxSizeBody) << false << Completion::Complete << 200
+                           << maxSizeBody.size();
+    QTest::newRow("over 1 MiB") << response(200, maxSizeBody + 'x') << false << Completion::NoReply << 200
                                 << qsizetype(0);
 }
 
@@ -136,8 +138,9 @@ void TestHttpJob::reportsCompletion()
 
 void TestHttpJob::truncatedChunkIsNotValidResponse()
 {
-    const QByteArray truncated = "HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n10\r\n{\"entry";
-    ScriptedServer server({Step{.bytes = truncated, .closeConnection = true}});
+    const QByteArray truncatedResponse =
+        "HTTP/1.1 201 Created\r\nTransfer-Encoding: chunked\r\n\r\n10\r\n{\"entry";
+    ScriptedServer server({Step{.bytes = truncatedResponse, .closeConnection = true}});
     NetworkTransport transport;
     SentRequest sentRequest(transport, requestTo(server.url()));
     WAIT_COMPARE(sentRequest.completionCount, 1);
@@ -166,12 +169,12 @@ void TestHttpJob::sendsRequestUnchanged()
     SentRequest sentRequest(transport, request);
     WAIT_COMPARE(sentRequest.completionCount, 1);
     QCOMPARE(server.requests().size(), 1);
-    const QByteArray sent = server.requests().first();
-    QVERIFY(sent.startsWith(method + " /v1/entries/x HTTP/1.1\r\n"));
-    QVERIFY(sent.contains("\r\nIdempotency-Key: k\r\n"));
-    QVERIFY(sent.contains("\r\nIf-Match: \"3\"\r\n"));
-    QVERIFY(sent.contains("\r\nAccept-Encoding: identity\r\n"));
-    QVERIFY(sent.endsWith("\r\n\r\n" + request.body));
+    const QByteArray rawRequestBytes = server.requests().first();
+    QVERIFY(rawRequestBytes.startsWith(method + " /v1/entries/x HTTP/1.1\r\n"));
+    QVERIFY(rawRequestBytes.contains("\r\nIdempotency-Key: k\r\n"));
+    QVERIFY(rawRequestBytes.contains("\r\nIf-Match: \"3\"\r\n"));
+    QVERIFY(rawRequestBytes.contains("\r\nAccept-Encoding: identity\r\n"));
+    QVERIFY(rawRequestBytes.endsWith("\r\n\r\n" + request.body));
 }
 
 void TestHttpJob::returnsHeadersAndBody()

@@ -102,9 +102,9 @@ void TestRequestBuilder::buildsReadAndCancelRequests()
     QCOMPARE(headerValue(entry, "Authorization"), QByteArray("Bearer access-1"));
     QCOMPARE(headerValue(entry, "Idempotency-Key"), QByteArray());
 
-    Operation canceled = operation;
-    canceled.cancelRequested = true;
-    const TransportRequest receipt = operationRequest(account(), canceled, token);
+    Operation canceledOperation = operation;
+    canceledOperation.cancelRequested = true;
+    const TransportRequest receipt = operationRequest(account(), canceledOperation, token);
     QCOMPARE(receipt.method, QByteArray("DELETE"));
     QCOMPARE(receipt.url.path(), QStringLiteral("/v1/receipts"));
     QCOMPARE(headerValue(receipt, "Idempotency-Key"), operationId);
@@ -142,11 +142,11 @@ void TestRequestBuilder::buildsSessionRequests()
 void TestRequestBuilder::urlsContainNoSecrets()
 {
     const Operation operation = makeTestOperation(OperationType::UpdateEntry);
-    Operation canceled = operation;
-    canceled.cancelRequested = true;
-    for (const TransportRequest &request :
-         {operationRequest(account(), operation, token), operationRequest(account(), canceled, token),
-          signOutRequest(account().serverOrigin, token)}) {
+    Operation canceledOperation = operation;
+    canceledOperation.cancelRequested = true;
+    for (const TransportRequest &request : {operationRequest(account(), operation, token),
+                                            operationRequest(account(), canceledOperation, token),
+                                            signOutRequest(account().serverOrigin, token)}) {
         QVERIFY(!request.url.toEncoded().contains("access-1"));
         QVERIFY(!request.url.toEncoded().contains(operationId));
     }

@@ -44,12 +44,12 @@ void TestEventLoopTimer::stopCancelsTimeout()
     int fireCount = 0;
     int otherFireCount = 0;
     EventLoopTimer timer;
-    EventLoopTimer other;
+    EventLoopTimer otherTimer;
     timer.setCallback([&] { ++fireCount; });
-    other.setCallback([&] { ++otherFireCount; });
+    otherTimer.setCallback([&] { ++otherFireCount; });
     timer.start(Milliseconds(1));
     timer.stop();
-    other.start(Milliseconds(20));
+    otherTimer.start(Milliseconds(20));
     WAIT_COMPARE(otherFireCount, 1);
     QCOMPARE(fireCount, 0);
 }

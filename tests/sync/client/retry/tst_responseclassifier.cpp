@@ -174,12 +174,12 @@ void TestResponseClassifier::classifiesOperationResponse_data()
 void TestResponseClassifier::addSuccessRows()
 {
     const Headers first{{"Idempotent-Replayed", "false"}};
-    const Headers replayed{{"Idempotent-Replayed", "true"}};
+    const Headers replayHeaders{{"Idempotent-Replayed", "true"}};
     addRow("201", create, entryReply(201, 1, "\"1\"", first), acknowledged(1));
-    addRow("201 replayed", create, entryReply(201, 1, "\"1\"", replayed), acknowledged(1, false, true));
+    addRow("201 replayed", create, entryReply(201, 1, "\"1\"", replayHeaders), acknowledged(1, false, true));
     addRow("200 for an existing identical entry", create, entryReply(200, 4, "\"4\""), acknowledged(4));
     addRow("200", update, entryReply(200, 4, "\"4\"", first), acknowledged(4));
-    addRow("200 replayed", update, entryReply(200, 4, "\"4\"", replayed), acknowledged(4, false, true));
+    addRow("200 replayed", update, entryReply(200, 4, "\"4\"", replayHeaders), acknowledged(4, false, true));
 
     const TransportReply noContent =
         serverReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "false"}});
@@ -395,16 +395,16 @@ void TestResponseClassifier::classifiesOperationResponse()
 /// After an entry is deleted, the server clears the entry's values in its stored responses.
 void TestResponseClassifier::blankedReplayKeepsSentFields()
 {
-    EntryFields sent;
-    sent.value = *Decimal::fromThousandths(70'000);
-    sent.note = QStringLiteral("typed here");
+    EntryFields sentFields;
+    sentFields.value = *Decimal::fromThousandths(70'000);
+    sentFields.note = QStringLiteral("typed here");
     SeededRandom random(1);
-    const Operation operation = makeOperation(update, entryId, &sent, 3, EntryFields(), random, now);
-    const Headers replayed = {{"Idempotent-Replayed", "true"}};
+    const Operation operation = makeOperation(update, entryId, &sentFields, 3, EntryFields(), random, now);
+    const Headers replayHeaders = {{"Idempotent-Replayed", "true"}};
     const ClassifiedResponse response =
-        classifyResponse(operation, entryReply(200, 4, "\"4\"", replayed), now);
+        classifyResponse(operation, entryReply(200, 4, "\"4\"", replayHeaders), now);
     QCOMPARE(response.kind, Kind::Acknowledged);
-    QCOMPARE(response.serverState->fields, sent);
+    QCOMPARE(response.serverState->fields, sentFields);
 }
 
 void TestResponseClassifier::classifiesReceipt_data()

@@ -265,8 +265,8 @@ void TestJsonReader::readsLongStringsAndKeys()
 {
     // Longer than the parser's buffer, with escapes throughout.
     const QString expected = u"é\n日"_s.repeated(20'000);
-    const QByteArray escaped = QByteArray(R"(\u00e9\n日)").repeated(20'000);
-    const auto result = readJson("{\"" + escaped + "\":\"" + escaped + "\"}");
+    const QByteArray escapedText = QByteArray(R"(\u00e9\n日)").repeated(20'000);
+    const auto result = readJson("{\"" + escapedText + "\":\"" + escapedText + "\"}");
     const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
     QCOMPARE(members(*value).front().name, expected);

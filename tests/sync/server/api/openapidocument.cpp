@@ -33,8 +33,8 @@ QString jsonTypeName(const QJsonValue &value)
 bool isOfType(const QJsonValue &types, const QJsonValue &value)
 {
     const QString type = jsonTypeName(value);
-    const QJsonArray allowed = types.isArray() ? types.toArray() : QJsonArray{types};
-    return allowed.contains(type) || (type == "integer"_L1 && allowed.contains(u"number"_s));
+    const QJsonArray allowedTypes = types.isArray() ? types.toArray() : QJsonArray{types};
+    return allowedTypes.contains(type) || (type == "integer"_L1 && allowedTypes.contains(u"number"_s));
 }
 
 } // namespace
@@ -109,15 +109,15 @@ QString OpenApiDocument::validateWebhook(const QString &name,
                                          const QByteArray &body) const
 {
     const QJsonValue request = m_document["webhooks"_L1][name]["post"_L1];
-    QMap<QString, QRegularExpression> described{
+    QMap<QString, QRegularExpression> headerPatterns{
         {u"Content-Type"_s, QRegularExpression(u"^application/json$"_s)}};
     for (const QJsonValue &parameter : request["parameters"_L1].toArray())
-        described.insert(parameter["name"_L1].toString(),
-                         QRegularExpression(parameter["schema"_L1]["pattern"_L1].toString()));
-    if (headers.size() != described.size())
+        headerPatterns.insert(parameter["name"_L1].toString(),
+                              QRegularExpression(parameter["schema"_L1]["pattern"_L1].toString()));
+    if (headers.size() != headerPatterns.size())
         return u"the headers differ from the documented ones"_s;
     for (const auto &[header, value] : headers)
-        if (!described.value(QString::fromLatin1(header), QRegularExpression(u"$^"_s))
+        if (!headerPatterns.value(QString::fromLatin1(header), QRegularExpression(u"$^"_s))
                  .match(QString::fromLatin1(value))
                  .hasMatch())
             return QString::fromLatin1(header + ": " + value);
@@ -164,15 +164,15 @@ QStringList OpenApiDocument::brokenReferences() const { return brokenReferences(
 
 QStringList OpenApiDocument::brokenReferences(const QJsonValue &value) const
 {
-    QStringList broken;
+    QStringList unresolvedReferences;
     const QJsonObject object = value.toObject();
     if (object.contains("$ref"_L1) && resolved(object).isEmpty())
-        broken.append(object["$ref"_L1].toString());
+        unresolvedReferences.append(object["$ref"_L1].toString());
     for (const QJsonValue &member : object)
-        broken += brokenReferences(member);
+        unresolvedReferences += brokenReferences(member);
     for (const QJsonValue &item : value.toArray())
-        broken += brokenReferences(item);
-    return broken;
+        unresolvedReferences += brokenReferences(item);
+    return unresolvedReferences;
 }
 
 QJsonObject OpenApiDocument::resolved(const QJsonObject &object) const

@@ -38,45 +38,48 @@ void TestBatch::executesOperations_data()
                         const char *after, int recordCount) {
         QTest::newRow(name) << before << batchSteps << QString::fromLatin1(after) << recordCount;
     };
-    const QByteArray executed = "false";
-    const QByteArray replayed = "true";
-    const Step created = create("k1", "1.5").expect(201, "\"1\"", executed);
-    const Step changed = update("k2", "\"1\"", "3").expect(200, "\"2\"", executed);
-    const Step conflicting = update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executed);
-    const Step otherEntry = create("k9", "9", entryTwo).expect(201, "\"1\"", executed);
+    const QByteArray executedHeaderValue = "false";
+    const QByteArray replayedHeaderValue = "true";
+    const Step createStep = create("k1", "1.5").expect(201, "\"1\"", executedHeaderValue);
+    const Step updateStep = update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue);
+    const Step conflicting = update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executedHeaderValue);
+    const Step otherEntry = create("k9", "9", entryTwo).expect(201, "\"1\"", executedHeaderValue);
     const Step dependent = update("k3", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED");
 
     row("empty batch", {}, {}, "", 0);
-    row("single operation", {}, {created}, "ann 1 1500", 1);
+    row("single operation", {}, {createStep}, "ann 1 1500", 1);
     row("runs in order", {},
-        {created, otherEntry, changed, remove("k3", "\"2\"").expect(204, "\"3\"", executed)},
+        {createStep, otherEntry, updateStep, remove("k3", "\"2\"").expect(204, "\"3\"", executedHeaderValue)},
         "ann 3 0 deleted; ann 1 9000", 4);
-    row("rejection blocks only the same entry", {created}, {conflicting, otherEntry, dependent},
+    row("rejection blocks only the same entry", {createStep}, {conflicting, otherEntry, dependent},
         "ann 1 1500; ann 1 9000", 3);
-    row("rejection blocks all later operations", {created},
+    row("rejection blocks all later operations", {createStep},
         {conflicting, dependent, remove("k4", "\"1\"").expect(424, "DEPENDENCY_FAILED")}, "ann 1 1500", 2);
-    row("invalid operation after rejection keeps its own error", {created},
+    row("invalid operation after rejection keeps its own error", {createStep},
         {conflicting, update("k3", "", "4").expect(428, "PRECONDITION_REQUIRED")}, "ann 1 1500", 2);
-    row("unrecorded rejection blocks", {created},
+    row("unrecorded rejection blocks", {createStep},
         {update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"), dependent}, "ann 1 1500", 1);
     row("invalid create blocks", {}, {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"), dependent}, "",
         0);
-    row("unsupported method blocks", {created},
+    row("unsupported method blocks", {createStep},
         {Step{.method = "PATCH", .target = "/v1/entries/" + entryOne, .key = "k2"}.expect(
              405, "METHOD_NOT_ALLOWED"),
          dependent},
         "ann 1 1500", 1);
-    row("replayed rejection blocks", {created, conflicting},
-        {update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", replayed), dependent}, "ann 1 1500", 2);
-    row("replay after rejection is not blocked", {created, changed},
-        {update("k4", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executed),
-         update("k2", "\"1\"", "3").expect(200, "\"2\"", replayed),
+    row("replayed rejection blocks", {createStep, conflicting},
+        {update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", replayedHeaderValue), dependent},
+        "ann 1 1500", 2);
+    row("replay after rejection is not blocked", {createStep, updateStep},
+        {update("k4", "\"7\"", "3").expect(412, "VERSION_CONFLICT", executedHeaderValue),
+         update("k2", "\"1\"", "3").expect(200, "\"2\"", replayedHeaderValue),
          update("k5", "\"2\"", "4").expect(424, "DEPENDENCY_FAILED")},
         "ann 2 3000", 3);
     row("duplicate in the same batch", {},
-        {created, create("k1", "1.5").expect(201, "\"1\"", replayed), changed}, "ann 2 3000", 2);
+        {createStep, create("k1", "1.5").expect(201, "\"1\"", replayedHeaderValue), updateStep}, "ann 2 3000",
+        2);
     row("reused key", {},
-        {created, create("k1", "2", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")},
+        {createStep,
+         create("k1", "2", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")},
         "ann 1 1500", 1);
 }
 

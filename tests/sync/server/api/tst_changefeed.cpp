@@ -55,20 +55,20 @@ private:
 
 void TestChangeFeed::returnsChangesInCommitOrder()
 {
-    const ChangePage empty = fetchPage({});
-    QVERIFY(empty.changes.empty() && !empty.hasMore);
+    const ChangePage emptyPage = fetchPage({});
+    QVERIFY(emptyPage.changes.empty() && !emptyPage.hasMore);
     m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
                          create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
                          create("k3", "3").by(Bob).expect(201, "\"1\"", "false"),
                          update("k4", "\"1\"", "4").expect(200, "\"2\"", "false")});
-    const ChangePage both = fetchPage({});
-    QCOMPARE(summarize(both), QStringList({QStringLiteral("2 1"), QStringLiteral("1 2")}));
+    const ChangePage pageWithBothChanges = fetchPage({});
+    QCOMPARE(summarize(pageWithBothChanges), QStringList({QStringLiteral("2 1"), QStringLiteral("1 2")}));
     m_service->runSteps({update("k5", "\"7\"", "5").expect(412, "VERSION_CONFLICT", "false"),
                          remove("k6", "\"1\"", entryTwo).expect(204, "\"2\"", "false")});
-    const ChangePage next = fetchPage(both.nextCursor);
-    QCOMPARE(summarize(next), QStringList{QStringLiteral("2 2 deleted")});
-    QVERIFY(fetchPage(next.nextCursor) == (ChangePage{{}, next.nextCursor, false}));
-    QCOMPARE(fetchPage(empty.nextCursor), fetchPage({}));
+    const ChangePage nextPage = fetchPage(pageWithBothChanges.nextCursor);
+    QCOMPARE(summarize(nextPage), QStringList{QStringLiteral("2 2 deleted")});
+    QVERIFY(fetchPage(nextPage.nextCursor) == (ChangePage{{}, nextPage.nextCursor, false}));
+    QCOMPARE(fetchPage(emptyPage.nextCursor), fetchPage({}));
 }
 
 void TestChangeFeed::pageContainsCurrentState()
@@ -91,13 +91,13 @@ void TestChangeFeed::pagingReturnsEveryChange()
         m_service->runSteps({create(digit, digit, digit + entryOne.mid(1)).expect(201, "\"1\"", "false")});
         expected.append(QString::fromLatin1(digit) + QStringLiteral(" 1"));
     }
-    QStringList received;
-    ChangePage last = fetchPage({}, 3);
-    for (received = summarize(last); last.hasMore; received += summarize(last)) {
-        QCOMPARE(last.changes.size(), size_t(3));
-        last = fetchPage(last.nextCursor, 3);
+    QStringList receivedChanges;
+    ChangePage lastPage = fetchPage({}, 3);
+    for (receivedChanges = summarize(lastPage); lastPage.hasMore; receivedChanges += summarize(lastPage)) {
+        QCOMPARE(lastPage.changes.size(), size_t(3));
+        lastPage = fetchPage(lastPage.nextCursor, 3);
     }
-    QCOMPARE(received, expected);
+    QCOMPARE(receivedChanges, expected);
 }
 
 /// Clients reject responses larger than 1 MiB.
@@ -116,9 +116,9 @@ void TestChangeFeed::limitsPageSizeInBytes()
     QVERIFY(first.body.size() < 1024 * 1024);
     const auto firstPage = decodeChangePage(first.body);
     QVERIFY(firstPage && firstPage->hasMore);
-    const ChangePage rest = fetchPage(firstPage->nextCursor);
-    QVERIFY(!rest.hasMore);
-    QCOMPARE(firstPage->changes.size() + rest.changes.size(), size_t(100));
+    const ChangePage remainingPage = fetchPage(firstPage->nextCursor);
+    QVERIFY(!remainingPage.hasMore);
+    QCOMPARE(firstPage->changes.size() + remainingPage.changes.size(), size_t(100));
 }
 
 void TestChangeFeed::validatesQuery_data()
@@ -218,8 +218,8 @@ void TestChangeFeed::longPollReturnsOnChange()
     QFETCH(const bool, inBatch);
     auto longPoll = m_service->sendAsync(changesRequest(QStringLiteral("wait=30")));
     auto bob = m_service->sendAsync(changesRequest(QStringLiteral("wait=30"), Bob));
-    const Step rejected = update("k0", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", "false");
-    m_service->runSteps({rejected});
+    const Step rejectedStep = update("k0", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", "false");
+    m_service->runSteps({rejectedStep});
     QCOMPARE(longPoll.wait_for(50ms), std::future_status::timeout);
     const Step step = create("k1", "1").expect(201, "\"1\"", "false");
     if (inBatch)
@@ -267,8 +267,8 @@ void TestChangeFeed::longPollReturnsOnShutdown()
     m_service->service().beginShutdown();
     QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
     QCOMPARE(longPoll.get().status, 200);
-    auto later = m_service->sendAsync(changesRequest(QStringLiteral("wait=30")));
-    QCOMPARE(later.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
+    auto laterLongPoll = m_service->sendAsync(changesRequest(QStringLiteral("wait=30")));
+    QCOMPARE(laterLongPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
 }
 
 /// Every successful operation, even a replay, wakes all long polls of the account.
@@ -276,19 +276,20 @@ void TestChangeFeed::manyLongPollsDoNotBlockOtherAccounts()
 {
     const Step step = create("k1", "1").expect(201, "\"1\"", "false");
     m_service->runSteps({step});
-    const ServerRequest next = changesRequest(QStringLiteral("wait=30&cursor=") + fetchPage({}).nextCursor);
+    const ServerRequest longPollRequest =
+        changesRequest(QStringLiteral("wait=30&cursor=") + fetchPage({}).nextCursor);
     std::vector<std::future<ServerResponse>> longPolls(64 + 1);
     for (auto &longPoll : longPolls)
-        longPoll = m_service->sendAsync(next);
-    auto rejected = longPolls.end();
+        longPoll = m_service->sendAsync(longPollRequest);
+    auto rejectedLongPoll = longPolls.end();
     const auto isReady = [](const auto &response) {
         return response.wait_for(0s) == std::future_status::ready;
     };
-    QTRY_VERIFY_WITH_TIMEOUT((rejected = std::find_if(longPolls.begin(), longPolls.end(), isReady)) !=
+    QTRY_VERIFY_WITH_TIMEOUT((rejectedLongPoll = std::find_if(longPolls.begin(), longPolls.end(), isReady)) !=
                                  longPolls.end(),
                              beforeExpiryTimeoutMs);
-    const ServerResponse rejection = rejected->get();
-    longPolls.erase(rejected);
+    const ServerResponse rejection = rejectedLongPoll->get();
+    longPolls.erase(rejectedLongPoll);
     QCOMPARE(problemCode(rejection), QStringLiteral("RATE_LIMITED"));
     QCOMPARE(headerValue(rejection, "Retry-After"), QByteArray("5"));
 

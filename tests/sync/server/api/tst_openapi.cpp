@@ -100,7 +100,7 @@ private Q_SLOTS:
     void operationsMatchRoutes()
     {
         QStringList routes;
-        for (const QByteArray &route : allEndpoints())
+        for (const QByteArray &route : allEndpointNames())
             routes.append(QString::fromLatin1(route));
         routes.sort();
         QStringList operations = m_api->operations();

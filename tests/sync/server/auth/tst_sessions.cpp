@@ -169,15 +169,15 @@ void TestSessions::anyRequestRecordsFirstUse()
 {
     QFETCH(const QByteArray, method);
     QFETCH(const QByteArray, target);
-    const TestAccount next = refreshed(m_ann.refreshToken);
-    ServerRequest request = authenticated({method, target, {}, {}, {}}, next);
+    const TestAccount refreshedAccount = refreshed(m_ann.refreshToken);
+    ServerRequest request = authenticated({method, target, {}, {}, {}}, refreshedAccount);
     request.headers.emplaceBack("Idempotency-Key", "k1");
     request.headers.emplaceBack("If-Match", "\"1\"");
 
     QVERIFY(m_fixture->send(request).status != 401);
 
     QCOMPARE(m_fixture->send(refreshRequest(m_ann.refreshToken)).status, 401);
-    QCOMPARE(statusWith(next.accessToken), 404);
+    QCOMPARE(statusWith(refreshedAccount.accessToken), 404);
 }
 
 void TestSessions::accessTokenExpires()
@@ -247,12 +247,12 @@ void TestSessions::unknownUserAndWrongPasswordAreIndistinguishable()
 {
     const ServerResponse wrongPassword =
         m_fixture->send(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret")));
-    const ServerResponse unknown = m_fixture->send(signInRequest(QStringLiteral("bob"), secret));
+    const ServerResponse unknownUserResponse = m_fixture->send(signInRequest(QStringLiteral("bob"), secret));
     QCOMPARE(wrongPassword.status, 401);
     QCOMPARE(problemCode(wrongPassword), QStringLiteral("INVALID_CREDENTIALS"));
-    QCOMPARE(unknown.status, wrongPassword.status);
-    QCOMPARE(unknown.body, wrongPassword.body);
-    QCOMPARE(headerValue(unknown, "WWW-Authenticate"), QByteArray("Bearer"));
+    QCOMPARE(unknownUserResponse.status, wrongPassword.status);
+    QCOMPARE(unknownUserResponse.body, wrongPassword.body);
+    QCOMPARE(headerValue(unknownUserResponse, "WWW-Authenticate"), QByteArray("Bearer"));
 }
 
 void TestSessions::rejectsMalformedRequests_data()
@@ -300,46 +300,46 @@ void TestSessions::operatorCanAddAccounts()
 
 void TestSessions::passwordResetRevokesAllSessions()
 {
-    const QString changed = QStringLiteral("another secret");
+    const QString newPassword = QStringLiteral("another secret");
     const TestAccount bob = signUp(*m_fixture, QStringLiteral("bob"));
-    QVERIFY(m_fixture->service().changePassword(QStringLiteral("Ann"), changed));
+    QVERIFY(m_fixture->service().changePassword(QStringLiteral("Ann"), newPassword));
 
     QCOMPARE(statusWith(m_ann.accessToken), 401);
     QCOMPARE(m_fixture->send(refreshRequest(m_ann.refreshToken)).status, 401);
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 401);
-    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), changed)).status, 201);
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), newPassword)).status, 201);
     QCOMPARE(statusWith(bob.accessToken), 404);
 
-    const auto unknown = m_fixture->service().changePassword(QStringLiteral("nobody"), changed);
-    QVERIFY(!unknown);
-    QCOMPARE(unknown.error().kind, ErrorKind::NotFound);
+    const auto unknownUserResult = m_fixture->service().changePassword(QStringLiteral("nobody"), newPassword);
+    QVERIFY(!unknownUserResult);
+    QCOMPARE(unknownUserResult.error().kind, ErrorKind::NotFound);
 }
 
 /// The client retries the request if the response is lost.
 void TestSessions::passwordChangeIsIdempotent()
 {
-    const QString changed = QStringLiteral("another secret");
+    const QString newPassword = QStringLiteral("another secret");
     const TestAccount bob = signUp(*m_fixture, QStringLiteral("bob"));
-    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, changed)).status, 204);
-    const TestAccount later = signIn(*m_fixture, QStringLiteral("ann"), changed);
-    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, changed)).status, 204);
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, newPassword)).status, 204);
+    const TestAccount laterSession = signIn(*m_fixture, QStringLiteral("ann"), newPassword);
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, newPassword)).status, 204);
 
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 401);
     QCOMPARE(statusWith(m_ann.accessToken), 404);
     QCOMPARE(statusWith(m_annSecondSession.accessToken), 401);
     QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status, 401);
-    QCOMPARE(statusWith(later.accessToken), 404); // The retry revoked nothing.
+    QCOMPARE(statusWith(laterSession.accessToken), 404); // The retry revoked nothing.
     QCOMPARE(statusWith(bob.accessToken), 404);
 }
 
 void TestSessions::passwordChangeRequiresCredentials()
 {
-    const QString changed = QStringLiteral("another secret");
+    const QString newPassword = QStringLiteral("another secret");
     const ServerResponse wrongPassword =
-        m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), changed));
+        m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), newPassword));
     QCOMPARE(problemCode(wrongPassword), QStringLiteral("INVALID_CREDENTIALS"));
     QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, QStringLiteral("short"))).status, 422);
-    QCOMPARE(m_fixture->send(passwordRequest({}, secret, changed)).status, 401);
+    QCOMPARE(m_fixture->send(passwordRequest({}, secret, newPassword)).status, 401);
     QCOMPARE(statusWith(m_annSecondSession.accessToken), 404);
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
 }
@@ -362,7 +362,7 @@ void TestSessions::rateLimitsPasswordAttempts()
     QCOMPARE(headerValue(response, "Retry-After"), QByteArray("30"));
 
     ServerRequest fromOtherAddress = validSignIn;
-    fromOtherAddress.peerAddress = QStringLiteral("192.0.2.7");
+    fromOtherAddress.clientKey = QStringLiteral("192.0.2.7");
     QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("bob"), secret)).status, 401);
     m_fixture->clock.advance(std::chrono::seconds(30));
@@ -378,7 +378,7 @@ void TestSessions::signInFloodDoesNotBlockOtherAddresses()
     for (int i = 0; i < 100; ++i)
         flood.push_back(m_fixture->sendAsync(signInRequest(QStringLiteral("nobody%1").arg(i), secret)));
     ServerRequest fromOtherAddress = signInRequest(QStringLiteral("ann"), secret);
-    fromOtherAddress.peerAddress = QStringLiteral("192.0.2.7");
+    fromOtherAddress.clientKey = QStringLiteral("192.0.2.7");
     QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
     QStringList codes;
     for (auto &future : flood)

@@ -443,7 +443,7 @@ private Q_SLOTS:
             for (RawClient *connection : {&first, &second}) {
                 connection->send(get("/", header));
                 QCOMPARE(connection->receive().status, 200);
-                QCOMPARE(server.lastRequest().peerAddress, client);
+                QCOMPARE(server.lastRequest().clientKey, client);
             }
         }
     }
@@ -454,7 +454,7 @@ private Q_SLOTS:
         RawClient client(server.url());
         client.send(get("/", "X-Forwarded-For: 192.0.2.7\r\n"));
         QCOMPARE(client.receive().status, 200);
-        QCOMPARE(server.lastRequest().peerAddress, QStringLiteral("127.0.0.1"));
+        QCOMPARE(server.lastRequest().clientKey, QStringLiteral("127.0.0.1"));
     }
 
     void stalledClientsDoNotBlockServer_data()

@@ -210,7 +210,7 @@ private Q_SLOTS:
         const ServerRequest request = server.lastRequest();
         QCOMPARE(request.headerValues("X-A"), (QList<QByteArray>{"1", "2"}));
         QCOMPARE(request.headerValues("X-Empty"), QList<QByteArray>{""});
-        QCOMPARE(request.peerAddress, QStringLiteral("127.0.0.1"));
+        QCOMPARE(request.clientKey, QStringLiteral("127.0.0.1"));
     }
 
     void parsesFragmentedBody_data()

@@ -34,66 +34,69 @@ void TestEntryCommands::appliesOperations_data()
     const auto row = [](const char *name, const QList<Step> &steps, const char *after, int recordCount) {
         QTest::newRow(name) << steps << QString::fromLatin1(after) << recordCount;
     };
-    const QByteArray executed = "false";
-    const QByteArray replayed = "true";
-    const Step created = create("k1", "1.5").expect(201, "\"1\"", executed);
+    const QByteArray executedHeaderValue = "false";
+    const QByteArray replayedHeaderValue = "true";
+    const Step createStep = create("k1", "1.5").expect(201, "\"1\"", executedHeaderValue);
 
-    row("create", {created, read().expect(200, "\"1\"")}, "ann 1 1500", 1);
-    row("create, retried", {created, create("k1", "1.5").expect(201, "\"1\"", replayed)}, "ann 1 1500", 1);
+    row("create", {createStep, read().expect(200, "\"1\"")}, "ann 1 1500", 1);
+    row("create, retried", {createStep, create("k1", "1.5").expect(201, "\"1\"", replayedHeaderValue)},
+        "ann 1 1500", 1);
     row("create existing entry with same content",
-        {created, create("k2", "1.50").expect(200, "\"1\"", executed)}, "ann 1 1500", 2);
+        {createStep, create("k2", "1.50").expect(200, "\"1\"", executedHeaderValue)}, "ann 1 1500", 2);
     row("create existing entry with different content",
-        {created, create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", executed),
-         create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", replayed)},
+        {createStep, create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", executedHeaderValue),
+         create("k2", "2").expect(409, "CLIENT_ENTRY_ID_TAKEN", replayedHeaderValue)},
         "ann 1 1500", 2);
     row("create deleted entry",
-        {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
-         create("k3", "1.5").expect(410, "ENTRY_DELETED", executed)},
+        {createStep, remove("k2", "\"1\"").expect(204, "\"2\"", executedHeaderValue),
+         create("k3", "1.5").expect(410, "ENTRY_DELETED", executedHeaderValue)},
         "ann 2 0 deleted", 3);
     row("key reused with different payload",
-        {created, create("k1", "2").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
+        {createStep, create("k1", "2").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
          create("k1", "1.5", entryTwo).expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
          update("k1", "\"1\"", "1.5").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"),
-         create("k1", "1.5").expect(201, "\"1\"", replayed)},
+         create("k1", "1.5").expect(201, "\"1\"", replayedHeaderValue)},
         "ann 1 1500", 1);
     row("key is scoped to account",
-        {created, create("k1", "7").by(Bob).expect(201, "\"1\"", executed),
-         create("k1", "1.5").expect(201, "\"1\"", replayed)},
+        {createStep, create("k1", "7").by(Bob).expect(201, "\"1\"", executedHeaderValue),
+         create("k1", "1.5").expect(201, "\"1\"", replayedHeaderValue)},
         "ann 1 1500; bob 1 7000", 2);
     row("another account's entry is not found",
-        {created, read().by(Bob).expect(404, "ENTRY_NOT_FOUND"),
-         update("k2", "\"1\"", "3").by(Bob).expect(404, "ENTRY_NOT_FOUND", executed),
-         remove("k3", "\"1\"").by(Bob).expect(404, "ENTRY_NOT_FOUND", executed),
+        {createStep, read().by(Bob).expect(404, "ENTRY_NOT_FOUND"),
+         update("k2", "\"1\"", "3").by(Bob).expect(404, "ENTRY_NOT_FOUND", executedHeaderValue),
+         remove("k3", "\"1\"").by(Bob).expect(404, "ENTRY_NOT_FOUND", executedHeaderValue),
          receipt("k1").by(Bob).expect(404, "OPERATION_UNKNOWN")},
         "ann 1 1500", 3);
 
     row("update",
-        {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed), read().expect(200, "\"2\"")},
+        {createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue),
+         read().expect(200, "\"2\"")},
         "ann 2 3000", 2);
     row("update, retried",
-        {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
-         update("k2", "\"1\"", "3").expect(200, "\"2\"", replayed),
-         update("k2", "", "3").expect(200, "\"2\"", replayed),
-         update("k2", "nonsense", "3").expect(200, "\"2\"", replayed)},
+        {createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue),
+         update("k2", "\"1\"", "3").expect(200, "\"2\"", replayedHeaderValue),
+         update("k2", "", "3").expect(200, "\"2\"", replayedHeaderValue),
+         update("k2", "nonsense", "3").expect(200, "\"2\"", replayedHeaderValue)},
         "ann 2 3000", 2);
     row("update with stale version",
-        {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
-         update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", executed),
-         update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", replayed)},
+        {createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue),
+         update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", executedHeaderValue),
+         update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", replayedHeaderValue)},
         "ann 2 3000", 3);
     row("stored rejection is replayed after state changes",
-        {update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", executed),
-         create("k2", "1.5").expect(201, "\"1\"", executed),
-         update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", replayed)},
+        {update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", executedHeaderValue),
+         create("k2", "1.5").expect(201, "\"1\"", executedHeaderValue),
+         update("k1", "\"1\"", "3").expect(404, "ENTRY_NOT_FOUND", replayedHeaderValue)},
         "ann 1 1500", 2);
     row("update with version 0",
-        {created, update("k2", "\"0\"", "3").expect(412, "VERSION_CONFLICT", executed)}, "ann 1 1500", 2);
+        {createStep, update("k2", "\"0\"", "3").expect(412, "VERSION_CONFLICT", executedHeaderValue)},
+        "ann 1 1500", 2);
     row("update without If-Match",
-        {created, update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"),
-         update("k2", "\"1\"", "3").expect(200, "\"2\"", executed)},
+        {createStep, update("k2", "", "3").expect(428, "PRECONDITION_REQUIRED"),
+         update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue)},
         "ann 2 3000", 2);
     row("malformed If-Match",
-        {created, update("k2", "1", "3").expect(400, "MALFORMED_REQUEST"),
+        {createStep, update("k2", "1", "3").expect(400, "MALFORMED_REQUEST"),
          update("k2", "*", "3").expect(400, "MALFORMED_REQUEST"),
          update("k2", "W/\"1\"", "3").expect(400, "MALFORMED_REQUEST"),
          update("k2", "\"1\", \"2\"", "3").expect(400, "MALFORMED_REQUEST"),
@@ -104,35 +107,36 @@ void TestEntryCommands::appliesOperations_data()
         "ann 1 1500", 1);
 
     row("delete",
-        {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed), read().expect(410, "ENTRY_DELETED"),
-         remove("k2", "\"1\"").expect(204, "\"2\"", replayed)},
+        {createStep, remove("k2", "\"1\"").expect(204, "\"2\"", executedHeaderValue),
+         read().expect(410, "ENTRY_DELETED"),
+         remove("k2", "\"1\"").expect(204, "\"2\"", replayedHeaderValue)},
         "ann 2 0 deleted", 2);
     row("delete with stale version",
-        {created, update("k2", "\"1\"", "3").expect(200, "\"2\"", executed),
-         remove("k3", "\"1\"").expect(412, "VERSION_CONFLICT", executed)},
+        {createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", executedHeaderValue),
+         remove("k3", "\"1\"").expect(412, "VERSION_CONFLICT", executedHeaderValue)},
         "ann 2 3000", 3);
     row("delete deleted entry",
-        {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
-         remove("k3", "\"2\"").expect(410, "ENTRY_DELETED", executed)},
+        {createStep, remove("k2", "\"1\"").expect(204, "\"2\"", executedHeaderValue),
+         remove("k3", "\"2\"").expect(410, "ENTRY_DELETED", executedHeaderValue)},
         "ann 2 0 deleted", 3);
-    row("delete without If-Match", {created, remove("k2", "").expect(428, "PRECONDITION_REQUIRED")},
+    row("delete without If-Match", {createStep, remove("k2", "").expect(428, "PRECONDITION_REQUIRED")},
         "ann 1 1500", 1);
     row("update deleted entry",
-        {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
-         update("k3", "\"1\"", "3").expect(410, "ENTRY_DELETED", executed)},
+        {createStep, remove("k2", "\"1\"").expect(204, "\"2\"", executedHeaderValue),
+         update("k3", "\"1\"", "3").expect(410, "ENTRY_DELETED", executedHeaderValue)},
         "ann 2 0 deleted", 3);
     row("update with tombstone version restores entry",
-        {created, remove("k2", "\"1\"").expect(204, "\"2\"", executed),
-         update("k3", "\"2\"", "3").expect(200, "\"3\"", executed), read().expect(200, "\"3\"")},
+        {createStep, remove("k2", "\"1\"").expect(204, "\"2\"", executedHeaderValue),
+         update("k3", "\"2\"", "3").expect(200, "\"3\"", executedHeaderValue), read().expect(200, "\"3\"")},
         "ann 3 3000", 3);
     row("missing entry",
         {read().expect(404, "ENTRY_NOT_FOUND"),
-         remove("k1", "\"1\"").expect(404, "ENTRY_NOT_FOUND", executed)},
+         remove("k1", "\"1\"").expect(404, "ENTRY_NOT_FOUND", executedHeaderValue)},
         "", 1);
     row("invalid requests are not recorded",
         {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"),
          create("k1", "01").expect(400, "MALFORMED_JSON"),
-         create("k1", "1.5").expect(201, "\"1\"", executed)},
+         create("k1", "1.5").expect(201, "\"1\"", executedHeaderValue)},
         "ann 1 1500", 1);
 }
 

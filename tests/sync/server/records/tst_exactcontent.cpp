@@ -57,10 +57,10 @@ void TestExactContent::r14_preservesExactNumbers()
     QVERIFY(m_service->send(m_service->request(create("k", sent))).body.contains(member));
     for (int version = 1; version <= 5; ++version) {
         const QByteArray number = QByteArray::number(version);
-        const ServerResponse saved =
+        const ServerResponse updateResponse =
             m_service->send(m_service->request(update("k" + number, '"' + number + '"', stored)));
-        QVERIFY2(saved.body.contains(member), saved.body);
-        QCOMPARE(m_service->send(m_service->request(read())).body, saved.body);
+        QVERIFY2(updateResponse.body.contains(member), updateResponse.body);
+        QCOMPARE(m_service->send(m_service->request(read())).body, updateResponse.body);
     }
 }
 

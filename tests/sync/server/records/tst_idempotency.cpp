@@ -49,11 +49,11 @@ void TestIdempotency::replayIsByteIdentical()
 void TestIdempotency::equivalentJsonIsReplayed()
 {
     m_service->runSteps({create("k1", "1.50").expect(201, "\"1\"", "false")});
-    Step other = create("\"k1\"", "15e-1");
-    other.body = "{ \"note\": null, \"value\": 15e-1, \"recordedAt\": \"2026-01-13T00:10:00Z\","
-                 " \"clientEntryId\": \"" +
-                 entryOne.toUpper() + "\", \"schemaVersion\": 1 }";
-    m_service->runSteps({other.expect(201, "\"1\"", "true")});
+    Step equivalentStep = create("\"k1\"", "15e-1");
+    equivalentStep.body = "{ \"note\": null, \"value\": 15e-1, \"recordedAt\": \"2026-01-13T00:10:00Z\","
+                          " \"clientEntryId\": \"" +
+                          entryOne.toUpper() + "\", \"schemaVersion\": 1 }";
+    m_service->runSteps({equivalentStep.expect(201, "\"1\"", "true")});
 }
 
 void TestIdempotency::concurrentDuplicatesCreateOneEntry()
@@ -68,15 +68,15 @@ void TestIdempotency::concurrentDuplicatesCreateOneEntry()
         thread.join();
 
     QByteArray body;
-    int replayed = 0;
+    int replayCount = 0;
     for (auto &future : futures) {
         const ServerResponse response = future.get();
         QCOMPARE(response.status, 201);
         QVERIFY(body.isEmpty() || response.body == body);
         body = response.body;
-        replayed += headerValue(response, "Idempotent-Replayed") == "true" ? 1 : 0;
+        replayCount += headerValue(response, "Idempotent-Replayed") == "true" ? 1 : 0;
     }
-    QCOMPARE(replayed, copies - 1);
+    QCOMPARE(replayCount, copies - 1);
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500"));
 }
 
@@ -123,30 +123,31 @@ void TestIdempotency::retryAfterResponseExpiryIsNotExecuted_data()
     QTest::addColumn<Step>("retry");
     QTest::addColumn<QString>("entriesAfter");
 
-    const Step created = create("k1", "1.5").expect(201, "\"1\"", "false");
+    const Step createStep = create("k1", "1.5").expect(201, "\"1\"", "false");
     QTest::newRow("create, still the last writer")
-        << QList<Step>{created} << create("k1", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
+        << QList<Step>{createStep} << create("k1", "1.5").expect(200, "\"1\"")
+        << QStringLiteral("ann 1 1500");
     QTest::newRow("no-op create, entry unchanged")
-        << QList<Step>{created, create("k2", "1.5").expect(200, "\"1\"", "false")}
+        << QList<Step>{createStep, create("k2", "1.5").expect(200, "\"1\"", "false")}
         << create("k2", "1.5").expect(200, "\"1\"") << QStringLiteral("ann 1 1500");
     QTest::newRow("create, changed since")
-        << QList<Step>{created, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
+        << QList<Step>{createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
         << create("k1", "1.5").expect(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 2 3000");
     QTest::newRow("update, still the last writer")
-        << QList<Step>{created, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
+        << QList<Step>{createStep, update("k2", "\"1\"", "3").expect(200, "\"2\"", "false")}
         << update("k2", "\"1\"", "3").expect(200, "\"2\"") << QStringLiteral("ann 2 3000");
     QTest::newRow("delete, still the last writer")
-        << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false")}
+        << QList<Step>{createStep, remove("k2", "\"1\"").expect(204, "\"2\"", "false")}
         << remove("k2", "\"1\"").expect(204, "\"2\"") << QStringLiteral("ann 2 0 deleted");
     QTest::newRow("delete, restored since")
-        << QList<Step>{created, remove("k2", "\"1\"").expect(204, "\"2\"", "false"),
+        << QList<Step>{createStep, remove("k2", "\"1\"").expect(204, "\"2\"", "false"),
                        update("k3", "\"2\"", "3").expect(200, "\"3\"", "false")}
         << remove("k2", "\"1\"").expect(410, "OPERATION_RESULT_EXPIRED") << QStringLiteral("ann 3 3000");
     QTest::newRow("rejection is repeated")
-        << QList<Step>{created, update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", "false")}
+        << QList<Step>{createStep, update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT", "false")}
         << update("k2", "\"7\"", "3").expect(412, "VERSION_CONFLICT") << QStringLiteral("ann 1 1500");
     QTest::newRow("different payload")
-        << QList<Step>{created}
+        << QList<Step>{createStep}
         << create("k1", "9").expect(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD")
         << QStringLiteral("ann 1 1500");
 }
@@ -201,15 +202,15 @@ void TestIdempotency::retryAfterRecordPurgeIsNotExecuted()
 /// A different request with a purged key is rejected, and the key remains valid for the original request.
 void TestIdempotency::purgedKeyCannotBeReused()
 {
-    const QByteArray reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
+    const QByteArray keyReusedCode = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
     m_service->purgeAllRecords();
     m_service->runSteps(
-        {create("k1", "9").expect(409, reused), update("k1", "\"1\"", "9").expect(409, reused),
-         remove("k1", "\"1\"").expect(409, reused), create("k1", "1.5").expect(200, "\"1\"", "false"),
+        {create("k1", "9").expect(409, keyReusedCode), update("k1", "\"1\"", "9").expect(409, keyReusedCode),
+         remove("k1", "\"1\"").expect(409, keyReusedCode), create("k1", "1.5").expect(200, "\"1\"", "false"),
          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     m_service->purgeAllRecords();
-    m_service->runSteps({update("k2", "\"2\"", "9").expect(409, reused),
+    m_service->runSteps({update("k2", "\"2\"", "9").expect(409, keyReusedCode),
                          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 0 deleted"));
 }
@@ -240,9 +241,9 @@ void TestIdempotency::receiptReportsOutcome()
 /// After a 404, the client assumes that the operation never ran, but a delayed request may still arrive.
 void TestIdempotency::withdrawnOperationIsNeverExecuted()
 {
-    const char *reused = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
+    const char *keyReusedCode = "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD";
     m_service->runSteps(
-        {withdraw("k1").expect(404, "OPERATION_UNKNOWN"), create("k1", "1.5").expect(409, reused),
+        {withdraw("k1").expect(404, "OPERATION_UNKNOWN"), create("k1", "1.5").expect(409, keyReusedCode),
          withdraw("k1").expect(404, "OPERATION_UNKNOWN"), receipt("k1").expect(404, "OPERATION_UNKNOWN"),
          create("k1", "1.5").by(Bob).expect(201, "\"1\"", "false"),
          create("k2", "1.5").expect(201, "\"1\"", "false"), withdraw("k2").expect(200, ""),

@@ -148,10 +148,11 @@ void TestIdempotencyProperties::executesOperationExactlyOnce()
                 versions.at(operation.change.entry) += operation.createdVersion() ? 1 : 0;
             }
             for (size_t i = 0; i < entries.size(); ++i) {
-                const QString stored = m_server->querySql(
+                const QString storedVersion = m_server->querySql(
                     QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
                         .arg(QLatin1String(entries.at(i))));
-                RC_ASSERT(stored == (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
+                RC_ASSERT(storedVersion ==
+                          (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
             }
         });
     QVERIFY(holds);
@@ -163,13 +164,13 @@ void TestIdempotencyProperties::fingerprintMatchesStoredContent()
     const bool holds = rc::check("requests match if and only if they would store the same content", [this] {
         const auto id = ClientEntryId::random(m_random);
         const EntryFields first = *gen::oneOf(arbitraryFields(), similarFields());
-        const EntryFields other = *gen::oneOf(arbitraryFields(), similarFields());
-        const EntryFields second{
-            *gen::element(first.value, first.value, other.value),
-            {*gen::element(first.recordedAt.instant, first.recordedAt.instant, other.recordedAt.instant),
-             other.recordedAt.utcOffset},
-            *gen::element(first.category, first.category, other.category),
-            *gen::element(first.note, first.note, other.note)};
+        const EntryFields otherFields = *gen::oneOf(arbitraryFields(), similarFields());
+        const EntryFields second{*gen::element(first.value, first.value, otherFields.value),
+                                 {*gen::element(first.recordedAt.instant, first.recordedAt.instant,
+                                                otherFields.recordedAt.instant),
+                                  otherFields.recordedAt.utcOffset},
+                                 *gen::element(first.category, first.category, otherFields.category),
+                                 *gen::element(first.note, first.note, otherFields.note)};
         const bool isEqual = isSameContent(first, second);
         RC_CLASSIFY(isEqual, "same content");
         const auto sendCreate = [&](const QByteArray &key, const EntryFields &fields) {

@@ -101,8 +101,8 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     QVERIFY(decodeEntry(after.body) == expected);
     QCOMPARE(headerValue(after, "ETag"), headerValue(before, "ETag"));
     // The client would merge redacted fields into its entry, so the server state must be a tombstone.
-    const ServerResponse rejected = m_service->send(m_service->request(conflict));
-    const auto problem = decodeProblem(rejected.body, rejected.status);
+    const ServerResponse conflictResponse = m_service->send(m_service->request(conflict));
+    const auto problem = decodeProblem(conflictResponse.body, conflictResponse.status);
     QVERIFY(problem && problem->code == ProblemCode::VersionConflict && problem->current);
     QVERIFY(problem->current->deleted);
     m_service->runSteps({remove("k4", "\"1\"").expect(204, "\"2\"", "true")});

@@ -96,7 +96,7 @@ void TestPostgresql::init()
 
 void TestPostgresql::cleanup()
 {
-    QCOMPARE(m_first->service().check().value(), QStringList());
+    QCOMPARE(m_first->service().checkIntegrity().value(), QStringList());
     m_first.reset();
     m_second.reset();
 }
@@ -162,9 +162,9 @@ void TestPostgresql::heldClaimTimesOutAsInProgress()
 
     QVERIFY(blocker->run("ROLLBACK"));
     QCOMPARE(problemCode(m_first->send(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
-    const ServerResponse executed = m_first->send(request(create("k1", "1")));
-    QCOMPARE(executed.status, 201);
-    QCOMPARE(headerValue(executed, "Idempotent-Replayed"), QByteArray("false"));
+    const ServerResponse executedResponse = m_first->send(request(create("k1", "1")));
+    QCOMPARE(executedResponse.status, 201);
+    QCOMPARE(headerValue(executedResponse, "Idempotent-Replayed"), QByteArray("false"));
 }
 
 void TestPostgresql::lockedAccountReturns503WithoutRecord()
@@ -204,15 +204,15 @@ void TestPostgresql::retriesAfterDeadlock()
 void TestPostgresql::busySessionDoesNotBlockWriters()
 {
     const auto executor = TransactionExecutor::open(m_first->options.databaseLocation).value();
-    std::promise<void> released;
-    const auto wait = [release = released.get_future().share()](Transaction &) { release.wait(); };
-    std::atomic<int> finished = 0;
+    std::promise<void> releasePromise;
+    const auto wait = [release = releasePromise.get_future().share()](Transaction &) { release.wait(); };
+    std::atomic<int> finishedCount = 0;
     for (int i = 0; i < 50; ++i)
-        executor->write({wait, [&finished](TransactionExecutor::Outcome) { ++finished; }, "ann"});
+        executor->write({wait, [&finishedCount](TransactionExecutor::Outcome) { ++finishedCount; }, "ann"});
     QCOMPARE(executor->writeBlocking([](Transaction &) {}), TransactionExecutor::Outcome::Committed);
-    QCOMPARE(finished.load(), 0);
-    released.set_value();
-    WAIT_COMPARE(finished.load(), 50);
+    QCOMPARE(finishedCount.load(), 0);
+    releasePromise.set_value();
+    WAIT_COMPARE(finishedCount.load(), 50);
 }
 
 void TestPostgresql::concurrentPurgesSucceed()
@@ -222,9 +222,10 @@ void TestPostgresql::concurrentPurgesSucceed()
     m_first->querySql(
         QStringLiteral("UPDATE idempotency_records SET response_expires_at = 0, tombstone_expires_at = 0"
                        " RETURNING 1"));
-    auto other = std::async(std::launch::async, [this] { return m_second->service().purge().has_value(); });
+    auto secondPurge =
+        std::async(std::launch::async, [this] { return m_second->service().purge().has_value(); });
     QVERIFY(m_first->service().purge());
-    QVERIFY(other.get());
+    QVERIFY(secondPurge.get());
     QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records")),
              QStringLiteral("0"));
 }
@@ -289,9 +290,9 @@ void TestPostgresql::recoversAfterDatabaseRestart()
     verifyRetryable(m_first->send(ready), "STORAGE_UNAVAILABLE");
     m_server.start();
     QCOMPARE(m_first->send(ready).status, 200);
-    const ServerResponse executed = m_first->send(request(create("k1", "1")));
-    QCOMPARE(executed.status, 201);
-    QCOMPARE(headerValue(executed, "Idempotent-Replayed"), QByteArray("false"));
+    const ServerResponse executedResponse = m_first->send(request(create("k1", "1")));
+    QCOMPARE(executedResponse.status, 201);
+    QCOMPARE(headerValue(executedResponse, "Idempotent-Replayed"), QByteArray("false"));
     longPollWakesAcrossInstances();
 }
 
@@ -335,9 +336,10 @@ void TestPostgresql::concurrentRefreshYieldsOneValidPair()
     for (int round = 0; round < 10; ++round) {
         const ServerRequest refresh =
             jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(QString::fromLatin1(token)));
-        auto one = m_first->sendAsync(refresh);
-        auto other = m_second->sendAsync(refresh);
-        QList<TestAccount> pairs = {accountFromSession(one.get()), accountFromSession(other.get())};
+        auto firstRefresh = m_first->sendAsync(refresh);
+        auto secondRefresh = m_second->sendAsync(refresh);
+        QList<TestAccount> pairs = {accountFromSession(firstRefresh.get()),
+                                    accountFromSession(secondRefresh.get())};
         const auto isValid = [this](const TestAccount &account) {
             return m_first->send(makeRequest(read(), account)).status == 404;
         };
@@ -361,12 +363,12 @@ void TestPostgresql::firstUseAndRefreshAreMutuallyExclusive()
     QCOMPARE(refreshResponse.get().status, 401);
     QCOMPARE(m_first->send(makeRequest(read(), second)).status, 404);
 
-    const TestAccount other = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
+    const TestAccount otherSession = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
     const auto refresher = openTransaction("DELETE FROM token_pairs WHERE first_used_at IS NULL");
-    auto used = m_first->sendAsync(makeRequest(read(), other));
+    auto firstUseResponse = m_first->sendAsync(makeRequest(read(), otherSession));
     waitForLock();
     QVERIFY(refresher->run("COMMIT"));
-    QCOMPARE(used.get().status, 401);
+    QCOMPARE(firstUseResponse.get().status, 401);
 }
 
 /// The request is authenticated, then blocks on the account row while the account is removed.

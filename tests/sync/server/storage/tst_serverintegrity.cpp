@@ -17,7 +17,7 @@ private Q_SLOTS:
                              update("k2", "\"1\"", "3").expect(200, "\"2\"", "false"),
                              update("k3", "\"1\"", "4").expect(412, "VERSION_CONFLICT", "false"),
                              create("k4", "9", entryTwo).by(Bob).expect(201, "\"1\"", "false")});
-        QCOMPARE(m_service->service().check().value(), QStringList());
+        QCOMPARE(m_service->service().checkIntegrity().value(), QStringList());
     }
     void cleanup() { m_service.reset(); }
 
@@ -65,7 +65,7 @@ void TestServerIntegrity::reportsViolation()
     QFETCH(const QString, corruptingSql);
     QFETCH(const QString, expectedMessage);
     m_service->executeSql(corruptingSql);
-    const QString report = m_service->service().check().value().join(QLatin1Char('\n'));
+    const QString report = m_service->service().checkIntegrity().value().join(QLatin1Char('\n'));
     QVERIFY2(report.contains(expectedMessage), qPrintable(report));
 }
 

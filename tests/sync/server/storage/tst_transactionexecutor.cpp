@@ -94,9 +94,9 @@ QVariant queryDirectly(const QString &path, const QString &statement)
 void TestTransactionExecutor::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
-    auto opened = TransactionExecutor::open(path());
-    QVERIFY(opened);
-    m_executor = std::move(opened).value();
+    auto openResult = TransactionExecutor::open(path());
+    QVERIFY(openResult);
+    m_executor = std::move(openResult).value();
 }
 
 void TestTransactionExecutor::cleanup()
@@ -122,9 +122,9 @@ void TestTransactionExecutor::writeIsCommittedBeforeCallback()
 
 void TestTransactionExecutor::commitsQueuedWritesAsGroup()
 {
-    std::promise<void> done;
+    std::promise<void> completionPromise;
     std::atomic<int> committedEarly = 0;
-    std::atomic<int> unfinished = 3;
+    std::atomic<int> unfinishedCount = 3;
     WriterBlocker writer(*m_executor);
     for (const auto &name : {QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")}) {
         m_executor->write({[&, name](Transaction &transaction) {
@@ -132,13 +132,13 @@ void TestTransactionExecutor::commitsQueuedWritesAsGroup()
                                addSetting(transaction, name);
                            },
                            [&](Outcome outcome) {
-                               if (outcome == Outcome::Committed && --unfinished == 0)
-                                   done.set_value();
+                               if (outcome == Outcome::Committed && --unfinishedCount == 0)
+                                   completionPromise.set_value();
                            }});
     }
     QCOMPARE(m_executor->pendingWrites(), std::size_t(3));
     writer.release();
-    done.get_future().wait();
+    completionPromise.get_future().wait();
     QCOMPARE(m_executor->pendingWrites(), std::size_t(0));
     QCOMPARE(m_executor->lastGroupSize(), std::size_t(3));
     QCOMPARE(committedEarly.load(), 0);
@@ -147,12 +147,12 @@ void TestTransactionExecutor::commitsQueuedWritesAsGroup()
 
 void TestTransactionExecutor::failedTaskDoesNotAffectGroup()
 {
-    std::promise<void> done;
+    std::promise<void> completionPromise;
     QList<Outcome> outcomes;
     const auto recordOutcome = [&](Outcome outcome) {
         outcomes.append(outcome);
         if (outcomes.size() == 3)
-            done.set_value();
+            completionPromise.set_value();
     };
     WriterBlocker writer(*m_executor);
     m_executor->write(
@@ -165,7 +165,7 @@ void TestTransactionExecutor::failedTaskDoesNotAffectGroup()
     m_executor->write(
         {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("c")); }, recordOutcome});
     writer.release();
-    done.get_future().wait();
+    completionPromise.get_future().wait();
 
     QCOMPARE(outcomes, (QList<Outcome>{Outcome::Committed, Outcome::InternalError, Outcome::Committed}));
     QCOMPARE(count(QStringLiteral("a")), 1);
@@ -189,12 +189,12 @@ void TestTransactionExecutor::failedGroupIsRolledBack()
     QList<QByteArray> literals;
     for (const QString &statement : statements)
         literals.append(statement.toLatin1());
-    std::promise<void> done;
+    std::promise<void> completionPromise;
     QList<Outcome> outcomes;
     const auto recordOutcome = [&](Outcome outcome) {
         outcomes.append(outcome);
         if (outcomes.size() == 3)
-            done.set_value();
+            completionPromise.set_value();
     };
     WriterBlocker writer(*m_executor);
     m_executor->write(
@@ -207,7 +207,7 @@ void TestTransactionExecutor::failedGroupIsRolledBack()
     m_executor->write(
         {[](Transaction &transaction) { addSetting(transaction, QStringLiteral("b")); }, recordOutcome});
     writer.release();
-    done.get_future().wait();
+    completionPromise.get_future().wait();
 
     QCOMPARE(outcomes, QList<Outcome>(3, Outcome::Unavailable));
     for (const auto &name : {QStringLiteral("a"), QStringLiteral("b")}) {
@@ -220,16 +220,16 @@ void TestTransactionExecutor::failedGroupIsRolledBack()
 
 void TestTransactionExecutor::failedTransactionSkipsLaterStatements()
 {
-    bool found = true;
-    bool changed = true;
+    bool hasFoundRow = true;
+    bool hasChangedRows = true;
     const Outcome outcome = m_executor->writeBlocking([&](Transaction &transaction) {
         transaction.execute("SELECT nonsense FROM nowhere");
-        found = transaction.execute("SELECT value FROM meta WHERE name = 'epoch'").next();
-        changed = transaction.execute("INSERT INTO meta VALUES ('a', 'x')").hasAffectedRows();
+        hasFoundRow = transaction.execute("SELECT value FROM meta WHERE name = 'epoch'").next();
+        hasChangedRows = transaction.execute("INSERT INTO meta VALUES ('a', 'x')").hasAffectedRows();
     });
     QCOMPARE(outcome, Outcome::InternalError);
-    QVERIFY(!found);
-    QVERIFY(!changed);
+    QVERIFY(!hasFoundRow);
+    QVERIFY(!hasChangedRows);
     QCOMPARE(count(QStringLiteral("a")), 0);
 }
 
@@ -250,50 +250,50 @@ void TestTransactionExecutor::readCanRestartAsWrite()
 
 void TestTransactionExecutor::destructorFinishesQueuedTasks()
 {
-    std::atomic<int> finished = 0;
+    std::atomic<int> finishedCount = 0;
     for (int i = 0; i < 50; ++i) {
-        m_executor->write({[](Transaction &) {}, [&](Outcome) { ++finished; }});
+        m_executor->write({[](Transaction &) {}, [&](Outcome) { ++finishedCount; }});
         m_executor->read({[](Transaction &transaction) {
                               if (!transaction.isWritable())
                                   transaction.restartAsWrite();
                           },
-                          [&](Outcome) { ++finished; }});
+                          [&](Outcome) { ++finishedCount; }});
     }
     m_executor.reset();
-    QCOMPARE(finished.load(), 100);
+    QCOMPARE(finishedCount.load(), 100);
 }
 
 void TestTransactionExecutor::rejectsNewerSchema()
 {
     m_executor.reset();
     queryDirectly(path(), QStringLiteral("PRAGMA user_version = 1000"));
-    const auto opened = TransactionExecutor::open(path());
-    QVERIFY(!opened);
-    QCOMPARE(opened.error().kind, ErrorKind::StoreTooNew);
+    const auto openResult = TransactionExecutor::open(path());
+    QVERIFY(!openResult);
+    QCOMPARE(openResult.error().kind, ErrorKind::StoreTooNew);
     QCOMPARE(queryDirectly(path(), QStringLiteral("PRAGMA user_version")).toInt(), 1000);
 }
 
 void TestTransactionExecutor::rejectsNonDatabaseFile()
 {
-    const QString other = m_folder->filePath(QStringLiteral("letter.txt"));
+    const QString textFilePath = m_folder->filePath(QStringLiteral("letter.txt"));
     const QByteArray letter = QByteArray("Dear reader, this is no database. ").repeated(100);
-    QFile file(other);
+    QFile file(textFilePath);
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(letter);
     file.close();
 
-    const auto opened = TransactionExecutor::open(other);
-    QVERIFY(!opened);
-    QCOMPARE(opened.error().kind, ErrorKind::StoreCorrupt);
+    const auto openResult = TransactionExecutor::open(textFilePath);
+    QVERIFY(!openResult);
+    QCOMPARE(openResult.error().kind, ErrorKind::StoreCorrupt);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), letter);
 }
 
 void TestTransactionExecutor::rejectsUnusableFolder()
 {
-    const auto opened = TransactionExecutor::open(path() + QStringLiteral("/below/a/file"));
-    QVERIFY(!opened);
-    QCOMPARE(opened.error().kind, ErrorKind::StoreUnavailable);
+    const auto openResult = TransactionExecutor::open(path() + QStringLiteral("/below/a/file"));
+    QVERIFY(!openResult);
+    QCOMPARE(openResult.error().kind, ErrorKind::StoreUnavailable);
 }
 
 void TestTransactionExecutor::bindsNullStringAsEmptyText()
@@ -318,15 +318,15 @@ void TestTransactionExecutor::preservesLeadingByteOrderMark()
 {
     QFETCH(const QString, text);
     QFETCH(const QString, expected);
-    QString stored;
+    QString storedText;
     const Outcome outcome = m_executor->writeBlocking([&](Transaction &transaction) {
         addSetting(transaction, QStringLiteral("a"), text);
         Rows rows = transaction.execute("SELECT value FROM meta WHERE name = 'a'");
         if (rows.next())
-            stored = rows.text(0);
+            storedText = rows.text(0);
     });
     QCOMPARE(outcome, Outcome::Committed);
-    QCOMPARE(stored.replace(QChar(0xFFFE), QChar::ReplacementCharacter), expected);
+    QCOMPARE(storedText.replace(QChar(0xFFFE), QChar::ReplacementCharacter), expected);
 }
 
 DAYBOOK_TEST(TestTransactionExecutor)

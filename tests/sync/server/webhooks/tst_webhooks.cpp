@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        QCOMPARE(service().check().value(), QStringList());
+        QCOMPARE(service().checkIntegrity().value(), QStringList());
         m_fixture.reset();
     }
 
@@ -209,7 +209,7 @@ private Q_SLOTS:
         QVERIFY(!service().removeWebhook(2));
         QVERIFY(service().removeWebhook(1));
         QVERIFY(!service().removeWebhook(1));
-        QCOMPARE(service().webhooks().value(), QStringList());
+        QCOMPARE(service().webhookSummaries().value(), QStringList());
         WAIT_COMPARE(m_fixture->querySql(u"SELECT count(*) FROM outbox"_s), u"0"_s);
         QCOMPARE(receiver.requests().size(), 1);
     }
@@ -384,8 +384,8 @@ private Q_SLOTS:
         QVERIFY(killed.start());
         WAIT_COMPARE(receiver.requests().size(), 1);
         QVERIFY(survivor.start());
-        const qint64 freeAt = m_fixture->querySql(u"SELECT free_at FROM webhooks"_s).toLongLong();
-        QVERIFY(freeAt <= toEpochMilliseconds(SystemClock().now() + 60s));
+        const qint64 availableAt = m_fixture->querySql(u"SELECT free_at FROM webhooks"_s).toLongLong();
+        QVERIFY(availableAt <= toEpochMilliseconds(SystemClock().now() + 60s));
         m_fixture->executeSql(u"UPDATE webhooks SET free_at = 0"_s); // Expires the lease.
         WAIT_COMPARE(receivedEvents(receiver),
                      (QStringList{u"entry.created 1"_s, u"entry.created 1"_s, u"entry.updated 2"_s}));
@@ -401,7 +401,7 @@ private Q_SLOTS:
     {
         QVERIFY(service().addWebhook(u"http://me:secret@127.0.0.1:1/hook?token=secret"_s, u"ann"_s));
         send(create("k1", "1"));
-        QCOMPARE(service().webhooks().value(),
+        QCOMPARE(service().webhookSummaries().value(),
                  QStringList(u"1  http://127.0.0.1:1/hook  account ann, active, 1 event pending"_s));
         m_fixture->clock.advance(90s);
         service().startWebhookDelivery();
@@ -414,12 +414,12 @@ private:
     void send(const Step &step) { m_fixture->send(m_fixture->request(step)); }
 
     /// Returns the first line of `webhook list`.
-    QString firstWebhookStatus() { return service().webhooks().value().value(0); }
+    QString firstWebhookStatus() { return service().webhookSummaries().value().value(0); }
     /// Returns the number of undelivered events of all webhooks.
     int pendingEvents()
     {
         int total = 0;
-        const QStringList lines = service().webhooks().value();
+        const QStringList lines = service().webhookSummaries().value();
         for (const QString &line : lines)
             total += line.section(u' ', -3, -3).toInt();
         return total;

@@ -231,7 +231,7 @@ private Q_SLOTS:
         QVERIFY(pull({{edit, makeServerState(1, fieldsWith(2))}}).changed.contains(entry));
         QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 attention"));
         QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 attention"));
-        QCOMPARE(unwrap(fixture().store->retryRejected(clientcode::lostByServer)), 2);
+        QCOMPARE(unwrap(fixture().store->retryRejectedChanges(clientcode::lostByServer)), 2);
         const Lease update = fixture().lease();
         QCOMPARE(update.operation.type, OperationType::UpdateEntry);
         QCOMPARE(update.operation.baseVersion, 1);
@@ -263,7 +263,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), ids[0]), QStringLiteral("gone"));
         unwrap(fixture().store->discardChange(ids[1]));
         QCOMPARE(describeEntry(fixture(), ids[1]), QStringLiteral("2 synced"));
-        QCOMPARE(unwrap(fixture().store->retryRejected(clientcode::lostByServer)), 1);
+        QCOMPARE(unwrap(fixture().store->retryRejectedChanges(clientcode::lostByServer)), 1);
         const Lease lease = fixture().lease();
         QCOMPARE(lease.operation.type, OperationType::DeleteEntry);
         QCOMPARE(lease.operation.baseVersion, 1);

@@ -196,58 +196,58 @@ void TestCoalescing::plansReturnToEarlierState_data()
                         const Plans &plans) {
         QTest::newRow(name.constData()) << pending << server << mayHaveArrived << wanted << plans;
     };
-    const CoalescingPlan canceled{Supersedes::LastOperation, {}, {}, {}};
-    const CoalescingPlan merged{Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)};
-    const CoalescingPlan created{Supersedes::LastOperation, CreateEntry, {}, {}};
+    const CoalescingPlan cancelPlan{Supersedes::LastOperation, {}, {}, {}};
+    const CoalescingPlan mergePlan{Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)};
+    const CoalescingPlan createPlan{Supersedes::LastOperation, CreateEntry, {}, {}};
     const CoalescingPlan supersededByNothing{Supersedes::AllOperations, {}, {}, {}};
     const CoalescingPlan supersededByUpdate{Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)};
     const Operation update = operation(UpdateEntry, Pending, false);
     const Operation remove = operation(DeleteEntry, Pending, false);
 
-    row("unsent update: to server state", {update}, serverState(5), false, 5, {canceled, canceled});
-    row("unsent update: to other state", {update}, serverState(5), false, 3, {merged, merged});
-    row("unsent update, tombstone", {update}, serverState(5, true), false, 5, {merged, merged});
-    row("unsent delete: to server state", {remove}, serverState(5), false, 5, {canceled, canceled});
-    row("unsent delete: to coalesced edit", {remove}, serverState(5), false, 8, {merged, merged});
-    row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {created, created});
+    row("unsent update: to server state", {update}, serverState(5), false, 5, {cancelPlan, cancelPlan});
+    row("unsent update: to other state", {update}, serverState(5), false, 3, {mergePlan, mergePlan});
+    row("unsent update, tombstone", {update}, serverState(5, true), false, 5, {mergePlan, mergePlan});
+    row("unsent delete: to server state", {remove}, serverState(5), false, 5, {cancelPlan, cancelPlan});
+    row("unsent delete: to coalesced edit", {remove}, serverState(5), false, 8, {mergePlan, mergePlan});
+    row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {createPlan, createPlan});
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
         const QList<Operation> behind = {operation(UpdateEntry, state, true, 8), update};
         row(rowName("sent and unsent update: to sent state", state), behind, serverState(5), true, 8,
-            {canceled, canceled});
+            {cancelPlan, cancelPlan});
         row(rowName("sent and unsent update: to server state", state), behind, serverState(5), true, 5,
-            {merged, merged});
+            {mergePlan, mergePlan});
         row(rowName("sent create and unsent delete", state), {operation(CreateEntry, state, true, 8), remove},
-            {}, true, 8, {canceled, canceled});
-        const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
+            {}, true, 8, {cancelPlan, cancelPlan});
+        const CoalescingPlan queuePlan{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
         row(rowName("possibly delivered update", state), {operation(UpdateEntry, state, true)},
-            serverState(5), true, 5, {queued, queued});
+            serverState(5), true, 5, {queuePlan, queuePlan});
     }
     for (const OperationState state : {RetryWaiting, Pending}) {
-        const QList<Operation> undelivered = {operation(UpdateEntry, state, true)};
+        const QList<Operation> undeliveredOperations = {operation(UpdateEntry, state, true)};
         const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
-        row(rowName("undelivered update: to server state", state), undelivered, serverState(5), false, 5,
-            {queued, supersededByNothing});
-        row(rowName("undelivered update: to other state", state), undelivered, serverState(5), false, 3,
-            {queued, supersededByUpdate});
+        row(rowName("undelivered update: to server state", state), undeliveredOperations, serverState(5),
+            false, 5, {queued, supersededByNothing});
+        row(rowName("undelivered update: to other state", state), undeliveredOperations, serverState(5),
+            false, 3, {queued, supersededByUpdate});
     }
     Operation cancelRequested = operation(UpdateEntry, Pending, true, 8);
     cancelRequested.cancelRequested = true;
     row("canceled and unsent update: to server state", {cancelRequested, update}, serverState(5), true, 5,
-        {canceled, canceled});
+        {cancelPlan, cancelPlan});
     row("canceled and unsent update: to canceled state", {cancelRequested, update}, serverState(5), true, 8,
-        {merged, merged});
-    const Operation rejected = operation(UpdateEntry, PermanentFailed, true, 8);
-    row("rejected update: to server state", {rejected}, serverState(5), false, 5,
+        {mergePlan, mergePlan});
+    const Operation rejectedOperation = operation(UpdateEntry, PermanentFailed, true, 8);
+    row("rejected update: to server state", {rejectedOperation}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
-    row("rejected and unsent update: to rejected state", {rejected, update}, serverState(5), false, 8,
-        {supersededByUpdate, canceled});
-    row("rejected and unsent update: to server state", {rejected, update}, serverState(5), false, 5,
+    row("rejected and unsent update: to rejected state", {rejectedOperation, update}, serverState(5), false,
+        8, {supersededByUpdate, cancelPlan});
+    row("rejected and unsent update: to server state", {rejectedOperation, update}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
     const Operation conflicting = operation(UpdateEntry, Conflict, true, 8);
     row("conflict: to server state", {conflicting}, serverState(6), false, 6,
         {supersededByNothing, supersededByNothing});
     row("conflict and unsent delete: to local state", {conflicting, remove}, serverState(6), false, 8,
-        {supersededByUpdate, canceled});
+        {supersededByUpdate, cancelPlan});
 }
 void TestCoalescing::plansReturnToEarlierState()
 {

@@ -99,19 +99,19 @@ void TestConflictResolution::combinesFieldsFromBothSides()
 {
     const ClientEntryId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101, QStringLiteral("mine"))));
-    const ServerState theirs = makeServerState(2, fieldsWith(7, QStringLiteral("theirs")));
+    const ServerState remoteState = makeServerState(2, fieldsWith(7, QStringLiteral("theirs")));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
-                                               theirs));
+                                               remoteState));
     const EntryFields chosen = fieldsWith(101, QStringLiteral("theirs"));
     unwrap(fixture().store->resolveConflict({id, 2, chosen, {}}));
     const Operation resolution = fixture().lastOperation(id);
     QCOMPARE(unwrap(payloadFields(resolution)), chosen);
     QCOMPARE(resolution.baseVersion, std::optional<qint64>(2));
-    QCOMPARE(resolution.base, std::optional(theirs.fields));
+    QCOMPARE(resolution.base, std::optional(remoteState.fields));
     const QList<Revision> revisions = unwrap(fixture().store->details(id)).revisions;
     QCOMPARE(revisions.size(), 3);
     QCOMPARE(revisions[0].fields, fieldsWith(101, QStringLiteral("mine")));
-    QCOMPARE(revisions[1].fields, theirs.fields);
+    QCOMPARE(revisions[1].fields, remoteState.fields);
     QCOMPARE(revisions[0].reason, RevisionReason::ConflictResolved);
     QCOMPARE(revisions[1].reason, RevisionReason::ConflictResolved);
 }
@@ -120,11 +120,11 @@ void TestConflictResolution::keepsBothVersions()
 {
     const ClientEntryId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease conflict"));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
-    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy operationQueuedSpy(fixture().store.get(), &EntryStore::operationQueued);
     play(fixture(), id, QStringLiteral("both"));
-    QCOMPARE(queued.size(), 1);
-    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    QCOMPARE(operationQueuedSpy.size(), 1);
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
     QCOMPARE(changedIds.size(), 2);
     QCOMPARE(changedIds.first(), id);
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("7 synced"));
@@ -138,18 +138,18 @@ void TestConflictResolution::rejectsStaleResolution()
     const ClientEntryId id = fixture().addSynced(100);
     QCOMPARE(fixture().store->resolveConflict({id, 1, fieldsWith(3), {}}).error().kind, ErrorKind::Stale);
     play(fixture(), id, QStringLiteral("edit lease conflict"));
-    const EntryConflict displayed = currentConflict(id);
+    const EntryConflict displayedConflict = currentConflict(id);
     const PullCheckpoint checkpoint = unwrap(fixture().syncStore->pullCheckpoint());
     unwrap(fixture().syncStore->applyChanges(checkpoint, {{id, makeServerState(9, fieldsWith(8))}},
                                              QStringLiteral("next"), true));
-    const auto stale =
-        fixture().store->resolveConflict({id, displayed.serverVersion, displayed.local, displayed.local});
-    QCOMPARE(stale.error().kind, ErrorKind::Stale);
+    const auto staleResult = fixture().store->resolveConflict(
+        {id, displayedConflict.serverVersion, displayedConflict.local, displayedConflict.local});
+    QCOMPARE(staleResult.error().kind, ErrorKind::Stale);
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 1);
-    const EntryConflict updated = currentConflict(id);
-    QCOMPARE(updated.remote, std::optional(fieldsWith(8)));
-    unwrap(fixture().store->resolveConflict({id, updated.serverVersion, updated.local, {}}));
+    const EntryConflict updatedConflict = currentConflict(id);
+    QCOMPARE(updatedConflict.remote, std::optional(fieldsWith(8)));
+    unwrap(fixture().store->resolveConflict({id, updatedConflict.serverVersion, updatedConflict.local, {}}));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(9));
 }
 
@@ -170,21 +170,21 @@ void TestConflictResolution::editDoesNotResolveConflict_data()
 void TestConflictResolution::editDoesNotResolveConflict()
 {
     QFETCH(EntryFields, editedFields);
-    const ServerState theirs = makeServerState(2, fieldsWith(900, {}, QStringLiteral("theirs")));
+    const ServerState remoteState = makeServerState(2, fieldsWith(900, {}, QStringLiteral("theirs")));
     const AttemptOutcome conflictOutcome = attemptOutcome(AttemptResult::Conflict);
     const ClientEntryId id = fixture().addSynced(500);
     unwrap(fixture().edit(id, fieldsWith(901)));
     const Lease lease = fixture().lease();
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), {{id, theirs}},
-                                             QStringLiteral("next"), true));
-    const Entry opened = unwrap(fixture().store->entry(id));
-    QCOMPARE(opened.server, std::optional(theirs));
-    unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, theirs));
-    unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+                                             {{id, remoteState}}, QStringLiteral("next"), true));
+    const Entry openedEntry = unwrap(fixture().store->entry(id));
+    QCOMPARE(openedEntry.server, std::optional(remoteState));
+    unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, remoteState));
+    unwrap(fixture().store->editEntry({id, openedEntry.fields, openedEntry.server->version, editedFields}));
 
     const Lease retry = fixture().lease();
     QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // causes a conflict response
-    unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, theirs));
+    unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, remoteState));
     const Entry entry = unwrap(fixture().store->entry(id));
     QTEST(entry.fields, "expected");
     QTEST(entry.sync.state, "state");
@@ -210,12 +210,12 @@ void TestConflictResolution::editOfMergedFieldConflicts()
     const ClientEntryId id = fixture().addSynced(100);
     StoreScenario steps(fixture(), id);
     steps.play(QStringLiteral("edit"));
-    const Entry opened = unwrap(fixture().store->entry(id));
+    const Entry openedEntry = unwrap(fixture().store->entry(id));
     steps.play(QStringLiteral("lease merge ") + before);
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(101, QStringLiteral("from elsewhere")));
 
     const EntryFields editedFields = fieldsWith(101, QStringLiteral("typed"));
-    unwrap(fixture().store->editEntry({id, opened.fields, opened.server->version, editedFields}));
+    unwrap(fixture().store->editEntry({id, openedEntry.fields, openedEntry.server->version, editedFields}));
     steps.play(after + QStringLiteral(" lease"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // causes a conflict response
     steps.play(QStringLiteral("merge"));
@@ -237,13 +237,13 @@ void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
 {
     const ClientEntryId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(500)));
-    const ServerState theirs = makeServerState(2, fieldsWith(600, {}, QStringLiteral("theirs")));
+    const ServerState remoteState = makeServerState(2, fieldsWith(600, {}, QStringLiteral("theirs")));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
-                                               theirs));
+                                               remoteState));
     unwrap(fixture().store->sendAsNew(id));
-    const EntryFields merged = fieldsWith(500, {}, QStringLiteral("theirs"));
-    QCOMPARE(unwrap(fixture().store->entry(id)).fields, merged);
-    QCOMPARE(unwrap(payloadFields(fixture().lastOperation(id))), merged);
+    const EntryFields mergedFields = fieldsWith(500, {}, QStringLiteral("theirs"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields, mergedFields);
+    QCOMPARE(unwrap(payloadFields(fixture().lastOperation(id))), mergedFields);
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
     QCOMPARE(fixture().history(id).size(), 3); // the original, the server's side and the local side
 }

@@ -82,22 +82,22 @@ void TestFailedOperations::retriesAllWithSameErrorCode()
     QList<ClientEntryId> ids;
     for (int i = 0; i < 60; ++i) // more than one batch
         ids.append(addRejected(i, QStringLiteral("FORBIDDEN")));
-    const ClientEntryId other = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
+    const ClientEntryId otherEntryId = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
     const ClientEntryId waiting = fixture().add(2);
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
-    QSignalSpy queued(fixture().store.get(), &EntryStore::operationQueued);
-    QCOMPARE(unwrap(fixture().store->retryRejected(QStringLiteral("FORBIDDEN"))), ids.size());
-    QCOMPARE(changed.size(), 1);
-    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy operationQueuedSpy(fixture().store.get(), &EntryStore::operationQueued);
+    QCOMPARE(unwrap(fixture().store->retryRejectedChanges(QStringLiteral("FORBIDDEN"))), ids.size());
+    QCOMPARE(entriesChangedSpy.size(), 1);
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
     QCOMPARE(QSet<ClientEntryId>(changedIds.begin(), changedIds.end()),
              QSet<ClientEntryId>(ids.begin(), ids.end()));
-    QCOMPARE(queued.size(), 1);
+    QCOMPARE(operationQueuedSpy.size(), 1);
     for (const ClientEntryId &id : ids)
         QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
-    QCOMPARE(fixture().operations(other), QStringLiteral("C:permanent_failed"));
+    QCOMPARE(fixture().operations(otherEntryId), QStringLiteral("C:permanent_failed"));
     QCOMPARE(fixture().operations(waiting), QStringLiteral("C:pending"));
-    QCOMPARE(unwrap(fixture().store->retryRejected(QStringLiteral("FORBIDDEN"))), 0);
-    QCOMPARE(changed.size(), 1);
+    QCOMPARE(unwrap(fixture().store->retryRejectedChanges(QStringLiteral("FORBIDDEN"))), 0);
+    QCOMPARE(entriesChangedSpy.size(), 1);
 }
 
 void TestFailedOperations::sendsAsNew_data()
@@ -129,10 +129,10 @@ void TestFailedOperations::sendsAsNew()
     const int serverRevisions =
         steps.endsWith(QLatin1String("conflict")) ? 1 : 0; // the server's side of the conflict
     QCOMPARE(fixture().history(id).size(), revisionCount + serverRevisions);
-    QSet<OperationId> used;
+    QSet<OperationId> usedOperationIds;
     for (const Operation &operation : unwrap(fixture().store->operations(id)))
-        used.insert(operation.id);
-    QCOMPARE(used.size(), unwrap(fixture().store->operations(id)).size());
+        usedOperationIds.insert(operation.id);
+    QCOMPARE(usedOperationIds.size(), unwrap(fixture().store->operations(id)).size());
     QCOMPARE(fixture().store->sendAsNew(id).error().kind, ErrorKind::Stale);
 }
 
@@ -230,14 +230,14 @@ void TestFailedOperations::discardCancelsPossiblyDeliveredOperation_data()
     row("lease timeout edit", "deleted awaiting-reply", "lease not-executed", "C:discarded U:discarded",
         "gone");
 
-    const char *edited = "lease ack edit lease timeout";
-    row(edited, "100 awaiting-reply", "lease not-executed", "C:done U:discarded", "100 synced");
-    row(edited, "100 awaiting-reply", "lease ack", "C:done U:done U:pending", "100 waiting");
-    row(edited, "100 awaiting-reply", "edit lease not-executed", "C:done U:superseded U:superseded U:pending",
+    const char *timedOutEditScript = "lease ack edit lease timeout";
+    row(timedOutEditScript, "100 awaiting-reply", "lease not-executed", "C:done U:discarded", "100 synced");
+    row(timedOutEditScript, "100 awaiting-reply", "lease ack", "C:done U:done U:pending", "100 waiting");
+    row(timedOutEditScript, "100 awaiting-reply", "edit lease not-executed",
+        "C:done U:superseded U:superseded U:pending", "102 waiting");
+    row(timedOutEditScript, "100 awaiting-reply", "edit lease ack", "C:done U:done U:superseded U:pending",
         "102 waiting");
-    row(edited, "100 awaiting-reply", "edit lease ack", "C:done U:done U:superseded U:pending",
-        "102 waiting");
-    row(edited, "100 awaiting-reply", "delete lease not-executed",
+    row(timedOutEditScript, "100 awaiting-reply", "delete lease not-executed",
         "C:done U:superseded D:superseded D:pending", "deleted waiting");
     row("lease ack edit lease timeout edit", "100 awaiting-reply", "lease ack",
         "C:done U:done U:discarded U:pending", "100 waiting");

@@ -59,19 +59,19 @@ private:
 void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
 {
     const ClientEntryId id = fixture().add(1);
-    const Lease lost = fixture().lease();
+    const Lease lostLease = fixture().lease();
     fixture().clock.advance(leaseDuration);
-    const auto other = fixture().openSyncStore("two");
-    const Lease late = unwrap(other->lease(1, AttemptTrigger::Start)).leases.first();
-    QCOMPARE(fixture().acknowledge(lost, makeServerState(1, fieldsWith(1))), ChangedEntries{id});
+    const auto otherSyncStore = fixture().openSyncStore("two");
+    const Lease lateLease = unwrap(otherSyncStore->lease(1, AttemptTrigger::Start)).leases.first();
+    QCOMPARE(fixture().acknowledge(lostLease, makeServerState(1, fieldsWith(1))), ChangedEntries{id});
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
     // The second worker's failure is ignored, and its acknowledgment does not change the entry.
-    QVERIFY(unwrap(other->recordRetry(late, noResponse(), tenSeconds)).isEmpty());
+    QVERIFY(unwrap(otherSyncStore->recordRetry(lateLease, noResponse(), tenSeconds)).isEmpty());
     AttemptOutcome replay = attemptOutcome(AttemptResult::Acknowledged);
     replay.replayed = true;
-    unwrap(other->recordAcknowledged({{late, replay, makeServerState(1, fieldsWith(1))}}));
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lost.operation.id));
+    unwrap(otherSyncStore->recordAcknowledged({{lateLease, replay, makeServerState(1, fieldsWith(1))}}));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
     QCOMPARE(attempts[0].result, std::optional(AttemptResult::Acknowledged));
     QCOMPARE(attempts[1].result, std::optional(AttemptResult::Acknowledged));
     QVERIFY(!attempts[0].replayed && attempts[1].replayed);
@@ -150,14 +150,14 @@ void TestReconciler::receiptKeepsServerId()
 void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 {
     const ClientEntryId id = fixture().add(1);
-    const Lease lost = fixture().lease();
+    const Lease lostLease = fixture().lease();
     unwrap(fixture().store->discardChange(id));
     fixture().clock.advance(leaseDuration);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
     fixture().acknowledge(fixture().lease(),
                           makeServerState(2, fieldsWith(0), true)); // the compensating deletion
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
-    fixture().acknowledge(lost, makeServerState(1, fieldsWith(1)));
+    fixture().acknowledge(lostLease, makeServerState(1, fieldsWith(1)));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
     QVERIFY(!fixture().store->entry(id));
 }
@@ -175,12 +175,12 @@ void TestReconciler::nextOperationUsesAcknowledgedVersion()
     QCOMPARE(update.operation.baseVersion, std::optional<qint64>(1));
     unwrap(fixture().edit(id, fieldsWith(72)));
     fixture().acknowledge(update, makeServerState(2, fieldsWith(71)));
-    const Lease last = fixture().lease();
-    QCOMPARE(last.operation.baseVersion, std::optional<qint64>(2));
+    const Lease lastLease = fixture().lease();
+    QCOMPARE(lastLease.operation.baseVersion, std::optional<qint64>(2));
     // A replay of an old response does not change the base version.
     fixture().acknowledge(create, makeServerState(1, fieldsWith(70)));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
-    fixture().acknowledge(last, makeServerState(3, fieldsWith(72)));
+    fixture().acknowledge(lastLease, makeServerState(3, fieldsWith(72)));
     QCOMPARE(entry(id).server, std::optional(makeServerState(3, fieldsWith(72))));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
 }
@@ -225,9 +225,9 @@ void TestReconciler::mergeDoesNotRestoreCanceledChange()
     remote.category = QStringLiteral("theirs");
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
                                                makeServerState(3, remote)));
-    EntryFields merged = fieldsWith(1, QStringLiteral("mine"));
-    merged.category = remote.category;
-    QCOMPARE(entry(id).fields, merged);
+    EntryFields mergedFields = fieldsWith(1, QStringLiteral("mine"));
+    mergedFields.category = remote.category;
+    QCOMPARE(entry(id).fields, mergedFields);
     QCOMPARE(entry(id).sync.state, SyncState::Pending);
 }
 
@@ -386,8 +386,8 @@ void TestReconciler::mergeSupersedesQueuedOperations()
     unwrap(fixture().syncStore->recordConflict(lease, versionConflict(),
                                                makeServerState(5, fieldsWith(70, QStringLiteral("theirs")))));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded U:superseded U:pending"));
-    const Operation merged = fixture().lastOperation(id);
-    QCOMPARE(unwrap(fixture().store->operations(id))[1].supersededBy, std::optional(merged.id));
+    const Operation mergedOperation = fixture().lastOperation(id);
+    QCOMPARE(unwrap(fixture().store->operations(id))[1].supersededBy, std::optional(mergedOperation.id));
     QVERIFY(entry(id).fields == fieldsWith(72, QStringLiteral("theirs")));
     QCOMPARE(fixture().history(id).last().reason, RevisionReason::Merged);
     fixture().acknowledge(fixture().lease(), makeServerState(6, entry(id).fields));

@@ -190,10 +190,10 @@ void TestUndo::undoOfUnsentDeletionKeepsBaseAndFields()
     unwrap(fixture().edit(id, fieldsWith(101)));
     unwrap(fixture().store->deleteEntries({id}));
     unwrap(fixture().store->undo());
-    const Operation requeued = fixture().lastOperation(id);
-    QVERIFY(unwrap(payloadFields(requeued)) == fieldsWith(101));
-    QCOMPARE(requeued.baseVersion, std::optional<qint64>(1));
-    QVERIFY(requeued.base == fieldsWith(100));
+    const Operation requeuedOperation = fixture().lastOperation(id);
+    QVERIFY(unwrap(payloadFields(requeuedOperation)) == fieldsWith(101));
+    QCOMPARE(requeuedOperation.baseVersion, std::optional<qint64>(1));
+    QVERIFY(requeuedOperation.base == fieldsWith(100));
 }
 
 void TestUndo::restoresAcknowledgedDeletion()
@@ -228,10 +228,10 @@ void TestUndo::restoresPurgedDeletionUnderNewId()
     play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack"));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
-    const auto changedIds = changed.first().first().value<QList<ClientEntryId>>();
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
     QCOMPARE(changedIds.size(), 1);
     const ClientEntryId &newId = changedIds.first();
     QVERIFY(newId != id);
@@ -296,11 +296,11 @@ void TestUndo::neverOverwritesOtherProcess()
     const ClientEntryId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack ") + mutation);
     // Simulates another process, such as the CLI.
-    const auto other =
+    const auto otherStore =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
-    const EntryFields fields = unwrap(other->entry(id)).fields;
-    unwrap(other->editEntry({id, fields, 1, fieldsWith(7)}));
-    QVERIFY(!other->undoState().redo);
+    const EntryFields fields = unwrap(otherStore->entry(id)).fields;
+    unwrap(otherStore->editEntry({id, fields, 1, fieldsWith(7)}));
+    QVERIFY(!otherStore->undoState().redo);
     const QString before = fixture().operations(id);
     const UndoState state = fixture().store->undoState();
     play(fixture(), id, undo);
@@ -324,10 +324,10 @@ void TestUndo::keepsDeletionByOtherProcess()
     const ClientEntryId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack delete"));
     unwrap(fixture().store->discardChange(id));
-    const auto other =
+    const auto otherStore =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
-    unwrap(other->editEntry({id, fieldsWith(100), 1, fieldsWith(7)}));
-    unwrap(other->deleteEntries({id}));
+    unwrap(otherStore->editEntry({id, fieldsWith(100), 1, fieldsWith(7)}));
+    unwrap(otherStore->deleteEntries({id}));
     play(fixture(), id, QStringLiteral("undo!"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
 }
@@ -359,9 +359,9 @@ void TestUndo::resolutionClearsHistory()
 {
     const ClientEntryId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease conflict"));
-    const ClientEntryId another = fixture().add(5);
+    const ClientEntryId otherEntryId = fixture().add(5);
     play(fixture(), id, QStringLiteral("mine undo!"));
-    QCOMPARE(describeEntry(fixture(), another), QStringLiteral("5 waiting"));
+    QCOMPARE(describeEntry(fixture(), otherEntryId), QStringLiteral("5 waiting"));
 }
 
 void TestUndo::reportsUndoState()
@@ -391,20 +391,20 @@ void TestUndo::reportsUndoState()
 
 void TestUndo::undoesBulkDeletion()
 {
-    const ClientEntryId sent = fixture().addSynced(7);
-    const ClientEntryId recreated = fixture().addSynced(8);
-    QList<ClientEntryId> ids = {sent, recreated};
+    const ClientEntryId sentEntryId = fixture().addSynced(7);
+    const ClientEntryId recreatedEntryId = fixture().addSynced(8);
+    QList<ClientEntryId> ids = {sentEntryId, recreatedEntryId};
     for (int i = 0; i < 118; ++i) // more than one batch
         ids.append(fixture().add(i));
     unwrap(fixture().store->deleteEntries(ids));
     const Lease lease = fixture().lease();
-    QCOMPARE(lease.operation.entryId, sent);
+    QCOMPARE(lease.operation.entryId, sentEntryId);
     fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(8), true));
 
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
     unwrap(fixture().store->undo());
-    QCOMPARE(changed.size(), 1);
-    QCOMPARE(changed.first().first().value<QList<ClientEntryId>>().size(), ids.size());
+    QCOMPARE(entriesChangedSpy.size(), 1);
+    QCOMPARE(entriesChangedSpy.first().first().value<QList<ClientEntryId>>().size(), ids.size());
     QCOMPARE(visibleCount(), ids.size());
     fixture().acknowledge(lease, makeServerState(2, fieldsWith(7), true));
     QCOMPARE(visibleCount(), ids.size());
@@ -421,11 +421,11 @@ void TestUndo::failedWriteKeepsHistory()
     const ClientEntryId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101)));
     unwrap(failWrites(*fixture().connection, QStringLiteral("BEFORE UPDATE ON offline_operations")));
-    QSignalSpy changed(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
     const UndoState before = fixture().store->undoState();
     QVERIFY(!fixture().store->undo().has_value());
     QCOMPARE(fixture().store->undoState(), before);
-    QVERIFY(changed.isEmpty());
+    QVERIFY(entriesChangedSpy.isEmpty());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     unwrap(fixture().store->undo());
@@ -442,10 +442,10 @@ void TestUndo::failedBatchRemainsUndoable()
                       QStringLiteral("BEFORE INSERT ON entries WHEN new.local_id = x'%1'")
                           .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
     QVERIFY(!fixture().store->undo().has_value());
-    const qint64 restored = visibleCount();
-    QVERIFY(restored > 0 && restored < 60);
+    const qint64 restoredCount = visibleCount();
+    QVERIFY(restoredCount > 0 && restoredCount < 60);
     QCOMPARE(fixture().store->undoState(),
-             (UndoState{MutationKind::Delete, MutationKind::Delete, 60 - restored, restored}));
+             (UndoState{MutationKind::Delete, MutationKind::Delete, 60 - restoredCount, restoredCount}));
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     unwrap(fixture().store->undo());
     QCOMPARE(visibleCount(), 60);

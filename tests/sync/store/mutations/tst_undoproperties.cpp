@@ -89,7 +89,7 @@ public:
     void drain()
     {
         for (;;) {
-            unwrap(fixture.store->retryRejected(rejectionCode));
+            unwrap(fixture.store->retryRejectedChanges(rejectionCode));
             unwrap(fixture.syncStore->clearBackoff());
             if (m_leases.isEmpty())
                 m_leases = unwrap(fixture.syncStore->lease(6, AttemptTrigger::Manual)).leases;
@@ -173,7 +173,7 @@ private Q_SLOTS:
 
 void TestUndoProperties::undoOfUnsentChangesSendsNothing()
 {
-    const bool passed = rc::check("undoing unsent changes leaves nothing to send", [] {
+    const bool hasPassed = rc::check("undoing unsent changes leaves nothing to send", [] {
         UndoScenario scenario;
         const auto read = [&scenario] { return unwrap(scenario.fixture.store->entriesAfter({}, {}, 1000)); };
         const QList<Entry> initial = read();
@@ -193,12 +193,12 @@ void TestUndoProperties::undoOfUnsentChangesSendsNothing()
         RC_ASSERT(scenario.localValues() == finalValues);
         RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
     });
-    QVERIFY(passed);
+    QVERIFY(hasPassed);
 }
 
 void TestUndoProperties::undoConvergesDuringSync()
 {
-    const bool passed = rc::check("undo and redo restore earlier states, and the server converges", [] {
+    const bool hasPassed = rc::check("undo and redo restore earlier states, and the server converges", [] {
         UndoScenario scenario;
         const SortedValues initial = scenario.localValues();
         for (const auto &[action, target] :
@@ -221,7 +221,7 @@ void TestUndoProperties::undoConvergesDuringSync()
         RC_ASSERT(scenario.server.liveValues() == initial);
         RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
     });
-    QVERIFY(passed);
+    QVERIFY(hasPassed);
 }
 
 DAYBOOK_TEST(TestUndoProperties)
