@@ -1,4 +1,5 @@
 add_executable(daybook-cli
+  ../platform/compacthelpformatter.h
   arguments.cpp arguments.h
   authcommands.cpp
   awaiter.h

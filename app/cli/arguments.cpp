@@ -2,6 +2,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/csvoptions.h"
+#include "app/platform/compacthelpformatter.h"
 #include "models/io/datetimeparser.h"
 
 #include <QRegularExpression>
@@ -87,7 +88,11 @@ Result<Decimal> parseValue(const QString &text)
 {
     if (text.contains(u','))
         return expectedError(u"a number without commas, such as 1250.5"_s, text);
-    return Decimal::fromUserText(text, QLocale::c());
+    if (const auto value = Decimal::fromUserText(text, QLocale::c()))
+        return value;
+    // Decimal's own message writes the limit with commas.
+    return invalidArgument(
+        u"the value must be a number up to 999999999999.999 with at most 3 decimal places"_s);
 }
 
 Result<OffsetDateTime> parseTime(const QString &text)
@@ -186,18 +191,6 @@ CLI::Option *addChoiceOption(CLI::App *command, const char *name, const char *va
                      [choices](const QString &text) { return parseChoice(choices, text); });
 }
 
-/// Omits the "Needs:" and "Excludes:" annotations from the option list.
-class CompactHelpFormatter : public CLI::Formatter
-{
-public:
-    std::string make_option_opts(const CLI::Option *option) const override
-    {
-        const bool hasValueName = option->nonpositional() && option->get_items_expected_max() > 0;
-        return (hasValueName ? ' ' + option->get_type_name() : "") +
-               (option->get_required() ? " (required)" : "");
-    }
-};
-
 /// Defines the commands and options of daybook-cli, and parses a command line into Arguments.
 class ArgumentParser
 {
@@ -244,8 +237,6 @@ ArgumentParser::ArgumentParser()
 {
     m_app.set_help_flag("-h,--help", "Print this help and exit");
     m_app.formatter(std::make_shared<CompactHelpFormatter>());
-    m_app.get_formatter()->label("SUBCOMMAND", "COMMAND");
-    m_app.get_formatter()->label("Positionals", "Arguments");
     m_app.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
     addEntryCommands();
     addSyncCommands();
@@ -352,7 +343,7 @@ void ArgumentParser::addAccountCommands()
               m_arguments.displayName);
 
     command = addCommand("sign-in", runSignIn, "Sign in to an account", {example, "< password.txt"},
-                         "The password is read from standard input. The server and user name default to\n"
+                         "The password is read from standard input. The server and username default to\n"
                          "those of the previous sign-in.");
     addSessionOptions(command, false);
 
@@ -405,7 +396,7 @@ void ArgumentParser::addDiagnosticCommands()
     m_group = "Diagnostic commands";
     addCommand("verify", runVerify, "Check the integrity of the database", {"--json"});
     addCommand("rescue", runRescue, "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
-               "Close Daybook first. The corrupt file is kept in the data folder.");
+               "Close Daybook first. The previous file is kept in the data folder.");
     addCommand("metrics", runMetrics, "Print queue metrics in the Prometheus format", {"> daybook.prom"});
     addCommand("report", runReport, "Print a support report without personal data", {"> report.txt"});
 }
@@ -453,7 +444,7 @@ void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired
     addOption(command, "--server", "URL", "The server address", m_arguments.account.serverOrigin,
               parseServerOrigin)
         ->required(isAccountRequired);
-    addOption(command, "--username", "NAME", "The user name", m_arguments.account.username, parseNonEmpty)
+    addOption(command, "--username", "NAME", "The username", m_arguments.account.username, parseNonEmpty)
         ->required(isAccountRequired);
     command->add_flag("--keep-session-in-file", m_arguments.keepSessionInFile,
                       "Use a private file if there is no keychain");
@@ -466,7 +457,7 @@ void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired
 void ArgumentParser::addAccountSelection(CLI::App *command)
 {
     AccountSelector &account = m_arguments.account;
-    addOption(command, "--username", "NAME", "Select an account by user name", account.username,
+    addOption(command, "--username", "NAME", "Select an account by username", account.username,
               parseNonEmpty);
     addOption(command, "--server", "URL", "Select an account by server", account.serverOrigin,
               parseServerOrigin);

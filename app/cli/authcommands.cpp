@@ -21,7 +21,7 @@ namespace {
 
 enum class AuthMode { SignUp, SignIn };
 
-/// Completes a missing server or user name in \p login from the most recent sign-in that matches it.
+/// Completes a missing server or username in \p login from the most recent sign-in that matches it.
 ///
 /// The defaults grant no access. The server verifies the password, and its response identifies the account.
 Result<AccountSelector> withPreviousSignIn(const ProfilePaths &paths, AccountSelector login)
@@ -43,7 +43,7 @@ Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
     if (login.serverOrigin.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify the server with --server."_s};
     if (login.username.isEmpty())
-        return Error{ErrorKind::InvalidArgument, u"Specify the user name with --username."_s};
+        return Error{ErrorKind::InvalidArgument, u"Specify the username with --username."_s};
     if (requiresPlainHttpConsent(QUrl(login.serverOrigin)) && !allowPlainHttp)
         return Error{ErrorKind::InvalidArgument,
                      u"%1 would receive the password and entries unencrypted. Use https://, or add "
@@ -168,7 +168,7 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
         return {};
     context.console.printDiagnostic(
         u"This permanently discards the unsynced changes of %1: %2 pending, %3 rejected, "
-        "%4 in conflict.\nType the user name to confirm:\n"_s.arg(
+        "%4 in conflict.\nType the username to confirm:\n"_s.arg(
             toSingleLine(account.username), QString::number(queue.queued()),
             QString::number(queue.needAttention()), QString::number(queue.conflict)));
     if (QTextStream(stdin).readLine().trimmed() == account.username)
@@ -256,11 +256,16 @@ Result<ExitCode> runSignOut(const CommandContext &context)
 Result<ExitCode> runAdopt(const CommandContext &context)
 {
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    if (account.isLocalOnly())
+        return notSignedInError();
     context.console.showProgress(u"Moving entries..."_s);
     TRY_ASSIGN(const qint64 count, moveLocalEntries(context.paths, account.id, [] { return true; }));
     context.notifyDataChanged();
-    context.console.printResult({{u"adopted"_s, count}},
-                                u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count)));
+    context.console.printResult(
+        {{u"adopted"_s, count}},
+        account.signedIn
+            ? u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count))
+            : u"No entries were moved because you are signed out. Run 'daybook-cli sign-in' first.\n"_s);
     return ExitCode::Success;
 }
 

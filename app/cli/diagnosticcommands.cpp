@@ -63,10 +63,10 @@ Result<ExitCode> runRescue(const CommandContext &context)
     context.console.showProgress(u"Recovering the database..."_s);
     TRY_ASSIGN(const auto recovery,
                recoverDatabase(context.paths.databasePath(), context.clock, context.random));
-    // Print the location of the corrupt file even if the following check fails.
+    // Print the location of the previous file even if the following check fails.
     if (!context.console.isJson())
         context.console.print(
-            u"recovered: %1 (%2 unsynced), lost: %3\nThe corrupt file was kept as %4\n"_s.arg(
+            u"recovered: %1 (%2 unsynced), lost: %3\nThe previous file was kept as %4\n"_s.arg(
                 formatEntryCount(recovery.entryCount), QString::number(recovery.unsyncedCount),
                 recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s,
                 recovery.damagedFilePath));

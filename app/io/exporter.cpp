@@ -99,7 +99,9 @@ private:
 
 Error writeError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::InvalidArgument, Exporter::tr("cannot write the entries to %1: %2").arg(path, reason)};
+    return {ErrorKind::InvalidArgument,
+            Exporter::tr("Cannot write the entries to %1 (%2). Choose another location.").arg(path, reason),
+            QStringLiteral("FILE_ERROR")};
 }
 
 /// Returns the next chunk of a file, or an empty array at the end.
@@ -135,7 +137,8 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
     if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly))
         return placeholder.exists()
                    ? Error{ErrorKind::InvalidArgument,
-                           Exporter::tr("the file %1 already exists; choose another name").arg(path)}
+                           Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
+                           QStringLiteral("FILE_ERROR")}
                    : writeError(path, placeholder.errorString());
     const auto written = writeDurably(path, nextChunk);
     if (!written && placeholder.isOpen())

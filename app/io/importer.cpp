@@ -115,9 +115,11 @@ private:
     {
         TextDecoder decoder(*m_report.format.encoding);
         if (!decoder.isValid()) {
-            m_report.error = Error{
-                ErrorKind::InvalidArgument,
-                Importer::tr("this build does not support the encoding of the file; save the file as UTF-8")};
+            m_report.error =
+                Error{ErrorKind::InvalidArgument,
+                      Importer::tr(
+                          "The encoding of the file is not supported. Save the file as UTF-8 and try again."),
+                      QStringLiteral("FILE_ERROR")};
             return false;
         }
         CsvReader reader(*m_report.format.separator);
@@ -240,8 +242,11 @@ private:
         const QString reason = m_source.isOpen() && m_source.isSequential()
                                    ? Importer::tr("not a regular file")
                                    : m_source.errorString();
-        m_report.error =
-            Error{ErrorKind::InvalidArgument, Importer::tr("cannot read %1: %2").arg(m_request.path, reason)};
+        m_report.error = Error{
+            ErrorKind::InvalidArgument,
+            Importer::tr("Cannot read %1 (%2). Check the file and its permissions, or choose another file.")
+                .arg(m_request.path, reason),
+            QStringLiteral("FILE_ERROR")};
         return false;
     }
 

@@ -11,7 +11,7 @@ namespace daybook {
 
 namespace {
 
-/// Quotes \p word for a POSIX shell. User names come from the server and may contain metacharacters.
+/// Quotes \p word for a POSIX shell. Usernames come from the server and may contain metacharacters.
 QString shellQuoted(const QString &word)
 {
     static const QRegularExpression safePattern(QStringLiteral("^[\\w.:/@][\\w.:/@-]*$"));
@@ -76,12 +76,15 @@ Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &
     if (matchingAccounts.size() == 1)
         return matchingAccounts.first();
     if (knownAccounts.isEmpty())
-        return Error{ErrorKind::NotFound, QStringLiteral("no account has signed in on this data folder")};
+        return Error{ErrorKind::NotFound,
+                     QStringLiteral("No account has been used with this data folder. Omit --username, "
+                                    "--server and --account-id to use the local entries.")};
     return Error{ErrorKind::InvalidArgument,
-                 matchingAccounts.isEmpty() ? QStringLiteral("no account matches; known accounts: %1")
-                                                  .arg(describeAccounts(knownAccounts, knownAccounts))
-                                            : QStringLiteral("several accounts match; select one of: %1")
-                                                  .arg(describeAccounts(matchingAccounts, knownAccounts))};
+                 matchingAccounts.isEmpty()
+                     ? QStringLiteral("No account matches. Select one of these accounts: %1.")
+                           .arg(describeAccounts(knownAccounts, knownAccounts))
+                     : QStringLiteral("Several accounts match. Select one of them: %1.")
+                           .arg(describeAccounts(matchingAccounts, knownAccounts))};
 }
 
 QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector)

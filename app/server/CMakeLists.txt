@@ -1,5 +1,5 @@
 # The command line is a library so that tests can link it.
-add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h)
+add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h ../platform/compacthelpformatter.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)

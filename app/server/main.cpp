@@ -128,14 +128,15 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
                               : (*service)->changePassword(options.username, *password);
     if (!result)
         return fail(GeneralFailure, result.error());
-    std::printf(isNew ? "account %s added\n" : "password of %s changed\n", qPrintable(options.username));
+    std::printf(isNew ? "Added the account %s.\n" : "Changed the password of %s.\n",
+                qPrintable(options.username));
     return Success;
 }
 
 /// Asks the operator to type \p username, and returns whether the input matches.
 bool confirmRemoval(const QString &username)
 {
-    std::printf("This permanently deletes all entries of %s. Type the user name to confirm: ",
+    std::printf("This permanently deletes all entries of %s. Type the username to confirm: ",
                 qPrintable(username));
     std::fflush(stdout);
     std::string line;
@@ -167,8 +168,8 @@ int removeAccount(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, service.error());
     if (!options.isConfirmed && !confirmRemoval(options.username))
         return fail(GeneralFailure, {ErrorKind::Rejected,
-                                     QStringLiteral("The user name does not match. Nothing was removed.")});
-    return report((*service)->removeAccount(options.username), "account removed");
+                                     QStringLiteral("The username does not match. Nothing was removed.")});
+    return report((*service)->removeAccount(options.username), "Removed the account.");
 }
 
 int manageWebhooks(const ServerOptions &options, const Clock &clock)
@@ -179,7 +180,7 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
     if (options.command == ServerOptions::Command::ListWebhooks)
         return report((*service)->webhookSummaries());
     if (options.command == ServerOptions::Command::RemoveWebhook)
-        return report((*service)->removeWebhook(options.webhook.toLongLong()), "webhook removed");
+        return report((*service)->removeWebhook(options.webhook.toLongLong()), "Removed the webhook.");
     const auto secret = (*service)->addWebhook(options.webhook, options.username);
     return secret ? report(QStringList(*secret)) : fail(GeneralFailure, secret.error());
 }
@@ -191,8 +192,8 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::Purge)
-        return report((*service)->purge(), "purged");
-    return report((*service)->beginEpoch(), "restore recorded; clients will download all entries again");
+        return report((*service)->purge(), "Purged the expired responses and idempotency records.");
+    return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
 }
 
 int checkDatabase(const QString &location)
@@ -202,7 +203,7 @@ int checkDatabase(const QString &location)
         return fail(GeneralFailure, withDatabaseName(violations.error(), location));
     for (const QString &violation : *violations)
         std::puts(qPrintable(violation));
-    return violations->isEmpty() ? report({}, "no problems found") : GeneralFailure;
+    return violations->isEmpty() ? report({}, "No problems were found.") : GeneralFailure;
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "app/server/serveroptions.h"
 
+#include "app/platform/compacthelpformatter.h"
 #include "sync/server/storage/postgresdatabase.h"
 
 #include <QDir>
@@ -160,7 +161,7 @@ const QList<OptionSpec> settings = {
 
 /// Options that are valid only for the commands that list them.
 const QList<OptionSpec> commandOptions = {
-    {u"username"_s, "NAME", "User name of the account",
+    {u"username"_s, "NAME", "Username of the account",
      [](auto &options, auto &value) { return assign(options.username, value); }},
     {u"display-name"_s, "TEXT", "Name that the app shows for the account",
      [](auto &options, auto &value) { return assign(options.displayName, value); }},
@@ -273,8 +274,8 @@ void addOption(CLI::App &app, const OptionSpec &spec, const char *heading = "Opt
 /// command. Each command repeats the options that affect it, so that they appear in its help.
 void describeCommandLine(CLI::App &app)
 {
+    app.formatter(std::make_shared<CompactHelpFormatter>());
     app.get_formatter()->column_width(32);
-    app.get_formatter()->label("SUBCOMMAND", "COMMAND");
     app.fallthrough()->require_subcommand(0, 1)->group("Commands");
     app.set_help_flag("-h,--help", "Show this help");
     app.set_version_flag("-v,--version", "", "Show the version");
@@ -303,6 +304,30 @@ void describeCommandLine(CLI::App &app)
                 addOption(*subcommand, spec);
     }
     app.footer(mainFooter); // Set last, because subcommands would inherit it.
+}
+
+/// Returns \p arguments without the program name and in reverse order, as CLI11 expects them.
+///
+/// Splits `--option=` into the option and an empty value. CLI11 would use the next argument as the value.
+std::vector<std::string> toParserInput(const CLI::App &app, const QStringList &arguments)
+{
+    const auto takesValue = [&app](const QString &name) {
+        const CLI::Option *option = app.get_option_no_throw(name.toStdString());
+        return option && option->get_items_expected_max() > 0;
+    };
+    QStringList words = arguments.mid(1);
+    for (qsizetype i = 0; i < words.size() && words[i] != "--"_L1; ++i) {
+        if (words[i].endsWith(u'=') && takesValue(words[i].chopped(1))) {
+            words[i].chop(1);
+            words.insert(i + 1, QString());
+        }
+        if (takesValue(words[i]))
+            ++i; // Skip the value, which may look like an option.
+    }
+    std::vector<std::string> reversedWords;
+    for (auto word = words.crbegin(); word != words.crend(); ++word)
+        reversedWords.push_back(word->toStdString());
+    return reversedWords;
 }
 
 /// Returns the options given to \p app and its selected subcommands. The last occurrence of an option wins.
@@ -427,13 +452,10 @@ Result<void> checkConsistency(const ServerOptions &options)
 
 Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QProcessEnvironment &environment)
 {
-    std::vector<std::string> reversedArguments; // CLI11 consumes the vector from the back.
-    for (qsizetype i = arguments.size() - 1; i > 0; --i)
-        reversedArguments.push_back(arguments[i].toStdString());
-
     ServerOptions options;
     CLI::App app("The sync server for Daybook.", "daybook-server");
     describeCommandLine(app);
+    std::vector<std::string> reversedArguments = toParserInput(app, arguments);
     try {
         app.parse(reversedArguments);
     } catch (const CLI::CallForHelp &) {
@@ -443,6 +465,11 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
         options.command = Command::ShowVersion;
         return options;
     } catch (const CLI::ParseError &error) {
+        const auto command = selectedCommand(app);
+        const std::vector<std::string> unexpected = app.remaining(true);
+        if (!command && !unexpected.empty() && unexpected.front()[0] != '-')
+            return usageError(u"Unknown command \"%1\". %2"_s.arg(QString::fromStdString(unexpected.front()),
+                                                                  command.error().detail));
         return usageError(QString::fromUtf8(error.what()) + u'.');
     }
 

@@ -245,7 +245,7 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
         added = WebhookRepository(transaction).add(url, secret, username, d->clock.now());
     })));
     return added ? Result<QString>(secret)
-                 : Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
+                 : Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
 }
 
 Result<QStringList> Service::webhookSummaries()

@@ -54,7 +54,7 @@ void TestCli::rejectsInvalidInput_data()
     row("two values", words("add 1 2"), 2, "not expected: 2");
     row("four decimals", words("add 1.2345"), 2, "3 decimal places");
     row("not a number", words("add twelve"), 2, "must be a number");
-    row("too large", words("add 1000000000000"), 2, "up to 999,999,999,999.999");
+    row("too large", words("add 1000000000000"), 2, "up to 999999999999.999");
     row("ambiguous date", words("add 1 --at 01/02/2026"), 2, "RFC 3339");
     row("invalid date without time", words("add 1 --at 2026-02-30"), 2, "does not exist");
     row("invalid date with time", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
@@ -86,13 +86,14 @@ void TestCli::rejectsInvalidInput_data()
     row("sign-out export to standard output", words("sign-out --export -"), 2, "--export");
     row("limit zero", words("list --limit 0"), 2, "--limit");
     row("bad filter", words("list --show some"), 2, "--show");
-    row("bad fault", words("sync --fault meteor"), 2, "meteor");
+    row("bad fault", words("sync --fault meteor"), 2, "--fault: unknown fault");
     row("bad option of a fault", words("sync --fault html,percent=0"), 2, "percent");
     row("sync without account", words("sync"), 5, "sign-in");
     row("sign-out without account", words("sign-out"), 5, "sign-in");
+    row("adopt without account", words("adopt"), 5, "daybook-cli sign-in");
     row("no server", words("sign-in --username ana"), 2, "--server");
     row("server with a path", words("sign-in --server http://127.0.0.1:1/x --username ana"), 2, "--server");
-    row("no user name", words("sign-in --server http://127.0.0.1:1"), 2, "--username");
+    row("no username", words("sign-in --server http://127.0.0.1:1"), 2, "--username");
     row("unreachable server", words("sign-in --server http://127.0.0.1:1 --username ana"), 1, "127.0.0.1:1");
 }
 

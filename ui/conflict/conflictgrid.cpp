@@ -36,7 +36,7 @@ ConflictGrid::ConflictGrid(QWidget *parent)
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(fontMetrics().averageCharWidth() * 2);
     grid->addWidget(m_baseHeader, 0, 1);
-    grid->addWidget(createColumnHeader(tr("This Device")), 0, 2);
+    grid->addWidget(createColumnHeader(tr("Local")), 0, 2);
     grid->addWidget(createColumnHeader(tr("Server")), 0, 3);
     for (Row &row : m_fieldRows)
         addRow(grid, row);

@@ -55,8 +55,8 @@ struct AttemptTriggerRow
 
 constexpr std::array attemptTriggerRows = {
     AttemptTriggerRow{AttemptTrigger::NewOperation, QT_TRANSLATE_NOOP("AttemptText", "After saving")},
-    AttemptTriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "Automatic retry")},
-    AttemptTriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "Manual retry")},
+    AttemptTriggerRow{AttemptTrigger::Scheduled, QT_TRANSLATE_NOOP("AttemptText", "Automatic sync")},
+    AttemptTriggerRow{AttemptTrigger::Manual, QT_TRANSLATE_NOOP("AttemptText", "Manual sync")},
     AttemptTriggerRow{AttemptTrigger::SignIn, QT_TRANSLATE_NOOP("AttemptText", "After sign-in")},
     AttemptTriggerRow{AttemptTrigger::Reconnected, QT_TRANSLATE_NOOP("AttemptText", "After reconnecting")},
     AttemptTriggerRow{AttemptTrigger::LeaseRecovered,

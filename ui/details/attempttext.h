@@ -13,7 +13,7 @@ namespace daybook {
 QString operationTypeText(OperationType type);
 /// Returns the name of an operation's state, for example "Pending".
 QString operationStateText(OperationState state);
-/// Returns the reason why an attempt was started, for example "Manual retry".
+/// Returns the reason why an attempt was started, for example "Manual sync".
 QString attemptTriggerText(AttemptTrigger trigger);
 /// Returns the result of \p attempt with its cause and HTTP status, if known. The text has no final period.
 QString attemptResultText(const Attempt &attempt);
@@ -24,7 +24,7 @@ QIcon attemptResultIcon(const Attempt &attempt);
 
 /// Returns a one-line summary such as "Created 14:02:11 · Synced".
 QString operationSummary(const Operation &operation, Instant now);
-/// Returns a one-line summary such as "2 · 14:02:15 · Automatic retry · 0.3 s".
+/// Returns a one-line summary such as "2 · 14:02:15 · Automatic sync · 0.3 s".
 QString attemptSummary(const Attempt &attempt, Instant now);
 
 } // namespace daybook

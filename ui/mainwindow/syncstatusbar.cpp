@@ -210,7 +210,7 @@ void SyncStatusBar::refresh()
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
     updateLabel(m_activityLabel,
                 m_viewState.receivedCount > 0
-                    ? tr("%Ln entry(s) received", nullptr, static_cast<int>(m_viewState.receivedCount))
+                    ? tr("%Ln entry(s) checked", nullptr, static_cast<int>(m_viewState.receivedCount))
                 : m_viewState.isBusy ? tr("Syncing…")
                                      : QString());
 

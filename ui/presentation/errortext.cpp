@@ -179,7 +179,10 @@ QString errorText(const Error &error)
             "Enter a number with at most 12 digits before and 3 digits after the decimal separator.");
     case ErrorKind::InvalidTime: return ErrorText::tr("This time does not exist in your time zone.");
     case ErrorKind::InvalidText: return ErrorText::tr("The category or note is too long.");
-    case ErrorKind::InvalidArgument: return ErrorText::tr("The action failed: %1.").arg(error.detail);
+    case ErrorKind::InvalidArgument:
+        if (error.code == QLatin1StringView("FILE_ERROR")) // The detail consists of translated sentences.
+            return error.detail;
+        return ErrorText::tr("The action failed: %1.").arg(error.detail);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");
     case ErrorKind::Stale:
         if (error.code == QLatin1StringView("IN_CONFLICT"))

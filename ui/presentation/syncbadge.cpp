@@ -169,7 +169,7 @@ BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &bl
     const bool hasError = !status.errorCode.isEmpty() && status.errorCode != clientcode::cancelRequested;
     const ProblemText error = hasError ? problemText(status.errorCode) : ProblemText();
     if (hasError && status.state == SyncState::Conflict)
-        return {SyncBadge::tr("The entry has a conflict: %1.").arg(error.reason), error.advice};
+        return {SyncBadge::tr("The change could not be synced: %1.").arg(error.reason), error.advice};
     if (hasError && status.state == SyncState::NeedsAttention && !isStillRetried(status))
         return {SyncBadge::tr("The server rejected the change: %1.").arg(error.reason), error.advice};
 

@@ -41,7 +41,7 @@ Result<qint64> parseFaultNumber(QStringView name, QStringView text, qint64 min, 
     bool isNumber = false;
     const qint64 value = text.toLongLong(&isNumber);
     if (!isNumber || value < min || value > max)
-        return invalidFaultError(QStringLiteral("fault: %1 must be a number from %2 to %3, not \"%4\"")
+        return invalidFaultError(QStringLiteral("%1 must be a number from %2 to %3, not \"%4\"")
                                      .arg(name.toString())
                                      .arg(min)
                                      .arg(max)
@@ -72,7 +72,7 @@ Result<void> applyFaultParameter(Fault &fault, const FaultOption &option)
     TRY_ASSIGN(const auto status, parseFaultNumber(option.name, option.value, 400, 599));
     fault.status = static_cast<int>(status);
     if (!fault.corruptsIfMatch() && !canInjectStatus(fault.status))
-        return invalidFaultError(QStringLiteral("fault: status %1 cannot be simulated").arg(fault.status));
+        return invalidFaultError(QStringLiteral("status %1 cannot be simulated").arg(fault.status));
     return {};
 }
 
@@ -90,7 +90,7 @@ Result<Fault> parseFaultKind(QStringView text)
             TRY(applyFaultParameter(fault, kind));
         return fault;
     }
-    return invalidFaultError(QStringLiteral("fault: unknown kind \"%1\"; use lose-request, lose-reply, "
+    return invalidFaultError(QStringLiteral("unknown fault \"%1\"; use lose-request, lose-reply, "
                                             "cut-reply, endless-reply, latency=MS, status=CODE, html or mix")
                                  .arg(text.toString()));
 }
@@ -114,7 +114,7 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
         !fault.corruptsIfMatch())
         return readNumber(0, maxRetryAfterSeconds,
                           [&](qint64 seconds) { fault.retryAfter = std::chrono::seconds(seconds); });
-    return invalidFaultError(QStringLiteral("fault: invalid option \"%1\"; use times=N, percent=P, seed=N "
+    return invalidFaultError(QStringLiteral("invalid option \"%1\"; use times=N, percent=P, seed=N "
                                             "or, with a status other than 412, retry-after=S")
                                  .arg(text.toString()));
 }
@@ -129,8 +129,7 @@ Result<Fault> Fault::fromText(const QString &text)
     for (qsizetype i = 1; i < parts.size(); ++i) {
         const QStringView name = splitFaultOption(parts[i]).name;
         if (seen.contains(name))
-            return invalidFaultError(
-                QStringLiteral("fault: duplicate option \"%1\"").arg(parts[i].toString()));
+            return invalidFaultError(QStringLiteral("duplicate option \"%1\"").arg(parts[i].toString()));
         TRY(applyFaultOption(fault, parts[i]));
         seen.append(name);
     }

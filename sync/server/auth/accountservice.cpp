@@ -17,13 +17,13 @@ using Outcome = TransactionExecutor::Outcome;
 
 ServerResponse usernameTaken()
 {
-    return problemResponse({ProblemCode::UsernameTaken, QStringLiteral("This user name is already taken.")});
+    return problemResponse({ProblemCode::UsernameTaken, QStringLiteral("This username is already taken.")});
 }
 
 ServerResponse invalidCredentials()
 {
     return problemResponse(
-        {ProblemCode::InvalidCredentials, QStringLiteral("The user name or password is incorrect.")});
+        {ProblemCode::InvalidCredentials, QStringLiteral("The username or password is incorrect.")});
 }
 
 /// Idempotency records are deleted before entries, so that a completed operation never lacks its entry.
@@ -110,7 +110,7 @@ ServerResponse AccountService::createAccount(const SignUpRequest &request)
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    // If nothing was inserted, a concurrent sign-up took the user name. Start again to compare the password.
+    // If nothing was inserted, a concurrent sign-up took the username. Start again to compare the password.
     return added ? jsonResponse(201, encodeAccount(account)) : signUp(request);
 }
 
@@ -194,7 +194,7 @@ Result<void> AccountService::changePassword(const QString &username, const QStri
     if (outcome != Outcome::Committed)
         return storeError;
     if (!changed)
-        return Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
+        return Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
     return {};
 }
 
@@ -204,7 +204,7 @@ Result<void> AccountService::removeAccount(const QString &username)
     Outcome outcome = m_executor.writeBlocking(
         [&](Transaction &transaction) { actorId = disableAccount(transaction, username); });
     if (outcome == Outcome::Committed && !actorId)
-        return Error{ErrorKind::NotFound, QStringLiteral("No account with this user name exists.")};
+        return Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
     for (bool isDone = false; outcome == Outcome::Committed && !isDone;) {
         const auto startedAt = std::chrono::steady_clock::now();
         outcome = m_executor.writeBlocking(

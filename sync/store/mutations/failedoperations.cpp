@@ -118,7 +118,7 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const ClientE
 {
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
     if (!pending.isRejected() && !pending.hasConflict())
-        return staleError(QStringLiteral("the entry is no longer rejected or in conflict"));
+        return staleError(QStringLiteral("the entry is not rejected or in conflict"));
     TRY_ASSIGN(const auto stored, m_context.entries.find(id));
     if (!stored)
         return corruptRowError(QStringLiteral("an operation refers to a missing entry"));

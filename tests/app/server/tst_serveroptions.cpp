@@ -128,6 +128,44 @@ private Q_SLOTS:
         QCOMPARE(passwd->command, ServerOptions::Command::ChangePassword);
     }
 
+    void parsesEmptyValue_data()
+    {
+        QTest::addColumn<QString>("arguments");
+        QTest::addColumn<QString>("displayName");
+        const auto row = [](const char *arguments, const char *displayName) {
+            QTest::newRow(arguments) << QString::fromLatin1(arguments) << QString::fromLatin1(displayName);
+        };
+        row("account add --display-name= --database=sqlite:///x", "");
+        row("account add --database=sqlite:///x --display-name=", "");
+        row("--display-name= account add --database=sqlite:///x", "");
+        row("account add --display-name --listen= --database=sqlite:///x", "--listen=");
+        row("account add --display-name=a= --database=sqlite:///x", "a=");
+    }
+
+    void parsesEmptyValue()
+    {
+        QFETCH(const QString, arguments);
+        const auto options =
+            parseServerOptions(commandLine(QStringLiteral("--username e ") + arguments), environment());
+        QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
+        QTEST(options->displayName, "displayName");
+        QCOMPARE(options->service.databaseLocation, QStringLiteral("/x"));
+    }
+
+    void keepsArgumentAfterDoubleDash()
+    {
+        const auto options =
+            parseServerOptions(commandLine(QStringLiteral("webhook add -- --username=")), environment());
+        QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
+        QCOMPARE(options->webhook, QStringLiteral("--username="));
+    }
+
+    void helpLabelsRequiredArguments()
+    {
+        const QString help = helpFor(QStringLiteral("webhook add"));
+        QVERIFY2(help.contains(QStringLiteral("Arguments:\n  URL (required)")), qPrintable(help));
+    }
+
     void acceptsOptionsBeforeCommand()
     {
         const auto options = parseServerOptions(
@@ -203,7 +241,10 @@ private Q_SLOTS:
         row("", "A command is required");
         row("account", "account add");
         row("webhook", "webhook add");
-        row("sing", "not expected: sing");
+        row("sing", "Unknown command \"sing\". A command is required: serve,");
+        row("account sing", "Unknown command \"sing\". A command is required: account add,");
+        row("account add --username= --display-name Ann", "--username is required");
+        row("serve --listen= --log-level=info", "--listen: Invalid value \"\"");
         row("serve account", "not expected: account");
         row("serve --volume 11", "volume");
         row("serve --listen", "listen");

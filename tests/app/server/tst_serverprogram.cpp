@@ -389,7 +389,7 @@ private Q_SLOTS:
 
         QCOMPARE(maintain("purge", path).status, 0);
         QCOMPARE(maintain("restored", path).status, 0);
-        QCOMPARE(maintain("check", path).output, "no problems found\n");
+        QCOMPARE(maintain("check", path).output, "No problems were found.\n");
         client.send(get(entryPath, headers));
         QCOMPARE(client.receive().status, 200);
         const QString missingPath = folder.filePath(QStringLiteral("other.sqlite"));
