@@ -322,18 +322,18 @@ Select a single entry to see its sync details.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) received</source>
-        <translation>
-            <numerusform>%Ln entry received</numerusform>
-            <numerusform>%Ln entries received</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln change(s) pending for %1</source>
         <extracomment>%1 is the age of the oldest pending change, for example &quot;5 min&quot;.</extracomment>
         <translation>
             <numerusform>%Ln change pending for %1</numerusform>
             <numerusform>%Ln changes pending for %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) checked</source>
+        <translation>
+            <numerusform>%Ln entry checked</numerusform>
+            <numerusform>%Ln entries checked</numerusform>
         </translation>
     </message>
 </context>

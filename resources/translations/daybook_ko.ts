@@ -73,19 +73,11 @@
     </message>
     <message>
         <source>Discarded</source>
-        <translation>취소됨</translation>
+        <translation>폐기됨</translation>
     </message>
     <message>
         <source>After saving</source>
         <translation>저장 직후</translation>
-    </message>
-    <message>
-        <source>Automatic retry</source>
-        <translation>자동 재시도</translation>
-    </message>
-    <message>
-        <source>Manual retry</source>
-        <translation>수동 재시도</translation>
     </message>
     <message>
         <source>After sign-in</source>
@@ -153,11 +145,11 @@
     </message>
     <message>
         <source>Discarding; checking the server first</source>
-        <translation>취소 전 서버 확인 중</translation>
+        <translation>폐기 전 서버 확인 중</translation>
     </message>
     <message>
         <source>Synced before it could be discarded</source>
-        <translation>취소하기 전에 동기화됨</translation>
+        <translation>폐기하기 전에 동기화됨</translation>
     </message>
     <message>
         <source>No longer needed</source>
@@ -166,6 +158,14 @@
     <message>
         <source>Rejected by the server</source>
         <translation>서버가 거부함</translation>
+    </message>
+    <message>
+        <source>Automatic sync</source>
+        <translation>자동 동기화</translation>
+    </message>
+    <message>
+        <source>Manual sync</source>
+        <translation>수동 동기화</translation>
     </message>
 </context>
 <context>
@@ -461,16 +461,24 @@
         <source>Syncing stopped because of an internal error. Your saved entries are safe. Restart Daybook to resume syncing.</source>
         <translation>내부 오류로 동기화가 중지되었습니다. 저장된 기록은 안전합니다. 동기화를 재개하려면 Daybook을 다시 시작하세요.</translation>
     </message>
+    <message>
+        <source>Diagnostics are unavailable because the database is damaged.</source>
+        <translation>데이터베이스가 손상되어 진단을 사용할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Diagnostics are unavailable because the database cannot be read. Check that the data folder exists and is readable.</source>
+        <translation>데이터베이스를 읽을 수 없어 진단을 사용할 수 없습니다. 데이터 폴더가 있는지, 읽기 권한이 있는지 확인하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Exporter</name>
     <message>
-        <source>cannot write the entries to %1: %2</source>
-        <translation>%1 파일에 기록을 저장할 수 없습니다: %2</translation>
+        <source>Cannot write the entries to %1 (%2). Choose another location.</source>
+        <translation>%1 파일에 기록을 저장할 수 없습니다(%2). 다른 위치를 선택하세요.</translation>
     </message>
     <message>
-        <source>the file %1 already exists; choose another name</source>
-        <translation>%1 파일이 이미 있습니다. 다른 이름을 선택하세요</translation>
+        <source>The file %1 already exists. Choose another name.</source>
+        <translation>%1 파일이 이미 있습니다. 다른 이름을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -589,16 +597,16 @@
 <context>
     <name>Importer</name>
     <message>
-        <source>this build does not support the encoding of the file; save the file as UTF-8</source>
-        <translation>이 빌드는 파일의 인코딩을 지원하지 않습니다. 파일을 UTF-8로 저장하세요</translation>
-    </message>
-    <message>
         <source>not a regular file</source>
         <translation>일반 파일이 아닙니다</translation>
     </message>
     <message>
-        <source>cannot read %1: %2</source>
-        <translation>%1 파일을 읽을 수 없습니다: %2</translation>
+        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
+        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>Cannot read %1 (%2). Check the file and its permissions, or choose another file.</source>
+        <translation>%1 파일을 읽을 수 없습니다(%2). 파일과 권한을 확인하거나 다른 파일을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -888,11 +896,11 @@
     </message>
     <message>
         <source>D&amp;iscard Change…</source>
-        <translation>변경 사항 취소(&amp;I)…</translation>
+        <translation>변경 사항 폐기(&amp;I)…</translation>
     </message>
     <message>
         <source>Discard the unsynced change</source>
-        <translation>동기화되지 않은 변경 사항을 취소합니다</translation>
+        <translation>동기화되지 않은 변경 사항을 폐기합니다</translation>
     </message>
     <message>
         <source>Copy Detai&amp;ls</source>
@@ -967,10 +975,6 @@
         <translation>로컬 기록을 계정으로 이동(&amp;M)…</translation>
     </message>
     <message>
-        <source>Move entries that were created without an account to this account</source>
-        <translation>계정 없이 만든 기록을 이 계정으로 이동합니다</translation>
-    </message>
-    <message>
         <source>Server &amp;Certificate…</source>
         <translation>서버 인증서(&amp;C)…</translation>
     </message>
@@ -1006,6 +1010,10 @@
         <source>Main Toolbar</source>
         <translation>기본 도구 모음</translation>
     </message>
+    <message>
+        <source>Move entries that have no account, or whose account was replaced, to this account</source>
+        <translation>계정이 없거나 계정이 대체된 기록을 이 계정으로 이동합니다</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -1039,7 +1047,7 @@
     </message>
     <message>
         <source>Correct the entry or discard the change.</source>
-        <translation>기록을 수정하거나 변경 사항을 취소하세요.</translation>
+        <translation>기록을 수정하거나 변경 사항을 폐기하세요.</translation>
     </message>
     <message>
         <source>Retry the change. If it fails again, send it as new.</source>
@@ -1099,7 +1107,7 @@
     </message>
     <message>
         <source>Contact the server administrator and retry, or discard the change.</source>
-        <translation>서버 관리자에게 문의한 후 다시 시도하거나 변경 사항을 취소하세요.</translation>
+        <translation>서버 관리자에게 문의한 후 다시 시도하거나 변경 사항을 폐기하세요.</translation>
     </message>
     <message>
         <source>Sign in to the account that owns these entries.</source>
@@ -1175,7 +1183,7 @@
     </message>
     <message>
         <source>Shorten the note or discard the change.</source>
-        <translation>메모를 줄이거나 변경 사항을 취소하세요.</translation>
+        <translation>메모를 줄이거나 변경 사항을 폐기하세요.</translation>
     </message>
     <message>
         <source>the request URL is too long</source>
@@ -1223,7 +1231,7 @@
     </message>
     <message>
         <source>Retry to send the change again, or discard it to keep the server version.</source>
-        <translation>변경 사항을 재전송하려면 다시 시도하고, 서버 버전을 유지하려면 취소하세요.</translation>
+        <translation>변경 사항을 재전송하려면 다시 시도하고, 서버 버전을 유지하려면 폐기하세요.</translation>
     </message>
     <message>
         <source>the server did not respond</source>
@@ -1348,7 +1356,7 @@
     </message>
     <message>
         <source>The discarded or replaced change may have reached the server. Daybook will check with the server.</source>
-        <translation>취소했거나 대체한 변경 사항이 서버에 전달되었을 수 있습니다. Daybook이 서버에 확인할 예정입니다.</translation>
+        <translation>폐기했거나 대체한 변경 사항이 서버에 전달되었을 수 있습니다. Daybook이 서버에 확인할 예정입니다.</translation>
     </message>
     <message>
         <source>The change has been failing for a day or longer. Daybook keeps retrying.</source>
@@ -1371,10 +1379,6 @@
         <translation>서버가 대기를 요청했습니다</translation>
     </message>
     <message>
-        <source>The entry has a conflict: %1.</source>
-        <translation>기록에 충돌이 있습니다. %1.</translation>
-    </message>
-    <message>
         <source>The server rejected the change: %1.</source>
         <translation>서버가 변경 사항을 거부했습니다. %1.</translation>
     </message>
@@ -1385,6 +1389,10 @@
     <message>
         <source>Last error: %1.</source>
         <translation>마지막 오류: %1.</translation>
+    </message>
+    <message>
+        <source>The change could not be synced: %1.</source>
+        <translation>변경 사항을 동기화하지 못했습니다. %1.</translation>
     </message>
 </context>
 <context>
@@ -1535,10 +1543,6 @@ Last error: %2</source>
         <translation>원본</translation>
     </message>
     <message>
-        <source>This Device</source>
-        <translation>이 기기</translation>
-    </message>
-    <message>
         <source>Server</source>
         <translation>서버</translation>
     </message>
@@ -1557,6 +1561,10 @@ Last error: %2</source>
     <message>
         <source>Entry on the server: %1</source>
         <translation>서버의 기록: %1</translation>
+    </message>
+    <message>
+        <source>Local</source>
+        <translation>이 기기</translation>
     </message>
 </context>
 <context>
@@ -1760,10 +1768,6 @@ Last error: %2</source>
 <context>
     <name>daybook::Diagnostics</name>
     <message>
-        <source>Rule %1: %2</source>
-        <translation>규칙 %1: %2</translation>
-    </message>
-    <message>
         <source>No problems were found.</source>
         <translation>문제가 발견되지 않았습니다.</translation>
     </message>
@@ -1778,8 +1782,12 @@ Last error: %2</source>
         <translation>기록: %1, 작업: %2, 시도: %3</translation>
     </message>
     <message>
-        <source>Could not save the report to “%1”: %2. Choose another location.</source>
-        <translation>보고서를 “%1”에 저장할 수 없습니다: %2. 다른 위치를 선택하세요.</translation>
+        <source>Invariant %1: %2</source>
+        <translation>불변 조건 %1: %2</translation>
+    </message>
+    <message>
+        <source>cannot save the report to “%1”: %2</source>
+        <translation>보고서를 “%1”에 저장할 수 없습니다: %2</translation>
     </message>
 </context>
 <context>
@@ -1934,11 +1942,11 @@ Last error: %2</source>
     </message>
     <message>
         <source>Discard this change?</source>
-        <translation>이 변경 사항을 취소하시겠습니까?</translation>
+        <translation>이 변경 사항을 폐기하시겠습니까?</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
-        <translation>변경 사항 취소(&amp;D)</translation>
+        <translation>변경 사항 폐기(&amp;D)</translation>
     </message>
     <message numerus="yes">
         <source>Cannot delete %Ln entry(s) at once. Select at most %1.</source>
@@ -2348,7 +2356,7 @@ Sign in to sync your entries with other devices.</source>
     </message>
     <message>
         <source>Discarded on this device</source>
-        <translation>이 기기에서 취소됨</translation>
+        <translation>이 기기에서 폐기됨</translation>
     </message>
     <message>
         <source>Replaced when resolving a conflict</source>
@@ -3054,11 +3062,11 @@ Sign in to sync your entries with other devices.</source>
     </message>
     <message>
         <source>&amp;Export and discard changes</source>
-        <translation>변경 사항을 내보낸 후 취소(&amp;E)</translation>
+        <translation>변경 사항을 내보낸 후 폐기(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Discard changes</source>
-        <translation>변경 사항 취소(&amp;D)</translation>
+        <translation>변경 사항 폐기(&amp;D)</translation>
     </message>
     <message>
         <source>Type %1 to confirm:</source>
@@ -3090,15 +3098,15 @@ Sign in to sync your entries with other devices.</source>
     </message>
     <message>
         <source>Save unsynced changes to a file, then discard them.</source>
-        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 취소합니다.</translation>
+        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 폐기합니다.</translation>
     </message>
     <message>
         <source>Permanently discard unsynced changes. Unconfirmed changes may remain on the server until %1 signs in again on this device.</source>
-        <translation>동기화되지 않은 변경 사항을 영구적으로 취소합니다. 응답 대기 중인 변경 사항은 이 기기에서 %1 계정으로 다시 로그인할 때까지 서버에 남을 수 있습니다.</translation>
+        <translation>동기화되지 않은 변경 사항을 영구적으로 폐기합니다. 응답 대기 중인 변경 사항은 이 기기에서 %1 계정으로 다시 로그인할 때까지 서버에 남을 수 있습니다.</translation>
     </message>
     <message>
         <source>Permanently discard unsynced changes. Synced entries are not affected.</source>
-        <translation>동기화되지 않은 변경 사항을 영구적으로 취소합니다. 동기화된 기록은 영향을 받지 않습니다.</translation>
+        <translation>동기화되지 않은 변경 사항을 영구적으로 폐기합니다. 동기화된 기록은 영향을 받지 않습니다.</translation>
     </message>
     <message>
         <source>Some changes are still pending.</source>
@@ -3152,7 +3160,7 @@ Sign in to sync your entries with other devices.</source>
     </message>
     <message>
         <source>Save unsynced changes to a file, then discard them. Unconfirmed changes are kept until %1 signs in again.</source>
-        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 취소합니다. 응답 대기 중인 변경 사항은 %1 계정으로 다시 로그인할 때까지 보관됩니다.</translation>
+        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 폐기합니다. 응답 대기 중인 변경 사항은 %1 계정으로 다시 로그인할 때까지 보관됩니다.</translation>
     </message>
 </context>
 <context>
@@ -3210,11 +3218,11 @@ Sign in to sync your entries with other devices.</source>
     </message>
     <message>
         <source>Discard Change…</source>
-        <translation>변경 사항 취소…</translation>
+        <translation>변경 사항 폐기…</translation>
     </message>
     <message>
         <source>Discard the unsynced change</source>
-        <translation>동기화되지 않은 변경 사항을 취소합니다</translation>
+        <translation>동기화되지 않은 변경 사항을 폐기합니다</translation>
     </message>
     <message>
         <source>Copy Details</source>
@@ -3419,16 +3427,16 @@ Select a single entry to see its sync details.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) received</source>
-        <translation>
-            <numerusform>기록 %Ln개 수신</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln change(s) pending for %1</source>
         <extracomment>%1 is the age of the oldest pending change, for example &quot;5 min&quot;.</extracomment>
         <translation>
             <numerusform>변경 사항 %Ln개 %1째 대기 중</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) checked</source>
+        <translation>
+            <numerusform>기록 %Ln개 확인</numerusform>
         </translation>
     </message>
 </context>
