@@ -17,9 +17,9 @@ void purgeAfterCommand(const CommandContext &context, ExitCode code)
     const CommandHandler handler = context.arguments.handler;
     const bool changesEntries =
         handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync;
-    const bool hasCompleted =
+    const bool hasCommandCompleted =
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
-    if (!changesEntries || !hasCompleted)
+    if (!changesEntries || !hasCommandCompleted)
         return;
     if (const auto purged = purgeExpiredData(context.paths.databasePath(), [] { return true; }); !purged)
         context.console.printWarning(

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The state after one run of the sync service.
+/// The service status and the queue contents after a sync has ended.
 struct SyncRun
 {
     ServiceStatus status;

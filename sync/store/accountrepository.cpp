@@ -84,8 +84,9 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      QStringLiteral("cannot sign in to an account without a server")};
-    // Only an account that is still signed in is marked as replaced, which allows transferring its entries.
-    // A matching username alone must not grant access to them.
+    // If the server has recreated an account, the user signs in with the same username but a new account id.
+    // Mark the old account as replaced, so that its entries can be transferred. It must still be signed in:
+    // a matching username alone must not grant access to its entries.
     TRY(execute(m_connection,
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "

@@ -125,8 +125,8 @@ Result<LoadResult> loadProcesses(const QString &database, int count, const QList
         ports.append(static_cast<quint16>(servers.back()->url().port()));
     }
     const qsizetype warmUpCount = requests.size() / 10;
-    const auto warmedUp = generateLoad(ports, connections, requests.first(warmUpCount));
-    return warmedUp ? generateLoad(ports, connections, requests.mid(warmUpCount)) : warmedUp;
+    const auto warmUpResult = generateLoad(ports, connections, requests.first(warmUpCount));
+    return warmUpResult ? generateLoad(ports, connections, requests.mid(warmUpCount)) : warmUpResult;
 }
 
 /// Counts the entries of all \p users by reading their change feeds.

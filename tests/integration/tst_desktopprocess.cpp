@@ -105,9 +105,9 @@ void TestDesktopProcess::secondInstanceExits()
     const auto first = fixture.client.startApp();
     const QString id = fixture.addEntry(QStringLiteral("1"));
     QTRY_VERIFY_WITH_TIMEOUT(fixture.serverEntries().contains(id), timeoutMs); // The application is running.
-    const auto second = fixture.client.startApp();
-    QVERIFY(second->waitForFinished(timeoutMs));
-    QCOMPARE(second->exitCode(), 0);
+    const auto secondInstance = fixture.client.startApp();
+    QVERIFY(secondInstance->waitForFinished(timeoutMs));
+    QCOMPARE(secondInstance->exitCode(), 0);
     WAIT_COMPARE(first->state(), QProcess::Running); // QProcess may still report Starting.
     first->terminate();
     first->waitForFinished(timeoutMs);

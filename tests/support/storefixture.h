@@ -120,7 +120,7 @@ struct StoreFixture
 
     ClientEntryId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }
 
-    /// Edits the entry based on its current state.
+    /// Replaces the fields of the entry, as if an editor had just been opened on its local state.
     Result<void> edit(const ClientEntryId &id, const EntryFields &fields)
     {
         const Entry current = unwrap(store->entry(id));

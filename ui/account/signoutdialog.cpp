@@ -35,7 +35,7 @@ SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
     for (QLabel *hint : {ui->keepHintLabel, ui->syncHintLabel, ui->exportHintLabel, ui->discardHintLabel})
         hint->setForegroundRole(QPalette::PlaceholderText);
 
-    // These texts contain a %1 placeholder in the form.
+    // The .ui file defines these texts with a %1 placeholder.
     const QString &username = state.account.username;
     ui->keepRadioButton->setText(ui->keepRadioButton->text().arg(escapeMnemonics(username)));
     ui->confirmationLabel->setText(ui->confirmationLabel->text().arg(escapeMnemonics(username)));

@@ -122,7 +122,7 @@ AND (deleted <> (version IS NULL OR ifnull(server_deleted, deleted)) OR deleted 
      R"(SELECT account_id, local_id FROM entries JOIN accounts USING (account_id)
 WHERE server_origin = '' AND (sync_state <> 7 OR deleted <> 0 OR server_id IS NOT NULL
      OR version IS NOT NULL OR sync_error <> '' OR next_attempt_at IS NOT NULL))"},
-    // If a millisecond has more than 32768 entries, the excess overflows into the following milliseconds.
+    // Each millisecond has 32768 positions. Further entries use the positions of later milliseconds.
     {7, "entry", "has a position that does not match its timestamp",
      R"(SELECT account_id, local_id FROM entries
 WHERE position NOT BETWEEN recorded_at * 32768 AND (recorded_at + 1000) * 32768)"},

@@ -196,10 +196,11 @@ void TestRobustnessApplication::r26_recoversCorruptDatabaseAtStartup()
     const auto startResult = application.start();
     QVERIFY(!startResult);
     QCOMPARE(startResult.error().kind, ErrorKind::StoreCorrupt);
-    const MessageBoxResponder responder({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
+    const MessageBoxResponder messageBoxes({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
     QVERIFY(handleDatabaseError(startResult.error(), paths()));
-    QCOMPARE(responder.texts().first(), fullText(DatabaseErrorDialog(startResult.error(), paths().path())));
-    QVERIFY(responder.texts().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
+    QCOMPARE(messageBoxes.texts().first(),
+             fullText(DatabaseErrorDialog(startResult.error(), paths().path())));
+    QVERIFY(messageBoxes.texts().last().section(u'\n', 0, 0).contains(u'3')); // Later lines contain a path.
     start();
     QCOMPARE(notes().size(), 3);
 }
@@ -210,7 +211,7 @@ void TestRobustnessApplication::r26_offersRecoveryOnReadError()
     QTimer::singleShot(0, &window(), [this] {
         Q_EMIT m_application->sessions().session()->model().readFailed({ErrorKind::StoreCorrupt, {}});
     });
-    const MessageBoxResponder responder({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
+    const MessageBoxResponder messageBoxes({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
     QCOMPARE(QApplication::exec(), Application::recoveryExitCode);
     m_application.reset();
     QVERIFY(runRecovery(paths()));
@@ -247,9 +248,9 @@ void TestRobustnessApplication::explainsUnusableDatabase()
             unprivilegedScope.emplace();
         const auto openResult = Connection::open(path);
         QVERIFY(!openResult);
-        const MessageBoxResponder responder({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
+        const MessageBoxResponder messageBoxes({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
         QCOMPARE(handleDatabaseError(openResult.error(), paths()), !isNewer);
-        QCOMPARE(responder.texts().first(), explanation);
+        QCOMPARE(messageBoxes.texts().first(), explanation);
     }
     QCOMPARE(QFileInfo(path).lastModified(), before);
     QVERIFY(QFile::setPermissions(paths().path(), traversable | QFile::WriteOwner));

@@ -504,7 +504,7 @@ private Q_SLOTS:
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void filterChangeCancelsCount()
+    void changingFilterCancelsRowCounting()
     {
         TableFixture table(million);
         table.waitForChunks(5);

@@ -17,7 +17,7 @@ void TestResult::valueOutlivesTemporaryResult()
 {
     const auto sharedValue = std::make_shared<int>(7);
     const auto makeResult = [&sharedValue] { return Result<std::shared_ptr<int>>(sharedValue); };
-    // A range-based for loop binds its range in the same way.
+    // The value must outlive the temporary Result, because a range-based for loop keeps such a reference.
     const auto &dereferencedValue = *makeResult();
     QCOMPARE(sharedValue.use_count(), 2);
     const auto &value = makeResult().value();

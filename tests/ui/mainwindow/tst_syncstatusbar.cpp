@@ -174,7 +174,7 @@ private Q_SLOTS:
         m_viewState.entryCounts.needAttention = 6;
         applyState();
         QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("6"));
-        // Rejected, quarantined, failing for a long time.
+        // The tooltip counts the rejected, quarantined and long-failing changes, in that order.
         QCOMPARE(numbersIn(label("attentionLabel")->toolTip()), QStringLiteral("3 2 1"));
         m_viewState.queue.quarantined = 0;
         m_viewState.queue.permanentFailed = m_viewState.entryCounts.needAttention = 2;

@@ -93,13 +93,13 @@ QString OpenApiDocument::validateResponse(const QString &name, const ServerRespo
     const QJsonObject responses = operation(name)["responses"_L1].toObject();
     const QJsonObject definition =
         resolved(responses[responses.contains(status) ? status : u"default"_s].toObject());
-    const QJsonObject contents = definition["content"_L1].toObject();
+    const QJsonObject mediaTypes = definition["content"_L1].toObject();
     const QString type = QString::fromLatin1(response.contentType.split(';').first());
-    if (contents.keys() != (type.isEmpty() ? QStringList() : QStringList(type)))
+    if (mediaTypes.keys() != (type.isEmpty() ? QStringList() : QStringList(type)))
         return label + u": the content type is "_s + type;
     if (!type.endsWith("json"_L1))
         return {};
-    const QString violation = validateValue(contents[type]["schema"_L1].toObject(),
+    const QString violation = validateValue(mediaTypes[type]["schema"_L1].toObject(),
                                             QJsonDocument::fromJson(response.body).object());
     return violation.isEmpty() ? violation : label + u": "_s + violation;
 }

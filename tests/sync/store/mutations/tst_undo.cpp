@@ -302,11 +302,11 @@ void TestUndo::neverOverwritesOtherProcess()
     unwrap(otherStore->editEntry({id, fields, 1, fieldsWith(7)}));
     QVERIFY(!otherStore->undoState().redo);
     const QString before = fixture().operations(id);
-    const UndoState state = fixture().store->undoState();
+    const UndoState undoStateBefore = fixture().store->undoState();
     play(fixture(), id, undo);
     QCOMPARE(fixture().operations(id), before);
     QCOMPARE(unwrap(fixture().store->entry(id)).fields.value.toString(), QStringLiteral("7"));
-    QVERIFY(fixture().store->undoState() != state); // The mutation was dropped from the history.
+    QVERIFY(fixture().store->undoState() != undoStateBefore); // The mutation was dropped from the history.
 }
 
 void TestUndo::discardClearsHistory()
