@@ -364,11 +364,11 @@ Failpoint Simulation::randomFailpoint(FailpointTarget target)
 
 bool Simulation::signInIfRequired(Device &device)
 {
-    using Connection = ServiceStatus::Connection;
+    using ConnectionState = ServiceStatus::Connection;
     if (!device.app || device.app->process->isSuspended())
         return false;
-    const Connection connection = device.app->status.connection;
-    if (connection != Connection::SignInNeeded && connection != Connection::Paused)
+    const ConnectionState connection = device.app->status.connection;
+    if (connection != ConnectionState::SignInNeeded && connection != ConnectionState::Paused)
         return false;
     m_trace.log(device.name + QStringLiteral(" signs in"));
     device.renewSession(device.currentUser(), m_server.createSession(device.currentUser()));
